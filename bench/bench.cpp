@@ -22,8 +22,8 @@
 namespace {
 
 using benchmark::Counter;
-using benchmark::State;
 using benchmark::DoNotOptimize;
+using benchmark::State;
 
 bench::Network& network() {
     static bench::Network made;
@@ -41,8 +41,8 @@ const std::string& sample_token() {
 }
 
 void rate(State& state, double per_iteration = 1) {
-    state.counters["rate"] = Counter(static_cast<double>(state.iterations()) * per_iteration,
-                                     Counter::kIsRate);
+    state.counters["rate"] =
+        Counter(static_cast<double>(state.iterations()) * per_iteration, Counter::kIsRate);
 }
 
 EVP_PKEY* evp_key(const jose::PublicKey& key) {
@@ -91,8 +91,7 @@ void token_check_evp(State& state) {
         EVP_DigestVerifyInit(context, nullptr, EVP_sha256(), nullptr, key);
         const int good = EVP_DigestVerify(
             context, reinterpret_cast<const unsigned char*>(jws.signature.data()),
-            jws.signature.size(), reinterpret_cast<const unsigned char*>(text.data()),
-            text.size());
+            jws.signature.size(), reinterpret_cast<const unsigned char*>(text.data()), text.size());
         JOT_ASSERT(good == 1);
         EVP_MD_CTX_free(context);
     }
@@ -142,7 +141,7 @@ struct NoPorts {
 /// Counts down: two subtractions and a jump each time round.
 oisc::Memory<std::int64_t> countdown(std::int64_t rounds) {
     //                       0          3           6              9: one, zero, n, total
-    return {{9, 11, -1,   9, 12, 6,   10, 10, 0,    1, 0, rounds, 0}, 9};
+    return {{9, 11, -1, 9, 12, 6, 10, 10, 0, 1, 0, rounds, 0}, 9};
 }
 constexpr std::int64_t kRounds = 100'000;
 
@@ -187,8 +186,8 @@ void apply_block(State& state) {
     const auto block = network().block(entries);
     for (auto _ : state) {
         ledger::Cache cache;
-        JOT_ASSERT(ledger::judge_block(network().tip(), block, network().time(), cache)
-                       .has_value());
+        JOT_ASSERT(
+            ledger::judge_block(network().tip(), block, network().time(), cache).has_value());
     }
     rate(state, static_cast<double>(kEntries));
     network().add(block);  // so that the numbers of the wallets go on
@@ -201,8 +200,8 @@ void apply_block_seen(State& state) {
     const auto block = network().block(entries);
     ledger::Cache cache;
     for (auto _ : state)
-        JOT_ASSERT(ledger::judge_block(network().tip(), block, network().time(), cache)
-                       .has_value());
+        JOT_ASSERT(
+            ledger::judge_block(network().tip(), block, network().time(), cache).has_value());
     rate(state, static_cast<double>(kEntries));
     network().add(block);
 }
@@ -243,8 +242,8 @@ void image_load(State& state) {
     const auto action = base::Json::object({{"action", "nothing"}});
     const auto& before = network().tip()->state;
     for (auto _ : state) {
-        const auto outcome = contract::call(
-            function, {&action, {}, {}, {9}, network().time(), 100'000}, before);
+        const auto outcome =
+            contract::call(function, {&action, {}, {}, {9}, network().time(), 100'000}, before);
         JOT_ASSERT(outcome.status == contract::Status::applied);
     }
     rate(state);

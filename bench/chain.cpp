@@ -16,20 +16,19 @@ namespace {
 Json use_case(std::int64_t number) {
     const auto tag = std::to_string(number);
     const auto item = [](std::string id, const char* name) {
-        return Json::object({{"department", "Computer Science"},
-                             {"id", std::move(id)},
-                             {"name", name}});
+        return Json::object(
+            {{"department", "Computer Science"}, {"id", std::move(id)}, {"name", name}});
     };
     if (number % 4 == 0)
-        return Json::object({{"action", "register_student"},
-                             {"student", item("S" + tag, "John Doe")}});
+        return Json::object(
+            {{"action", "register_student"}, {"student", item("S" + tag, "John Doe")}});
     if (number % 4 == 1)
-        return Json::object({{"action", "add_course"},
-                             {"course", item("C" + tag, "Blockchain Technology")}});
+        return Json::object(
+            {{"action", "add_course"}, {"course", item("C" + tag, "Blockchain Technology")}});
     if (number % 4 == 2)
-        return Json::object({{"action", "vote_proposal"},
-                             {"proposal", Json::object({{"description", "Increase funding"},
-                                                        {"id", "P" + tag}})}});
+        return Json::object(
+            {{"action", "vote_proposal"},
+             {"proposal", Json::object({{"description", "Increase funding"}, {"id", "P" + tag}})}});
     return Json::object(
         {{"action", "generate_nft"},
          {"nft", Json::object({{"id", "NFT" + tag},
@@ -59,10 +58,13 @@ std::vector<std::string> Network::transactions(std::int64_t count) {
     std::vector<std::string> tokens;
     for (std::int64_t i = 0; i < count; ++i, ++made_) {
         const auto wallet = 1 + static_cast<std::size_t>(i) % (keys_.size() - 1);
-        const ledger::Intent intent{genesis()->network, ++seqs_[wallet], time(),
-                                    {time().seconds + 600}, std::vector<Json>(1, use_case(made_))};
-        tokens.push_back(jose::sign_token(signer(wallet), jose::Typ::transaction,
-                                          ledger::tx_payload(intent)));
+        const ledger::Intent intent{genesis()->network,
+                                    ++seqs_[wallet],
+                                    time(),
+                                    {time().seconds + 600},
+                                    std::vector<Json>(1, use_case(made_))};
+        tokens.push_back(
+            jose::sign_token(signer(wallet), jose::Typ::transaction, ledger::tx_payload(intent)));
     }
     return tokens;
 }

@@ -57,8 +57,7 @@ const Shape kEscapes{"escapes", [](std::size_t n) { return Json{std::string(n, '
 const Shape kOnes{"[1,1,…]", [](std::size_t n) { return list(n, Json{1}); }};
 const Shape kArrays{"[[],[],…]", [](std::size_t n) { return list(n, chain(0)); }};
 const Shape kChains{"[[[[…]]]]", [](std::size_t n) { return list(n, chain(20)); }};
-const Shape kObjects{"[{},{},…]",
-                     [](std::size_t n) { return list(n, Json::object({{"a", 1}})); }};
+const Shape kObjects{"[{},{},…]", [](std::size_t n) { return list(n, Json::object({{"a", 1}})); }};
 constexpr std::size_t kMemberSize = 31;
 const Shape kMembers{"{m:1,…}", [](std::size_t n) { return members(n / kMemberSize); }};
 
@@ -104,8 +103,9 @@ std::vector<Case> small_cases() {
     add(HAS, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, HAS}}; });
     add(GET, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, GET}}; });
     add(DEL, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, DEL}}; });
-    add(PUT, {{"things", X}, {"v", PTR}},
-        [](int i) { return Moves{{Json{key(i)}, Y}, {PTR, PUT}}; });
+    add(PUT, {{"things", X}, {"v", PTR}}, [](int i) {
+        return Moves{{Json{key(i)}, Y}, {PTR, PUT}};
+    });
     add(EMIT, {{"t", X}, {"v", Y}}, always({{Y, EMIT}}));
     cases.back().times = 60;
     return cases;
@@ -128,8 +128,12 @@ std::vector<Case> sized_cases(std::size_t size) {
     for (const Shape& shape : all) {
         add(GET, shape, {{"things", X}, {"big", Y}}, always({{Y, GET}}));
         add(HAS, shape, {{"things", X}, {"big", Y}}, always({{Y, HAS}}));
-        add(PUT, shape, join(kBigToPtr, {{"things", X}}),
-            [](int i) { return Moves{{Json{key(i)}, Y}, {PTR, PUT}}; }, 100);
+        add(
+            PUT, shape, join(kBigToPtr, {{"things", X}}),
+            [](int i) {
+                return Moves{{Json{key(i)}, Y}, {PTR, PUT}};
+            },
+            100);
         add(SAME, shape, join(kBigToY, kBigToX), always({{Y, SAME}}));
         add(LEN, shape, kBigToY, always({{Y, LEN}}));
         add(TEXT, shape, kBigToY, always({{Y, TEXT}}));
@@ -151,8 +155,8 @@ std::vector<Case> sized_cases(std::size_t size) {
     for (const Shape& shape : {kText, kWide}) {
         add(SHA256, shape, kBigToY, always({{Y, SHA256}}));
         add(CAT, shape, join(kBigToX, {{"v", Y}}), always({{Y, CAT}}));
-        const auto points = static_cast<std::int64_t>(
-            base::code_points(*shape.make(size).string()));
+        const auto points =
+            static_cast<std::int64_t>(base::code_points(*shape.make(size).string()));
         add(SLICE, shape, join(kBigToX, {{0, Y}}), always({{points, SLICE}}));
         add(SLICE, shape, join(kBigToX, {{points, Y}}), always({{0, SLICE}}));
     }
@@ -177,7 +181,8 @@ Cost cost(const Function& function, const ledger::State& state) {
         {
             const ledger::Overlay view{&state};
             const auto outcome = call(function, asked, view);
-            if (outcome.status != Status::applied) std::fprintf(stderr, "%s\n", outcome.trap.c_str());
+            if (outcome.status != Status::applied)
+                std::fprintf(stderr, "%s\n", outcome.trap.c_str());
             JOT_ASSERT(outcome.status == Status::applied);
             best.gas = static_cast<double>(outcome.gas);
             std::size_t told = 0;
@@ -234,8 +239,8 @@ int main() {
             ns = std::min(ns, cost(c, records).ns);
         const double ratio = ns / gas / own;
         const auto pad = std::string(12 - base::code_points(c.shape), ' ');
-        std::printf("%-7s %s%s%8zu %10.0f %12.0f %8.2f %8.2f%s\n", find_port(
-                        static_cast<std::int64_t>(c.port))->name.data(), c.shape, pad.c_str(),
+        std::printf("%-7s %s%s%8zu %10.0f %12.0f %8.2f %8.2f%s\n",
+                    find_port(static_cast<std::int64_t>(c.port))->name.data(), c.shape, pad.c_str(),
                     c.size, gas, ns, ns / gas, ratio, ratio > kRule ? "  breaks the rule" : "");
         broken += ratio > kRule ? 1 : 0;
     }

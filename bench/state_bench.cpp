@@ -25,8 +25,8 @@ const ledger::State& state_of(std::int64_t records) {
 }
 
 void rate(benchmark::State& bench) {
-    bench.counters["rate"] = benchmark::Counter(static_cast<double>(bench.iterations()),
-                                                benchmark::Counter::kIsRate);
+    bench.counters["rate"] =
+        benchmark::Counter(static_cast<double>(bench.iterations()), benchmark::Counter::kIsRate);
 }
 
 void state_change(benchmark::State& bench) {
@@ -46,8 +46,7 @@ void state_change_hashes(benchmark::State& bench) {
     const auto hashes = 3 + std::bit_width(static_cast<std::uint64_t>(bench.range(0)));
     std::string data(65, '\x01');
     for (auto _ : bench)
-        for (auto i = hashes; i > 0; --i)
-            data.replace(1, 32, base::view(base::sha256(data)));
+        for (auto i = hashes; i > 0; --i) data.replace(1, 32, base::view(base::sha256(data)));
     rate(bench);
 }
 

@@ -69,8 +69,8 @@ std::string unknown_word(const CLI::App& app, int argc, char** argv) {
 }
 
 void add_chain_verbs(CLI::App& app, Common& common, Members& members) {
-    auto& chain = add_verb(app, "chain", "the head, what is final, and every other branch",
-                           "jotchain chain");
+    auto& chain =
+        add_verb(app, "chain", "the head, what is final, and every other branch", "jotchain chain");
     add_client(chain, common);
     auto& choose = add_verb(chain, "choose", "follow only chains that hold this block",
                             "jotchain chain choose 812.0000003f…");
@@ -126,8 +126,8 @@ void add_member_verbs(CLI::App& app, Common& common, Members& members) {
     roles.add_option("--role", members.more_roles, "one of them");
     roles.add_flag("--none", members.none, "take all roles away");
     roles.callback([&] { set_roles(common, members); });
-    auto& revoke = add_verb(app, "revoke", "a wallet signs no more, for ever (admins)",
-                            "jotchain revoke bob");
+    auto& revoke =
+        add_verb(app, "revoke", "a wallet signs no more, for ever (admins)", "jotchain revoke bob");
     add_admins(revoke);
     revoke.callback([&] { revoke_wallet(common, members.wallet); });
     auto& key = add_verb(*app.get_subcommand("wallet"), "set-key",

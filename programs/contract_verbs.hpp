@@ -11,10 +11,10 @@ namespace programs {
 struct ContractCall {
     std::string file;
     std::string action;
-    std::string arguments;            // JSON: the action without its member `action`
-    std::string as = "me";            // whose wallet: a name of tests, or a wallet's id
+    std::string arguments;  // JSON: the action without its member `action`
+    std::string as = "me";  // whose wallet: a name of tests, or a wallet's id
     std::vector<std::string> roles;
-    std::string state;                // a file of records; empty: the node's
+    std::string state;  // a file of records; empty: the node's
     bool instructions = false;
 };
 struct ContractTest {

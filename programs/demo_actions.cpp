@@ -16,9 +16,9 @@ Json act(const char* action, const char* member, Json argument) {
 }  // namespace
 
 Json student_action() {
-    return act("register_student", "student",
-               Json::object(
-                   {{"department", "Computer Science"}, {"id", "S001"}, {"name", "John Doe"}}));
+    return act(
+        "register_student", "student",
+        Json::object({{"department", "Computer Science"}, {"id", "S001"}, {"name", "John Doe"}}));
 }
 
 Json course_action() {
@@ -37,10 +37,9 @@ Json nft_action() {
     auto metadata = Json::object({{"artist", "Alice"},
                                   {"creation_date", "2024-11-23"},
                                   {"description", "A rare piece of digital art."}});
-    return act("generate_nft", "nft",
-               Json::object({{"id", "NFT001"},
-                             {"metadata", std::move(metadata)},
-                             {"name", "RareArt"}}));
+    return act(
+        "generate_nft", "nft",
+        Json::object({{"id", "NFT001"}, {"metadata", std::move(metadata)}, {"name", "RareArt"}}));
 }
 
 }  // namespace programs

@@ -44,10 +44,10 @@ class DemoPeer {
     [[nodiscard]] std::string short_key() const;  // the PEM's body, shortened
 
     int number;
-    std::string name;    // "peer 1"
+    std::string name;  // "peer 1"
     std::string home;
     std::string token_file;
-    std::string api;     // http://127.0.0.1:PORT
+    std::string api;  // http://127.0.0.1:PORT
     std::string magnet;
     std::int64_t swarm_port = 0;
     std::unique_ptr<jose::Signer> signer;

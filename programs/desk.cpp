@@ -26,8 +26,7 @@ constexpr std::int64_t kWalletTokenSeconds = 30 * 24 * 60 * 60;
 
 Json reply_of(const node::HttpReply& reply) {
     auto json = base::parse_json(reply.body);
-    if (reply.status >= 200 && reply.status < 300)
-        return json ? std::move(*json) : Json{};
+    if (reply.status >= 200 && reply.status < 300) return json ? std::move(*json) : Json{};
     const Json* detail = json ? json->find("detail") : nullptr;
     const Json* rule = json ? json->find("rule") : nullptr;
     const Json* name = json ? json->find("name") : nullptr;
@@ -61,7 +60,7 @@ void write_text(const std::string& path, std::string_view text) {
     if (!out.flush()) throw std::runtime_error{path + " cannot be written"};
 }
 
-std::string wallet_path(const Common& common) { 
+std::string wallet_path(const Common& common) {
     return common.home + '/' + (common.wallet.empty() ? "wallet" : common.wallet) + ".jwe";
 }
 
@@ -116,15 +115,16 @@ base::NetworkId network_id(const std::string& text) {
     return *id;
 }
 
-std::string compose(jose::Signer& signer, const std::string& url,
-                    std::vector<Json> actions) {
+std::string compose(jose::Signer& signer, const std::string& url, std::vector<Json> actions) {
     const auto network = network_id(*get(url, "/v1/network").find("id")->string());
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
     const auto time = now();
-    return jose::sign_token(
-        signer, jose::Typ::transaction,
-        ledger::tx_payload({network, *wallet.find("next_seq")->integer(), time,
-                            {time.seconds + kTxSeconds}, std::move(actions)}));
+    return jose::sign_token(signer, jose::Typ::transaction,
+                            ledger::tx_payload({network,
+                                                *wallet.find("next_seq")->integer(),
+                                                time,
+                                                {time.seconds + kTxSeconds},
+                                                std::move(actions)}));
 }
 
 std::string wallet_token_of(jose::Signer& signer, const std::string& name,
@@ -133,10 +133,9 @@ std::string wallet_token_of(jose::Signer& signer, const std::string& name,
         throw WrongUsage{"a name has 1 to 64 characters, none of them a control character"};
     // A minute back: the clock of whoever puts it into a block may be behind ours.
     const base::Time from{now().seconds - 60};
-    return jose::sign_token(
-        signer, jose::Typ::wallet,
-        ledger::wallet_payload(name, signer.key(), network, from,
-                               {from.seconds + kWalletTokenSeconds}));
+    return jose::sign_token(signer, jose::Typ::wallet,
+                            ledger::wallet_payload(name, signer.key(), network, from,
+                                                   {from.seconds + kWalletTokenSeconds}));
 }
 
 std::vector<std::string> names_in(std::string_view list) {

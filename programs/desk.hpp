@@ -37,8 +37,7 @@ std::string text_of(const base::Json& answer, const char* member);
 base::Json post(const std::string& url, const std::string& path, std::string_view body);
 
 /// A signed transaction for the network behind `url`, with the wallet's next number.
-std::string compose(jose::Signer& signer, const std::string& url,
-                    std::vector<base::Json> actions);
+std::string compose(jose::Signer& signer, const std::string& url, std::vector<base::Json> actions);
 /// Waits until the transaction stands in a block: where, and what it did.  Throws Refused when its
 /// contract refused it, or after so many seconds.
 base::Json await_block(const std::string& url, const std::string& id, int seconds);

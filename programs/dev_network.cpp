@@ -106,21 +106,30 @@ void DevNetwork::make_wallet(Wallet& wallet) const {
                                        "--passphrase-file",
                                        common_.passphrase_file};
     if (wallet.name != kFounder)
-        arguments.insert(arguments.end(),
-                         {"--wallet", wallet.name, "--name", wallet.name, "--token",
-                          common_.home + '/' + wallet.name + ".token"});
+        arguments.insert(arguments.end(), {"--wallet", wallet.name, "--name", wallet.name,
+                                           "--token", common_.home + '/' + wallet.name + ".token"});
     wallet.id = text_of(*base::parse_json(run(arguments).at(0)), "id");
 }
 
 void DevNetwork::found() const {
     // 256 attempts take less than a millisecond, and so it stays: blocks are a second apart at
     // least, and the difficulty rises only when they come faster than the interval.
-    std::vector<std::string> arguments{"network",      "create", "--json",
-                                       "--home",       common_.home,
-                                       "--passphrase-file", common_.passphrase_file,
-                                       "--name",       "dev",    "--founder",
-                                       kFounder,       "--difficulty", "256",
-                                       "--interval",   "1",      "--single-admin"};
+    std::vector<std::string> arguments{"network",
+                                       "create",
+                                       "--json",
+                                       "--home",
+                                       common_.home,
+                                       "--passphrase-file",
+                                       common_.passphrase_file,
+                                       "--name",
+                                       "dev",
+                                       "--founder",
+                                       kFounder,
+                                       "--difficulty",
+                                       "256",
+                                       "--interval",
+                                       "1",
+                                       "--single-admin"};
     for (const auto& wallet : wallets_) {
         if (wallet.name == kFounder) continue;
         std::string option = common_.home + '/' + wallet.name + ".token=";

@@ -112,8 +112,9 @@ void add_wallet_verbs(CLI::App& app, Settings& s) {
     add_common(import, s.common);
     add_wallet(import, s.common);
     import.add_option("file", s.file)->required();
-    import.callback([&s] { programs::wallet_import(s.common, s.file); });
-}
+    import.callback([&s] { programs::wallet_import(s.common, s.file);
+});
+}  // namespace
 
 void add_network_verbs(CLI::App& app, Settings& s) {
     auto& network = add_verb(app, "network", "found and show a network",
@@ -129,13 +130,14 @@ void add_network_verbs(CLI::App& app, Settings& s) {
     create.add_flag("--single-admin", o.single_admin,
                     "no second wallet has role admin: if the founder's key is lost, nobody is "
                     "admitted or revoked any more");
-    create.add_option("--difficulty", o.difficulty,
-                      "expected attempts per block (0: measured; 256: two hex zeros)")
+    create
+        .add_option("--difficulty", o.difficulty,
+                    "expected attempts per block (0: measured; 256: two hex zeros)")
         ->check(CLI::Range(std::int64_t{0}, std::int64_t{1} << 52));
     create.add_option("--interval", o.interval_seconds, "seconds per block")
         ->check(CLI::Range(1, 3600));
-    create.add_option("--miner-spacing", o.miner_spacing,
-                      "a miner may sign one of this many blocks")
+    create
+        .add_option("--miner-spacing", o.miner_spacing, "a miner may sign one of this many blocks")
         ->check(CLI::Range(1, 64));
     create.add_option("--segment-blocks", o.segment_blocks, "most blocks in a file of history")
         ->check(CLI::Range(1, 1'000'000));
@@ -168,9 +170,9 @@ void add_ledger_verbs(CLI::App& app, Settings& s) {
                             "jotchain status");
     add_client(status, s.common);
     status.callback([&s] { programs::status(s.common); });
-    auto& submit = add_verb(
-        app, "submit", "sign and send a transaction, wait for its block",
-        "jotchain submit '{\"action\":\"vote_proposal\",\"proposal\":{\"id\":\"P1\",…}}'");
+    auto& submit =
+        add_verb(app, "submit", "sign and send a transaction, wait for its block",
+                 "jotchain submit '{\"action\":\"vote_proposal\",\"proposal\":{\"id\":\"P1\",…}}'");
     add_client(submit, s.common);
     add_wallet(submit, s.common);
     submit.add_option("actions", s.submit.actions, "JSON: an action or a list; a file, or -")
@@ -210,8 +212,8 @@ void add_ledger_verbs(CLI::App& app, Settings& s) {
         if (out.parsed()) return programs::export_blocks(s.common, s.from, s.to);
         programs::show_block(s.common, s.id);
     });
-    auto& tx = add_verb(app, "tx", "where a transaction stands and what it did",
-                        "jotchain tx 9f86d081…");
+    auto& tx =
+        add_verb(app, "tx", "where a transaction stands and what it did", "jotchain tx 9f86d081…");
     add_client(tx, s.common);
     tx.add_option("id", s.id)->required();
     tx.callback([&s] { programs::show_transaction(s.common, s.id); });
@@ -268,7 +270,8 @@ void add_contract_verbs(CLI::App& app, Settings& s) {
     auto* json = gas.add_flag("--json", s.common.json, "print JSON");
     auto* write = gas.add_flag("--write", s.gas.write, "each call's costs into NAME.gas");
     gas.add_flag("--check", s.gas.check, "exit 1 unless each call costs what NAME.gas says")
-        ->excludes(write)->excludes(json);
+        ->excludes(write)
+        ->excludes(json);
     gas.callback([&s] { programs::contract_gas(s.common, s.gas); });
     auto& text = add_verb(contract, "disassemble", "the instructions of an action",
                           "jotchain contract disassemble library.jot lend_book");

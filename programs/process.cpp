@@ -65,8 +65,8 @@ struct Process::Impl {
                 return text;
             }
             if (ended) return std::nullopt;
-            const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(
-                until - Clock::now());
+            const auto left =
+                std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now());
             pollfd wait{child.output, POLLIN, 0};
             const int patience = static_cast<int>(std::max<std::int64_t>(left.count(), 0));
             if (::poll(&wait, 1, patience) <= 0) return std::nullopt;  // or a signal woke us

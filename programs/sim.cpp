@@ -40,21 +40,19 @@ constexpr const char* kUsage =
 std::vector<Json> actions(int node, std::int64_t number) {
     const auto tag = std::to_string(node) + '-' + std::to_string(number);
     const auto item = [](std::string id, std::string name) {
-        return Json::object({{"department", "Computer Science"},
-                             {"id", std::move(id)},
-                             {"name", std::move(name)}});
+        return Json::object(
+            {{"department", "Computer Science"}, {"id", std::move(id)}, {"name", std::move(name)}});
     };
     switch (number % 4) {
         case 0:
             return std::vector<Json>(
-                1, Json::object({{"action", "vote_proposal"},
-                                 {"proposal", Json::object({{"description", "Research"},
-                                                            {"id", 'P' + std::to_string(
-                                                                       number / 8)}})}}));
+                1, Json::object(
+                       {{"action", "vote_proposal"},
+                        {"proposal", Json::object({{"description", "Research"},
+                                                   {"id", 'P' + std::to_string(number / 8)}})}}));
         case 1:
-            return std::vector<Json>(
-                1, Json::object({{"action", "register_student"},
-                                 {"student", item("S" + tag, "John Doe")}}));
+            return std::vector<Json>(1, Json::object({{"action", "register_student"},
+                                                      {"student", item("S" + tag, "John Doe")}}));
         case 2:
             return std::vector<Json>(
                 1, Json::object({{"action", "add_course"},
@@ -63,11 +61,11 @@ std::vector<Json> actions(int node, std::int64_t number) {
             const auto metadata = Json::object({{"artist", "Alice"},
                                                 {"creation_date", "2024-11-23"},
                                                 {"description", "A rare piece"}});
-            return std::vector<Json>(
-                1, Json::object({{"action", "generate_nft"},
-                                 {"nft", Json::object({{"id", "N" + tag},
-                                                       {"metadata", metadata},
-                                                       {"name", "RareArt"}})}}));
+            return std::vector<Json>(1,
+                                     Json::object({{"action", "generate_nft"},
+                                                   {"nft", Json::object({{"id", "N" + tag},
+                                                                         {"metadata", metadata},
+                                                                         {"name", "RareArt"}})}}));
         }
     }
 }
@@ -124,8 +122,8 @@ int run_worlds(Wishes& wishes) {
     std::int64_t deep = 0;
     std::int64_t bad = 0;
     for (std::int64_t i = 0; i < options["--seeds"]; ++i) {
-        const sim::Plan plan{static_cast<std::uint64_t>(options["--seed"] + i),
-                             options["--hours"], static_cast<int>(options["--partitions"])};
+        const sim::Plan plan{static_cast<std::uint64_t>(options["--seed"] + i), options["--hours"],
+                             static_cast<int>(options["--partitions"])};
         const auto outcome = sim::run(plan, cast);
         fmt::print("{}\n", sim::line(plan, outcome));
         for (const auto& fault : outcome.faults)

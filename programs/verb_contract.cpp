@@ -7,8 +7,8 @@
 
 #include "api/request.hpp"
 #include "base/nearest.hpp"
-#include "ledger/compose.hpp"
 #include "lang/disassembler.hpp"
+#include "ledger/compose.hpp"
 #include "programs/contract_desk.hpp"
 #include "programs/contract_verbs.hpp"
 #include "programs/desk.hpp"
@@ -70,9 +70,9 @@ class LiveRecords final : public contract::RecordView {
   private:
     [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
         try {
-            return base::write_json(
-                programs::get(url_, "/v1/state/" + api::percent_encode(key.collection) + '/' +
-                                        api::percent_encode(key.key)));
+            return base::write_json(programs::get(url_, "/v1/state/" +
+                                                            api::percent_encode(key.collection) +
+                                                            '/' + api::percent_encode(key.key)));
         } catch (const Refused&) {
             return std::nullopt;
         }
@@ -137,8 +137,8 @@ void report(const Common& common, const workbench::Trace& trace, const std::stri
         print(event.text + ": " + base::write_json(event.data));
     for (const auto& record : *records.members())
         print(record.name + " = " + base::write_json(record.value));
-    print(fmt::format("gas {}, {} instructions; nothing was sent", outcome.gas,
-                      trace.instructions));
+    print(
+        fmt::format("gas {}, {} instructions; nothing was sent", outcome.gas, trace.instructions));
 }
 
 std::string place_of(const ContractCall& options, const workbench::Trace& trace) {
@@ -170,9 +170,9 @@ const lang::Compiled& find_action(const Source& source, const std::string& name)
     names.reserve(actions.size());
     for (const auto& action : actions) names.push_back(action.name);
     const auto meant = base::nearest(name, names);
-    throw WrongUsage{source.file + " has no action " + name +
-                     (meant.empty() ? ": it has " + joined(names)
-                                    : ": did you mean " + meant + "?")};
+    throw WrongUsage{
+        source.file + " has no action " + name +
+        (meant.empty() ? ": it has " + joined(names) : ": did you mean " + meant + "?")};
 }
 
 void contract_new(const std::string& name) {
@@ -237,8 +237,7 @@ void contract_register(const Common& common, const std::string& file) {
 }
 
 void contract_verify(const Common& common, const std::string& name) {
-    const auto function =
-        get(node_url(common), "/v1/functions/" + api::percent_encode(name));
+    const auto function = get(node_url(common), "/v1/functions/" + api::percent_encode(name));
     const Json* source = function.find("source");
     if (source == nullptr) throw Refused{name + ": its token has no source"};
     const auto contract = lang::compile(*source->string());
@@ -255,8 +254,8 @@ void contract_verify(const Common& common, const std::string& name) {
     if (common.json) return print(base::write_json(function));
     print(fmt::format("{} version {}: the source in its token compiles to the registered image, "
                       "schema, collections and roles\ntoken {}, block {}",
-                      called, *function.find("version")->integer(),
-                      *function.find("id")->string(), *function.find("height")->integer()));
+                      called, *function.find("version")->integer(), *function.find("id")->string(),
+                      *function.find("height")->integer()));
 }
 
 void contract_disassemble(const std::string& file, const std::string& action) {

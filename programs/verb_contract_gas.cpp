@@ -97,14 +97,15 @@ void check_snapshot(const Source& source, const std::vector<Measured>& calls) {
         }
         if (!known) ++differ;
         all += call.name;
-        all += known ? fmt::format(": {}, {}\n", shown("gas", known.mapped().gas, now.gas),
-                                   shown("instructions", known.mapped().instructions,
-                                         now.instructions))
-                     : fmt::format(": new: gas {}, instructions {}\n", now.gas, now.instructions);
+        all +=
+            known
+                ? fmt::format(": {}, {}\n", shown("gas", known.mapped().gas, now.gas),
+                              shown("instructions", known.mapped().instructions, now.instructions))
+                : fmt::format(": new: gas {}, instructions {}\n", now.gas, now.instructions);
     }
     for (const auto& [name, cost] : before)
-        all += fmt::format("{}: gone: gas {}, instructions {}\n", name, cost.gas,
-                           cost.instructions);
+        all +=
+            fmt::format("{}: gone: gas {}, instructions {}\n", name, cost.gas, cost.instructions);
     if (differ > 0)
         throw Refused{fmt::format("{} calls do not cost what {} says; --write takes it over\n{}",
                                   differ, file, all.substr(0, all.size() - 1))};

@@ -23,9 +23,8 @@ namespace {
 std::string trace_of(const Source& source, const Json& action, const workbench::Caller& caller,
                      const workbench::Records& before) {
     const auto& compiled = find_action(source, *action.find("action")->string());
-    const auto trace =
-        workbench::trace(compiled, source.text, workbench::as_registered(compiled), action, caller,
-                         {}, before, workbench::Detail::statements);
+    const auto trace = workbench::trace(compiled, source.text, workbench::as_registered(compiled),
+                                        action, caller, {}, before, workbench::Detail::statements);
     std::string text;
     for (const auto& line : trace.lines) text += "\n  " + line;
     return text;
@@ -61,17 +60,15 @@ bool fuzz_holds(const Source& source, const ContractTest& options) {
 
 /// What of each action the tests executed, and the lines that they did not.
 void show_coverage(const Source& source) {
-    const auto calls =
-        workbench::measure(source.contract, workbench::run_tests(source.contract));
+    const auto calls = workbench::measure(source.contract, workbench::run_tests(source.contract));
     for (const auto& action : workbench::cover(source.contract, calls)) {
         const auto none = std::ranges::count(action.missed, 0U, &workbench::Covered::Line::reached);
         const auto part = std::ssize(action.missed) - none;
         print(fmt::format("{}: {} of {} instructions, {}", action.action, action.reached,
                           action.instructions,
-                          action.missed.empty()
-                              ? "all lines"
-                              : fmt::format("{} line{} not reached, {} in part", none,
-                                            none == 1 ? "" : "s", part)));
+                          action.missed.empty() ? "all lines"
+                                                : fmt::format("{} line{} not reached, {} in part",
+                                                              none, none == 1 ? "" : "s", part)));
         for (const auto& line : action.missed) {
             auto text = lang::line_of(source.text, line.number);
             text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));

@@ -61,11 +61,11 @@ class Bench {
         for (const auto& wallet : network_.wallets()) {
             table += fmt::format("  {:<12}{}  {:<20}  {}\n", wallet.name, wallet.id,
                                  wallet.roles.empty() ? "-" : joined(wallet.roles), wallet.file);
-            wallets.push_back(Json::object(
-                {{"file", wallet.file},
-                 {"id", wallet.id},
-                 {"name", wallet.name},
-                 {"roles", Json::Array(wallet.roles.begin(), wallet.roles.end())}}));
+            wallets.push_back(
+                Json::object({{"file", wallet.file},
+                              {"id", wallet.id},
+                              {"name", wallet.name},
+                              {"roles", Json::Array(wallet.roles.begin(), wallet.roles.end())}}));
         }
         journal_.say(
             "ready",
@@ -117,8 +117,7 @@ class Bench {
                                     facts());
             journal_.say("tests_passed", fmt::format("{}: {} passed, 0 failed", file, tests.passed),
                          facts());
-            if (!enter(source))
-                journal_.say("unchanged", file + ": no function changed", facts());
+            if (!enter(source)) journal_.say("unchanged", file + ": no function changed", facts());
             if (first) suggest(source);
         } catch (const WrongUsage&) {  // gone since the look: there will be another
         } catch (const Refused& why) {
@@ -189,8 +188,8 @@ class Bench {
         const auto& name = *action.find("action")->string();
         const auto& roles = find_action(source, name).roles;
         for (const auto& wallet : network_.wallets() | std::views::reverse) {
-            if (!roles.empty() && std::ranges::find_first_of(wallet.roles, roles) ==
-                                      wallet.roles.end())
+            if (!roles.empty() &&
+                std::ranges::find_first_of(wallet.roles, roles) == wallet.roles.end())
                 continue;
             return journal_.say("try", "try: jotchain submit --wallet " + wallet.name + ' ' +
                                            quoted(base::write_json(action)));

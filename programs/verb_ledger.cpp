@@ -42,8 +42,8 @@ class Finishing {
         const auto number = [&](const char* name) { return *now.find(name)->integer(); };
         const auto heard = number("heard");
         const auto voters = number("voters");
-        const bool enough = ledger::two_thirds(static_cast<std::size_t>(heard),
-                                               static_cast<std::size_t>(voters));
+        const bool enough =
+            ledger::two_thirds(static_cast<std::size_t>(heard), static_cast<std::size_t>(voters));
         if (enough || heard != heard_) since_ = steady_clock::now();
         heard_ = heard;
         if (steady_clock::now() - since_ < kPatience || heard == said_) return;
@@ -130,10 +130,8 @@ void send(const Common& common, std::vector<Json> actions, const Submit& options
 }
 
 void submit(const Common& common, const Submit& options) {
-    const bool inline_json =
-        options.actions.starts_with('{') || options.actions.starts_with('[');
-    const auto json =
-        base::parse_json(inline_json ? options.actions : read_text(options.actions));
+    const bool inline_json = options.actions.starts_with('{') || options.actions.starts_with('[');
+    const auto json = base::parse_json(inline_json ? options.actions : read_text(options.actions));
     if (!json) throw Refused{base::Refusal{json.fault(), "actions"}};
     send(common, json->array() != nullptr ? *json->array() : std::vector<Json>{*json}, options);
 }
@@ -169,15 +167,13 @@ void show_state(const Common& common, const std::string& collection, const std::
 void show_block(const Common& common, const std::string& which) {
     const auto url = node_url(common);
     std::string height = which;
-    if (which.empty())
-        height = std::to_string(*get(url, "/v1/status").find("height")->integer());
+    if (which.empty()) height = std::to_string(*get(url, "/v1/status").find("height")->integer());
     print_json(get(url, "/v1/blocks/" + api::percent_encode(height)));
 }
 
 void export_blocks(const Common& common, std::int64_t from, std::int64_t to) {
-    const auto exported =
-        post(node_url(common), "/v1/exports",
-             base::write_json(Json::object({{"from", from}, {"to", to}})));
+    const auto exported = post(node_url(common), "/v1/exports",
+                               base::write_json(Json::object({{"from", from}, {"to", to}})));
     if (common.json) return print_json(exported);
     print(*exported.find("name")->string() + ", blocks " + std::to_string(from) + " to " +
           std::to_string(to) + ", torrent " + *exported.find("id")->string());

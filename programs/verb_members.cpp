@@ -71,8 +71,8 @@ void set_param(Json& params, const std::string& option) {
     }
     std::int64_t value = 0;
     const char* end = option.data() + option.size();
-    const auto read = std::from_chars(option.data() + std::min(equals + 1, option.size()), end,
-                                      value);
+    const auto read =
+        std::from_chars(option.data() + std::min(equals + 1, option.size()), end, value);
     if (read.ec != std::errc{} || read.ptr != end)
         throw WrongUsage{option + ": NAME=VALUE, a whole number"};
     params.set(name, value);
@@ -128,18 +128,17 @@ void set_key(const Common& common, const Members& members) {
     if (members.key_file.empty() == members.token_file.empty())
         throw WrongUsage{"name the new key's wallet file, or its wallet token by --token"};
     const auto url = node_url(common);
-    const auto path = "/v1/wallets/" +
-                      (members.wallet.empty() ? base::text(open_wallet(common)->key().id())
-                                              : wallet_id_of(url, members.wallet));
+    const auto path =
+        "/v1/wallets/" + (members.wallet.empty() ? base::text(open_wallet(common)->key().id())
+                                                 : wallet_id_of(url, members.wallet));
     const auto wallet = get(url, path);
     const auto& id = *wallet.find("id")->string();
-    std::string token = members.key_file.empty()
-                            ? read_text(members.token_file)
-                            : token_of_file(common, members.key_file,
-                                            *wallet.find("name")->string(), url);
+    std::string token =
+        members.key_file.empty()
+            ? read_text(members.token_file)
+            : token_of_file(common, members.key_file, *wallet.find("name")->string(), url);
     while (token.ends_with('\n')) token.pop_back();
-    send(common,
-         {Json::object({{"action", "set_key"}, {"token", token}, {"wallet", id}})}, {});
+    send(common, {Json::object({{"action", "set_key"}, {"token", token}, {"wallet", id}})}, {});
     if (common.json) return;
     print("from the next block on the new key speaks for wallet " + id);
     if (members.wallet.empty() && !members.key_file.empty())
@@ -150,8 +149,7 @@ void set_key(const Common& common, const Members& members) {
 void network_params(const Common& common, const Members& members) {
     const auto url = node_url(common);
     const auto record = params_of(url);
-    if (members.params.empty() && !members.law && !members.from)
-        return show_params(common, record);
+    if (members.params.empty() && !members.law && !members.from) return show_params(common, record);
     if (!members.from) throw WrongUsage{"say by --from from which block on they hold"};
     Json params = *record.find("params");
     for (const auto& option : members.params) set_param(params, option);

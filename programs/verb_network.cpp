@@ -22,9 +22,9 @@ constexpr const char* kGenesisFile = "/registration_blocks.txt";
 
 /// Mines and signs a block on this machine.
 ledger::Block finish(ledger::Draft draft, jose::Signer& signer) {
-    const auto found = miner::mine_here({0, ledger::draft_head(draft.miner),
-                                         ledger::payload_front(draft.header),
-                                         draft.header.difficulty});
+    const auto found =
+        miner::mine_here({0, ledger::draft_head(draft.miner), ledger::payload_front(draft.header),
+                          draft.header.difficulty});
     auto token = ledger::parse_block_token(
         jose::sign_input(signer, ledger::draft_signing_input(draft, found.nonce)));
     if (!token) throw Refused{token.error()};
@@ -37,8 +37,8 @@ class Founder {
     Founder(const Common& common, jose::Signer& signer) : common_{common}, signer_{signer} {}
 
     void found(const CreateNetwork& options) {
-        ledger::Founding founding{options.name, options.founder,        signer_.key(), {},
-                                  difficulty(options), {now().seconds - 2}};
+        ledger::Founding founding{options.name, options.founder,     signer_.key(),
+                                  {},           difficulty(options), {now().seconds - 2}};
         founding.params.interval_seconds = options.interval_seconds;
         founding.params.miner_spacing = options.miner_spacing;
         founding.params.segment_blocks_max = options.segment_blocks;
@@ -58,8 +58,8 @@ class Founder {
         for (auto& action : actions)
             entries.push_back(jose::sign_token(
                 signer_, jose::Typ::transaction,
-                ledger::tx_payload({tip_->network, ++seq_, time_, {time_.seconds + 600},
-                                    {std::move(action)}})));
+                ledger::tx_payload(
+                    {tip_->network, ++seq_, time_, {time_.seconds + 600}, {std::move(action)}})));
         // Judged first, so that a bad token is refused by its own rule and not left out.
         const auto good = ledger::execute(tip_, time_, entries, false, cache_);
         if (!good) throw Refused{good.error()};
@@ -80,16 +80,16 @@ class Founder {
     static std::int64_t difficulty(const CreateNetwork& options) {
         if (options.difficulty > 0) return options.difficulty;
         const double cores = std::max(1U, std::thread::hardware_concurrency());
-        const double per_block = miner::measure_rate() * cores *
-                                 static_cast<double>(options.interval_seconds);
+        const double per_block =
+            miner::measure_rate() * cores * static_cast<double>(options.interval_seconds);
         return std::max<std::int64_t>(256, static_cast<std::int64_t>(per_block));
     }
     void take(const ledger::LinkPtr& link, const std::string& what) {
         tip_ = link;
         text_ += ledger::lines(link->block);
         if (!common_.json)
-            print("Generated Block with Nonce: " + link->header().nonce + ", Hash: " +
-                  base::hex(link->block.token.work_hash) + "   " + what);
+            print("Generated Block with Nonce: " + link->header().nonce +
+                  ", Hash: " + base::hex(link->block.token.work_hash) + "   " + what);
     }
 
     const Common& common_;
@@ -135,8 +135,8 @@ void tell_bearing(std::size_t witnesses, const Bearing& bears) {
         return count == 0 ? std::string{"none"} : std::to_string(count);
     };
     print(std::to_string(witnesses) + (witnesses == 1 ? " witness: bears " : " witnesses: bear ") +
-          word(bears.silent) + " that is silent, " + word(bears.lying) +
-          " that lies" + (bears.lying == 0 ? " (three bear one silent, four one of either)" : ""));
+          word(bears.silent) + " that is silent, " + word(bears.lying) + " that lies" +
+          (bears.lying == 0 ? " (three bear one silent, four one of either)" : ""));
 }
 
 }  // namespace

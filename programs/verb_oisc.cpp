@@ -25,8 +25,8 @@ class Terminal {
     oisc::PortAnswer in(std::int64_t port, Word& value, std::int64_t&) {
         if (port != -1) return oisc::PortAnswer::trapped;
         if (at_ == end_) refill();
-        value = at_ == end_ ? Word{-1}
-                            : static_cast<Word>(static_cast<unsigned char>(input_[at_++]));
+        value =
+            at_ == end_ ? Word{-1} : static_cast<Word>(static_cast<unsigned char>(input_[at_++]));
         return oisc::PortAnswer::ok;
     }
     template <class Word>
@@ -100,8 +100,8 @@ void oisc_run(const OiscRun& options) {
     const auto image = oisc::read_classic(read_text(options.image), options.word, format);
     if (!image) throw Refused{options.image + ": " + image.error()};
     constexpr std::size_t kCells = 65'536;
-    const auto cells = options.cells ? static_cast<std::size_t>(*options.cells)
-                                     : std::max(kCells, image->size());
+    const auto cells =
+        options.cells ? static_cast<std::size_t>(*options.cells) : std::max(kCells, image->size());
     if (cells < image->size())
         throw WrongUsage{"the image has " + std::to_string(image->size()) +
                          " cells, --cells are fewer"};

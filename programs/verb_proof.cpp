@@ -39,8 +39,8 @@ std::string what_of(const ledger::Proof& proof) {
 std::string finality_of(const ledger::CheckedProof& seen, const ledger::ProofTrust& trust) {
     if (seen.proof.votes.empty()) return "not shown: the proof carries no votes";
     if (trust.voters.empty()) return "not checked: give the witnesses' keys by --voters";
-    const auto count = std::to_string(seen.votes) + " of " + std::to_string(trust.voters.size()) +
-                       " given voters";
+    const auto count =
+        std::to_string(seen.votes) + " of " + std::to_string(trust.voters.size()) + " given voters";
     return seen.final ? "final by " + count : "not shown: " + count + ", or not adjacent";
 }
 
@@ -81,9 +81,8 @@ void verify_proof(const Common& common, std::string_view token, const VerifyOpti
     row("network", seen->proof.network.hex() +
                        (seen->final || header.height.value == 0 ? "" : ", by the signer's word"));
     if (seen->later)
-        row("history", "in the chain of block " +
-                           std::to_string(seen->later->header.height.value) + ", id " +
-                           seen->later->id.hex());
+        row("history", "in the chain of block " + std::to_string(seen->later->header.height.value) +
+                           ", id " + seen->later->id.hex());
     row("finality", finality_of(*seen, trust));
     row("made by", base::text(seen->iss) + signature(seen->iss_signed));
 }

@@ -9,9 +9,7 @@ using base::Json;
 
 namespace {
 
-std::int64_t number(const Json& status, const char* name) {
-    return *status.find(name)->integer();
-}
+std::int64_t number(const Json& status, const char* name) { return *status.find(name)->integer(); }
 const std::string& text(const Json& status, const char* name) {
     return *status.find(name)->string();
 }
@@ -63,11 +61,11 @@ std::string peers(const Json& status) {
 std::string finality(const Json& status) {
     const Json& now = *status.find("finality");
     const auto final = number(*now.find("final"), "height");
-    std::string line = fmt::format("block {}, {} below the head; {} of {} witnesses heard for "
-                                   "block {}",
-                                   final, number(status, "height") - final, number(now, "heard"),
-                                   number(now, "voters"),
-                                   number(*now.find("checkpoint"), "height"));
+    std::string line =
+        fmt::format("block {}, {} below the head; {} of {} witnesses heard for "
+                    "block {}",
+                    final, number(status, "height") - final, number(now, "heard"),
+                    number(now, "voters"), number(*now.find("checkpoint"), "height"));
     if (text(now, "witness") != "none") line += "; this one: " + text(now, "witness");
     return line;
 }
@@ -83,9 +81,9 @@ void status(const Common& common) {
         print(base::write_json(status));
     } else {
         row("network", text(status, "name") + "  " + text(status, "network"));
-        row("head", fmt::format("block {}  {}  {} old", number(status, "height"),
-                                text(status, "head").substr(0, 16),
-                                duration(number(status, "head_age"))));
+        row("head",
+            fmt::format("block {}  {}  {} old", number(status, "height"),
+                        text(status, "head").substr(0, 16), duration(number(status, "head_age"))));
         row("final", finality(status));
         row("sync", sync(status));
         row("peers", peers(status));
@@ -95,8 +93,8 @@ void status(const Common& common) {
         if (!text(status, "wallet").empty()) row("wallet", text(status, "wallet"));
         row("disk", fmt::format("{} MiB free", number(status, "disk_free") >> 20));
         const auto lag = number(status, "clock_lag");
-        row("clock", lag == 0 ? "in step with the newest block"
-                              : fmt::format("at least {} s behind", lag));
+        row("clock",
+            lag == 0 ? "in step with the newest block" : fmt::format("at least {} s behind", lag));
         row("refused", refusal(status));
         for (const Json& torrent : *status.find("torrents")->array())
             row("torrent", fmt::format("{} v{}  {} of {} bytes, {} peers", text(torrent, "name"),

@@ -43,8 +43,7 @@ void wallet_new(const Common& common, const NewWallet& options) {
     show(signer->key(), common, false);
     if (!common.json) print("the private key is encrypted in " + wallet_path(common));
     if (!options.token_file.empty())
-        write_text(options.token_file,
-                   wallet_token_of(*signer, options.name, nullptr) + '\n');
+        write_text(options.token_file, wallet_token_of(*signer, options.name, nullptr) + '\n');
 }
 
 void wallet_show(const Common& common) { show(open_wallet(common)->key(), common, true); }

@@ -61,9 +61,9 @@ struct Members {
     std::string wallet;              // its id or its name
     std::vector<std::string> roles;  // each ROLE or ROLE,…
     std::vector<std::string> more_roles;
-    bool none = false;               // take all roles away
-    std::string key_file;            // of the new key
-    std::string token_file;          // or its wallet token
+    bool none = false;                // take all roles away
+    std::string key_file;             // of the new key
+    std::string token_file;           // or its wallet token
     std::vector<std::string> params;  // NAME=VALUE
     std::optional<std::int64_t> from;
     std::optional<std::int64_t> law;

@@ -72,16 +72,16 @@ void disturbances(const ledger::Params& params) {
         if (gain != 1) note += fmt::format("  gains {:+.1f} %", 100 * (gain - 1));
         fmt::print("{:<28}{:>8.2f}{:>8.2f}{:>14}{:>8.2f}{:>13}{:>8.2f}  {}\n", scenario.name,
                    due_at(runs, 0), due, fmt::format("{:.2f}-{:.2f}", spread(0.1), spread(0.9)),
-                   seen(runs, 2 * life, 3 * life, params.interval_seconds),
-                   within(recovered(runs)), due_at(runs, kWatched), note);
+                   seen(runs, 2 * life, 3 * life, params.interval_seconds), within(recovered(runs)),
+                   due_at(runs, kWatched), note);
     }
 }
 
 /// What other parameters would change.
 void parameters() {
-    fmt::print("\n{:<20}{:>8}{:>8}{:>9}{:>9}{:>9}{:>9}{:>8}{:>8}{:>8} | {}\n",
-               "half-life, gap_max", "steady", "spread", "x10", "/10", "of half", "of 1/10",
-               "stamps", "night", "10 min", "30 s: level, on floor, s/block, final");
+    fmt::print("\n{:<20}{:>8}{:>8}{:>9}{:>9}{:>9}{:>9}{:>8}{:>8}{:>8} | {}\n", "half-life, gap_max",
+               "steady", "spread", "x10", "/10", "of half", "of 1/10", "stamps", "night", "10 min",
+               "30 s: level, on floor, s/block, final");
     for (const std::int64_t half_life : {300, 100})
         for (const std::int64_t gap_max : {12, 6, 4, 3, 2}) {
             const auto params = founding_params(half_life, gap_max);
@@ -100,9 +100,8 @@ void parameters() {
                        seen(steady, 0, kWatched, params.interval_seconds),
                        // between the tenth and the ninetieth of a hundred lie 2.56 deviations
                        100 * (quantile(steady, 0.9, last) - quantile(steady, 0.1, last)) / 2.563,
-                       within(recovered(run(Which::tenfold))),
-                       within(recovered(run(Which::tenth))), gain(Which::hopper),
-                       gain(Which::small_hopper), gain(Which::liars),
+                       within(recovered(run(Which::tenfold))), within(recovered(run(Which::tenth))),
+                       gain(Which::hopper), gain(Which::small_hopper), gain(Which::liars),
                        median(run(Which::heartbeat), end), median(run(Which::seldom), end),
                        median(day, end),
                        100 * median(day, [](const Course& course) { return course.on_floor; }),

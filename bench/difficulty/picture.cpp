@@ -60,8 +60,7 @@ std::string curve(const Field& field, const std::vector<double>& values, double 
     for (std::size_t i = 0; i < values.size(); ++i) {
         const double x = static_cast<double>(i) * x_step;
         if (x > field.x_most) break;
-        path += fmt::format("{}{:.1f} {:.1f}", i == 0 ? "M" : "L", field.x(x),
-                            field.y(values[i]));
+        path += fmt::format("{}{:.1f} {:.1f}", i == 0 ? "M" : "L", field.x(x), field.y(values[i]));
     }
     const auto beside = values.at(static_cast<std::size_t>(name_at / x_step));
     return fmt::format("<path d=\"{}\" fill=\"none\" stroke=\"{}\" stroke-width=\"2\"/>\n", path,
@@ -69,7 +68,7 @@ std::string curve(const Field& field, const std::vector<double>& values, double 
            words(field.x(name_at) + 4, field.y(beside) + shift, "start", name, colour);
 }
 
-std::vector<double> medians(const std::vector<Course>& runs, std::vector<double> Course::* row,
+std::vector<double> medians(const std::vector<Course>& runs, std::vector<double> Course::*row,
                             std::size_t every) {
     std::vector<double> out;
     for (std::size_t i = 0; i < (runs.front().*row).size(); i += every)

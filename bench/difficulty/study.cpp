@@ -21,7 +21,8 @@ double seconds(std::int64_t microseconds) {
 }
 
 void mine_until(Pace& chain, const std::vector<Miners>& miners, std::int64_t until) {
-    while (chain.mine(miners, until)) {}
+    while (chain.mine(miners, until)) {
+    }
 }
 
 /// Comes below one difficulty and leaves above another, in percent of where the faithful alone
@@ -123,20 +124,22 @@ const std::vector<Scenario>& scenarios() {
         {"hash rate /10", nothing, {{kRate / 10}}},
         {"hash rate /100", nothing, {{kRate / 100}}},
         {"hopper of half, gone",
-         [](Pace& p, Chance&, Course& c) { hop(p, {kRate, 110, 180}, c); },
+         [](Pace& p, Chance&, Course& c) {
+             hop(p, {kRate, 110, 180}, c);
+         },
          steady},
         {"hopper of a tenth, gone",
-         [](Pace& p, Chance&, Course& c) { hop(p, {kRate / 9, 100, 100}, c); },
+         [](Pace& p, Chance&, Course& c) {
+             hop(p, {kRate / 9, 100, 100}, c);
+         },
          steady},
         {"a third stamps +60 s", [](Pace& p, Chance&, Course& c) { lie(p, c); }, kLiars},
         {"16 idle hours", [](Pace& p, Chance&, Course&) { rest(p, 16); }, steady},
         {"weekend off", [](Pace& p, Chance&, Course&) { rest(p, 62); }, steady},
         {"a transaction every 30 s",
-         [](Pace& p, Chance& chance, Course& c) { trickle(p, chance, c, 30); },
-         steady},
+         [](Pace& p, Chance& chance, Course& c) { trickle(p, chance, c, 30); }, steady},
         {"a transaction every 10 min",
-         [](Pace& p, Chance& chance, Course& c) { trickle(p, chance, c, 600); },
-         steady},
+         [](Pace& p, Chance& chance, Course& c) { trickle(p, chance, c, 600); }, steady},
         {"16 h, a block every 10 min", [](Pace& p, Chance&, Course& c) { heartbeat(p, c); },
          steady}};
     return all;

@@ -38,8 +38,8 @@ struct Doors {
         view = std::get<engine::Show>(effects.back()).view;
     }
     Response get(const std::string& path, const std::string& method = "GET") {
-        auto answer = respond({method, path, "", "", "127.0.0.1", "127.0.0.1:1", true}, *view,
-                              vitals);
+        auto answer =
+            respond({method, path, "", "", "127.0.0.1", "127.0.0.1:1", true}, *view, vitals);
         EXPECT_TRUE(std::holds_alternative<Response>(answer)) << path;
         return std::get<Response>(answer);
     }
@@ -50,9 +50,9 @@ struct Doors {
 TEST(Respond, a_function_is_found_in_a_block_that_carries_votes_too) {
     ledger::TestNetwork net;
     while (net.chain->tip()->height().value < 4) ASSERT_TRUE(net.mine({}).has_value());
-    const auto link = net.mine(
-        {net.vote("founder", *net.chain->tip()),
-         net.function_entry(ledger::TestNetwork::note_payload(2, false), 5)});
+    const auto link =
+        net.mine({net.vote("founder", *net.chain->tip()),
+                  net.function_entry(ledger::TestNetwork::note_payload(2, false), 5)});
     ASSERT_EQ((*link)->receipts.size(), 2U);
     const auto found = function_document(**link, "note", 2);
     ASSERT_TRUE(found.has_value());
@@ -95,8 +95,8 @@ TEST(Respond, proofs_are_handed_out_for_records_absences_and_transactions) {
     Doors doors;
     const auto entry = doors.view->tip->receipts.at(0).id.hex();
     const auto checked = [&](const std::string& path, const std::string& query = "") {
-        const auto answer = std::get<Response>(respond(
-            {"GET", path, query, "", "127.0.0.1", "h", true}, *doors.view, doors.vitals));
+        const auto answer = std::get<Response>(
+            respond({"GET", path, query, "", "127.0.0.1", "h", true}, *doors.view, doors.vitals));
         EXPECT_EQ(answer.status, 200) << path << query;
         auto& bob = doors.net.signer("bob");
         const auto token = jose::sign_token(
@@ -113,12 +113,15 @@ TEST(Respond, proofs_are_handed_out_for_records_absences_and_transactions) {
     EXPECT_EQ(std::get<Record>(checked("/v1/proofs/notes/k", "at=final").what).text, std::nullopt);
     EXPECT_EQ(std::get<ledger::ReceiptProof>(checked("/v1/proofs/" + entry).what).line,
               ledger::line(doors.view->tip->receipts.at(0)));
-    for (const auto& [path, query, status] :
-         std::vector<std::tuple<std::string, std::string, int>>{
-             {"/v1/proofs/notes/k", "at=4", 404}, {"/v1/proofs/notes/k", "at=x", 400},
-             {"/v1/proofs/notes/k", "at=-1", 400}, {"/v1/proofs/notes/k", "at=", 400},
-             {"/v1/proofs/No/k", "", 404}, {"/v1/proofs/abc", "", 400},
-             {"/v1/proofs/" + std::string(64, '0'), "", 404}, {"/v1/proofs", "", 404}})
+    for (const auto& [path, query, status] : std::vector<std::tuple<std::string, std::string, int>>{
+             {"/v1/proofs/notes/k", "at=4", 404},
+             {"/v1/proofs/notes/k", "at=x", 400},
+             {"/v1/proofs/notes/k", "at=-1", 400},
+             {"/v1/proofs/notes/k", "at=", 400},
+             {"/v1/proofs/No/k", "", 404},
+             {"/v1/proofs/abc", "", 400},
+             {"/v1/proofs/" + std::string(64, '0'), "", 404},
+             {"/v1/proofs", "", 404}})
         EXPECT_EQ(std::get<Response>(respond({"GET", path, query, "", "127.0.0.1", "h", true},
                                              *doors.view, doors.vitals))
                       .status,
@@ -166,8 +169,8 @@ TEST(Respond, a_transaction_is_final_with_its_block) {
     Doors doors;
     const auto entry = doors.view->tip->receipts.at(0).id.hex();
     const auto is_final = [&](const engine::View& view) {
-        const auto answer = respond(
-            {"GET", "/v1/transactions/" + entry, "", "", "127.0.0.1", "h", true}, view, {});
+        const auto answer =
+            respond({"GET", "/v1/transactions/" + entry, "", "", "127.0.0.1", "h", true}, view, {});
         return *base::parse_json(std::get<Response>(answer).body)->find("final");
     };
     EXPECT_EQ(is_final(*doors.view), Json{false});
@@ -183,9 +186,8 @@ TEST(Respond, a_wallet_is_found_by_the_key_that_speaks_for_it_now) {
     const auto bob = base::text(doors.net.key("bob").id());
     const auto dave = base::text(doors.net.key("dave").id());
     EXPECT_EQ(doors.get("/v1/wallets/" + dave).status, 404);
-    const auto action = Json::object({{"action", "set_key"},
-                                      {"token", doors.net.wallet_token("dave", true)},
-                                      {"wallet", bob}});
+    const auto action = Json::object(
+        {{"action", "set_key"}, {"token", doors.net.wallet_token("dave", true)}, {"wallet", bob}});
     ASSERT_TRUE(doors.net.mine({doors.net.tx("bob", 2, {action})}).has_value());
     doors.restore(*doors.net.chain->tip());
     const auto answer = base::parse_json(doors.get("/v1/wallets/" + dave).body);
@@ -352,8 +354,7 @@ TEST(Tracker, lists_the_node_first_and_others_within_bounds) {
     tracker.allow({hash});
     const auto ask = [&](const std::string& query, const std::string& client = "10.0.0.1",
                          std::int64_t now = 0) {
-        return base::parse_bencode(
-            tracker.announce({query, client, "127.0.0.1", 6881, {now}}));
+        return base::parse_bencode(tracker.announce({query, client, "127.0.0.1", 6881, {now}}));
     };
     const std::string good = "info_hash=hhhhhhhhhhhhhhhhhhhh&peer_id=pppppppppppppppppppp&port=";
     EXPECT_EQ(*ask(good + "5000")->find("peers")->bytes(), std::string("\x7F\0\0\1\x1A\xE1", 6));

@@ -92,8 +92,8 @@ std::optional<Json> failure_document(const ledger::Link& before, std::string_vie
     if (line == 0) return failure;
     const auto text = lang::line_of(*function->find("source")->string(), line);
     failure.set("line", line);
-    failure.set("source", std::string{text.substr(std::min(text.find_first_not_of(" \t"),
-                                                           text.size()))});
+    failure.set("source",
+                std::string{text.substr(std::min(text.find_first_not_of(" \t"), text.size()))});
     return failure;
 }
 

@@ -178,8 +178,8 @@ Json history_document(const ledger::Link& tip, const ledger::RecordKey& key, bas
         const auto here = link->state.get(key);
         const auto before = link->parent == nullptr ? std::nullopt : link->parent->state.get(key);
         if (here == before) continue;
-        auto version = Json::object(
-            {{"height", link->height().value}, {"iat", link->header().iat.seconds}});
+        auto version =
+            Json::object({{"height", link->height().value}, {"iat", link->header().iat.seconds}});
         if (here) version.set("value", *base::parse_json(*here));
         versions.push_back(std::move(version));
     }

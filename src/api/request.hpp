@@ -17,9 +17,9 @@ struct Request {
     std::string path;    // percent-encoded as sent, without the query
     std::string query;   // after the '?', percent-encoded
     std::string body;
-    std::string client;  // the peer's numeric address, without port
-    std::string host;    // the Host header: the address at which the request arrived
-    bool loopback = false;  // the client is on this machine
+    std::string client;              // the peer's numeric address, without port
+    std::string host;                // the Host header: the address at which the request arrived
+    bool loopback = false;           // the client is on this machine
     std::string if_none_match = {};  // that header, as sent
 };
 

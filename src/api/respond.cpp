@@ -125,8 +125,7 @@ Response get_function(const std::string& which, const engine::View& view) {
     return found ? document(*found) : not_found("no such function");
 }
 
-std::variant<Response, Command> post(const std::vector<std::string>& path,
-                                     const Request& request) {
+std::variant<Response, Command> post(const std::vector<std::string>& path, const Request& request) {
     if (path[1] == "tokens" && path.size() == 2) {
         std::string token = request.body;
         if (token.ends_with('\n')) token.pop_back();
@@ -141,8 +140,7 @@ std::variant<Response, Command> post(const std::vector<std::string>& path,
         return refused({Fault::payload_members, "from and to"});
     const auto* from = json->find("from")->integer();
     const auto* to = json->find("to")->integer();
-    if (from == nullptr || to == nullptr)
-        return refused({Fault::payload_value, "from and to"});
+    if (from == nullptr || to == nullptr) return refused({Fault::payload_value, "from and to"});
     return Command{ExportBlocks{{*from}, {*to}}};
 }
 

@@ -129,9 +129,8 @@ Json status_document(const engine::View& view, const Vitals& vitals) {
     const auto sentences = advice(view, vitals);
     Json::Array peers;
     for (const auto& peer : vitals.peers)
-        peers.push_back(Json::object({{"address", peer.address},
-                                      {"node", peer.node},
-                                      {"outgoing", peer.outgoing}}));
+        peers.push_back(Json::object(
+            {{"address", peer.address}, {"node", peer.node}, {"outgoing", peer.outgoing}}));
     Json::Array torrents;
     for (const auto& torrent : vitals.torrents) torrents.push_back(torrent_document(torrent));
     Json::Array downloads;
@@ -142,36 +141,35 @@ Json status_document(const engine::View& view, const Vitals& vitals) {
                                           {"peers", done.peers}}));
     Json::Array files;
     for (const auto& file : view.files) files.push_back(file_document(file));
-    auto document = Json::object(
-        {{"advice", Json::Array(sentences.begin(), sentences.end())},
-         {"api_port", vitals.api_port},
-         {"attempts", vitals.attempts},
-         {"attempts_per_second", vitals.attempts_per_second},
-         {"best_peer_height", view.best_peer_height.value},
-         {"clock_lag", clock_lag(view)},
-         {"difficulty", view.tip->header().difficulty},
-         {"difficulty_min", view.tip->params().difficulty_min},
-         {"disk_free", vitals.disk_free},
-         {"downloads", std::move(downloads)},
-         {"fetching", view.fetching},
-         {"finality", finality_document(view)},
-         {"files", std::move(files)},
-         {"greeted", static_cast<std::int64_t>(view.peers)},
-         {"head", view.tip->id().hex()},
-         {"head_age", view.now.seconds - view.tip->header().iat.seconds},
-         {"height", view.tip->height().value},
-         {"may_mine", view.may_mine},
-         {"mining", view.mining},
-         {"name", ledger::network_name(*view.genesis)},
-         {"network", view.genesis->id().hex()},
-         {"peers", std::move(peers)},
-         {"started", vitals.started.seconds},
-         {"state_root", base::hex(view.tip->state.state_root())},
-         {"swarm_port", vitals.swarm_port},
-         {"torrents", std::move(torrents)},
-         {"version", vitals.version},
-         {"waiting", static_cast<std::int64_t>(view.waiting_count)},
-         {"wallet", vitals.wallet}});
+    auto document = Json::object({{"advice", Json::Array(sentences.begin(), sentences.end())},
+                                  {"api_port", vitals.api_port},
+                                  {"attempts", vitals.attempts},
+                                  {"attempts_per_second", vitals.attempts_per_second},
+                                  {"best_peer_height", view.best_peer_height.value},
+                                  {"clock_lag", clock_lag(view)},
+                                  {"difficulty", view.tip->header().difficulty},
+                                  {"difficulty_min", view.tip->params().difficulty_min},
+                                  {"disk_free", vitals.disk_free},
+                                  {"downloads", std::move(downloads)},
+                                  {"fetching", view.fetching},
+                                  {"finality", finality_document(view)},
+                                  {"files", std::move(files)},
+                                  {"greeted", static_cast<std::int64_t>(view.peers)},
+                                  {"head", view.tip->id().hex()},
+                                  {"head_age", view.now.seconds - view.tip->header().iat.seconds},
+                                  {"height", view.tip->height().value},
+                                  {"may_mine", view.may_mine},
+                                  {"mining", view.mining},
+                                  {"name", ledger::network_name(*view.genesis)},
+                                  {"network", view.genesis->id().hex()},
+                                  {"peers", std::move(peers)},
+                                  {"started", vitals.started.seconds},
+                                  {"state_root", base::hex(view.tip->state.state_root())},
+                                  {"swarm_port", vitals.swarm_port},
+                                  {"torrents", std::move(torrents)},
+                                  {"version", vitals.version},
+                                  {"waiting", static_cast<std::int64_t>(view.waiting_count)},
+                                  {"wallet", vitals.wallet}});
     if (!view.last_refusal.empty()) {
         auto last = rule_document(view.last_refusal.front().why);
         last.set("age", view.now.seconds - view.last_refusal.front().when.seconds);

@@ -68,7 +68,11 @@ TEST(Advice, names_each_ailment_alone) {
         {"behind", [](Well& w) { w.view.best_peer_height.value += 5; }, "catching up: block "},
         {"wallet", [](Well& w) { w.vitals.wallet = "someone"; }, "an admin must admit it"},
         {"split", [](Well& w) { w.view.split = true; }, "chain choose"},
-        {"crime", [](Well& w) { w.view.crimes.push_back({"a", "b"}); }, "submit `evidence`"},
+        {"crime",
+         [](Well& w) {
+             w.view.crimes.push_back({"a", "b"});
+         },
+         "submit `evidence`"},
         {"law",
          [](Well& w) {
              auto other = std::make_shared<ledger::Link>();

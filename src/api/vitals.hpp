@@ -17,12 +17,12 @@ struct PeerVitals {
 
 struct TorrentVitals {
     std::string name;
-    std::string id;  // hex info-hash
-    int version = 2;  // 1: the twin for old clients
-    std::int64_t done = 0;   // bytes
-    std::int64_t total = 0;  // bytes; 0 before the metadata is there
-    std::int64_t down = 0;   // bytes per second
-    std::int64_t up = 0;     // bytes per second
+    std::string id;               // hex info-hash
+    int version = 2;              // 1: the twin for old clients
+    std::int64_t done = 0;        // bytes
+    std::int64_t total = 0;       // bytes; 0 before the metadata is there
+    std::int64_t down = 0;        // bytes per second
+    std::int64_t up = 0;          // bytes per second
     std::int64_t downloaded = 0;  // bytes of payload from other processes
     std::int64_t uploaded = 0;
     std::int64_t peers = 0;

@@ -38,11 +38,40 @@ TEST(Bencode, keeps_the_ends_of_64_bits) {
 }
 
 TEST(Bencode, refuses_a_second_spelling_and_what_is_broken) {
-    for (const std::string text :
-         {"", "i", "ie", "i-0e", "i00e", "i01e", "i-01e", "i+1e", "i 1e", "i1", "i1.0e",
-          "i9223372036854775808e", "i-9223372036854775809e", "i99999999999999999999999e", "3:ab",
-          "01:a", "-1:a", ":", "1", "1:", "l", "li1e", "d", "di1ei2ee", "d1:ai1e1:ai2ee",
-          "d1:bi1e1:ai2ee", "d1:a", "d1:ae", "i1ei2e", "i1e ", " i1e", "le0", "x", "e"}) {
+    for (const std::string text : {"",
+                                   "i",
+                                   "ie",
+                                   "i-0e",
+                                   "i00e",
+                                   "i01e",
+                                   "i-01e",
+                                   "i+1e",
+                                   "i 1e",
+                                   "i1",
+                                   "i1.0e",
+                                   "i9223372036854775808e",
+                                   "i-9223372036854775809e",
+                                   "i99999999999999999999999e",
+                                   "3:ab",
+                                   "01:a",
+                                   "-1:a",
+                                   ":",
+                                   "1",
+                                   "1:",
+                                   "l",
+                                   "li1e",
+                                   "d",
+                                   "di1ei2ee",
+                                   "d1:ai1e1:ai2ee",
+                                   "d1:bi1e1:ai2ee",
+                                   "d1:a",
+                                   "d1:ae",
+                                   "i1ei2e",
+                                   "i1e ",
+                                   " i1e",
+                                   "le0",
+                                   "x",
+                                   "e"}) {
         const auto value = base::parse_bencode(text);
         ASSERT_FALSE(value) << text;
         EXPECT_EQ(value.fault(), Fault::bad_bencode) << text;
@@ -55,9 +84,13 @@ TEST(Bencode, refuses_a_length_beyond_its_text) {
 }
 
 TEST(Bencode, compares_keys_as_unsigned_bytes) {
-    EXPECT_TRUE(base::parse_bencode("d1:a0:1:\xff" "0:e"));
-    EXPECT_FALSE(base::parse_bencode("d1:\xff" "0:1:a0:e"));
-    EXPECT_TRUE(base::parse_bencode(std::string("d0:0:1:\0" "0:e", 11)));
+    EXPECT_TRUE(base::parse_bencode("d1:a0:1:\xff"
+                                    "0:e"));
+    EXPECT_FALSE(base::parse_bencode("d1:\xff"
+                                     "0:1:a0:e"));
+    EXPECT_TRUE(base::parse_bencode(std::string("d0:0:1:\0"
+                                                "0:e",
+                                                11)));
 }
 
 TEST(Bencode, is_bounded_in_depth_and_number_of_values) {
@@ -81,10 +114,8 @@ TEST(Bencode, is_bounded_in_depth_and_number_of_values) {
 
 Bencode any_value(std::mt19937& random, int depth) {
     switch (random() % (depth > 3 ? 2 : 4)) {
-        case 0:
-            return static_cast<std::int64_t>((std::uint64_t{random()} << 32U) | random());
-        case 1:
-            return std::string(random() % 12, static_cast<char>(random()));
+        case 0: return static_cast<std::int64_t>((std::uint64_t{random()} << 32U) | random());
+        case 1: return std::string(random() % 12, static_cast<char>(random()));
         case 2: {
             Bencode::List list;
             for (auto n = random() % 4; n > 0; --n) list.push_back(any_value(random, depth + 1));

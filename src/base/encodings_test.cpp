@@ -41,8 +41,7 @@ TEST(Hash, reads_64_lower_case_digits_and_nothing_else) {
     for (const auto& bad : {std::string(63, 'a'), std::string(64, 'A'), std::string(64, 'g')})
         EXPECT_EQ(hash_from_hex(bad).fault(), Fault::bad_hex);
     EXPECT_EQ(hash_from_bytes("short").fault(), Fault::bad_hex);
-    EXPECT_EQ(hex(sha256("")),
-              "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
+    EXPECT_EQ(hex(sha256("")), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
     EXPECT_EQ(hex(view(sha1(""))), "da39a3ee5e6b4b0d3255bfef95601890afd80709");
 }
 

@@ -34,11 +34,9 @@ constexpr std::array kRules{
          true},
     Rule{payload_value, "2.06", "payload_value", "Invalid token: a member's value", true},
     Rule{weak_key, "2.07", "weak_key", "the RSA key is not acceptable", true},
-    Rule{unknown_key, "2.08", "unknown_key", "kid names no key that this network has seen",
-         kLater},
+    Rule{unknown_key, "2.08", "unknown_key", "kid names no key that this network has seen", kLater},
     Rule{bad_signature, "2.09", "bad_signature", "Failed to verify the JWT signature.", true},
-    Rule{no_possession, "2.10", "no_possession", "a wallet token is signed by the key in it",
-         true},
+    Rule{no_possession, "2.10", "no_possession", "a wallet token is signed by the key in it", true},
     Rule{bad_jwe, "2.11", "bad_jwe", "not an encrypted key file of this profile", true},
     Rule{wrong_passphrase, "2.12", "wrong_passphrase", "the passphrase does not open this file",
          true},
@@ -124,11 +122,13 @@ constexpr std::array kRules{
 };
 
 static_assert(kRules.size() == static_cast<std::size_t>(end_));
-static_assert([] {
-    for (std::size_t i = 0; i < kRules.size(); ++i)
-        if (kRules.at(i).fault != static_cast<Fault>(i)) return false;
-    return true;
-}(), "the table stands in the order of the enum");
+static_assert(
+    [] {
+        for (std::size_t i = 0; i < kRules.size(); ++i)
+            if (kRules.at(i).fault != static_cast<Fault>(i)) return false;
+        return true;
+    }(),
+    "the table stands in the order of the enum");
 
 }  // namespace
 

@@ -35,9 +35,7 @@ std::size_t sequence(std::string_view text) {
 }
 
 /// Printable ASCII that means itself inside a string.
-bool is_plain(char c) {
-    return static_cast<signed char>(c) >= 0x20 && c != '"' && c != '\\';
-}
+bool is_plain(char c) { return static_cast<signed char>(c) >= 0x20 && c != '"' && c != '\\'; }
 
 /// As `sequence`, but 0 for ASCII.
 std::size_t wide(std::string_view text) {

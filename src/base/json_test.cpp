@@ -62,9 +62,8 @@ TEST(Json, writes_what_rfc_8785_writes) {
         " { \"b\" : [ 1 , -2, true, false, null, {} , [] ], \"a\":\"\\u20ac\\/\\ud83d\\ude00\","
         "\"B\":\"\\b\\f\\n\\r\\t\\u000f\\\"\\\\\"}");
     ASSERT_TRUE(value.has_value());
-    EXPECT_EQ(write_json(*value),
-              "{\"B\":\"\\b\\f\\n\\r\\t\\u000f\\\"\\\\\",\"a\":\"€/😀\","
-              "\"b\":[1,-2,true,false,null,{},[]]}");
+    EXPECT_EQ(write_json(*value), "{\"B\":\"\\b\\f\\n\\r\\t\\u000f\\\"\\\\\",\"a\":\"€/😀\","
+                                  "\"b\":[1,-2,true,false,null,{},[]]}");
     EXPECT_EQ(*parse_json(write_json(*value)), *value);
     EXPECT_EQ(write_json(*parse_json("9007199254740991")), "9007199254740991");
 }

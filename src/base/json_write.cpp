@@ -34,8 +34,8 @@ void quote(std::string& out, std::string_view text) {
         run = at + 1;
         const auto byte = static_cast<unsigned char>(text[at]);
         if (letter == 'u') {
-            const std::array<char, 6> unit{'\\', 'u', '0', '0', kDigits[byte >> 4U],
-                                           kDigits[byte & 15U]};
+            const std::array<char, 6> unit{
+                '\\', 'u', '0', '0', kDigits[byte >> 4U], kDigits[byte & 15U]};
             out.append(unit.data(), unit.size());
         } else {
             out += '\\';

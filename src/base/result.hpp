@@ -29,7 +29,7 @@ class [[nodiscard]] Result : public std::expected<T, E> {
   public:
     using std::expected<T, E>::expected;
     constexpr Result(Fault fault) : std::expected<T, E>{std::unexpected<E>{E{fault}}} {}  // NOLINT
-    constexpr Result(Refusal refusal)  // NOLINT
+    constexpr Result(Refusal refusal)                                                     // NOLINT
         requires std::same_as<E, Refusal>
         : std::expected<T, E>{std::unexpected<E>{std::move(refusal)}} {}
     [[nodiscard]] constexpr Fault fault() const { return fault_of(this->error()); }

@@ -97,11 +97,11 @@ std::int64_t length_v1(const Bencode& info, std::int64_t piece) {
 Bencode info_v2(std::string_view name, std::uint64_t bytes, const Hash& root) {
     const Bencode::Dict file{{"length", static_cast<std::int64_t>(bytes)},
                              {"pieces root", view(root)}};
-    return Bencode{Bencode::Dict{
-        {"file tree", Bencode::Dict{{std::string{name}, Bencode::Dict{{"", file}}}}},
-        {"meta version", 2},
-        {"name", name},
-        {"piece length", piece_length(bytes)}}};
+    return Bencode{
+        Bencode::Dict{{"file tree", Bencode::Dict{{std::string{name}, Bencode::Dict{{"", file}}}}},
+                      {"meta version", 2},
+                      {"name", name},
+                      {"piece length", piece_length(bytes)}}};
 }
 
 /// Takes a subtree into the full ones, as adding one to a binary number carries.

@@ -113,10 +113,9 @@ TEST(Torrent, of_others_is_read_when_it_has_one_file) {
 }
 
 TEST(Torrent, may_not_name_what_lies_outside_its_folder) {
-    for (const auto& name :
-         {std::string{}, std::string{"."}, std::string{".."}, std::string{"/etc/passwd"},
-          std::string{"a/b"}, std::string{"..\\a"}, std::string("a\0b", 3), std::string(256, 'a'),
-          std::string{"\xff"}}) {
+    for (const auto& name : {std::string{}, std::string{"."}, std::string{".."},
+                             std::string{"/etc/passwd"}, std::string{"a/b"}, std::string{"..\\a"},
+                             std::string("a\0b", 3), std::string(256, 'a'), std::string{"\xff"}}) {
         EXPECT_EQ(fault_of(v1_info(name)), Fault::bad_torrent) << name;
         EXPECT_EQ(fault_of(v2_info(name, {{name, file_of(3)}})), Fault::bad_torrent) << name;
     }

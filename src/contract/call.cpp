@@ -62,8 +62,9 @@ Outcome run(const Function& function, const Call& call, const RecordView& before
 
 Outcome call(const Function& function, const Call& call, const RecordView& before) {
     return run(function, call, before,
-               [](oisc::Memory<Word>& memory, std::int64_t entry, std::int64_t& gas,
-                  World& world) { return oisc::run(memory, entry, gas, world); });
+               [](oisc::Memory<Word>& memory, std::int64_t entry, std::int64_t& gas, World& world) {
+                   return oisc::run(memory, entry, gas, world);
+               });
 }
 
 Outcome call(const Function& function, const Call& call, const RecordView& before,

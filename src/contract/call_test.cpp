@@ -16,8 +16,7 @@ TEST(Call, leaves_no_trace_unless_it_ends_well) {
     EXPECT_EQ(good.status, Status::applied);
     EXPECT_EQ(good.diff, (RecordDiff{{{"notes", "k"}, R"("v")"}}));
     EXPECT_EQ(good.events, (std::vector<Event>{{0, "t", Json{"d"}}}));
-    EXPECT_EQ(run({{"things", X}, {"a", DEL}}).diff,
-              (RecordDiff{{{"things", "a"}, std::nullopt}}));
+    EXPECT_EQ(run({{"things", X}, {"a", DEL}}).diff, (RecordDiff{{{"things", "a"}, std::nullopt}}));
     for (const auto& end : {Move{"no", FAIL}, Move{1, ARGS}}) {
         const auto failed = run(writes + Moves{end});
         EXPECT_NE(failed.status, Status::applied);
@@ -28,19 +27,19 @@ TEST(Call, leaves_no_trace_unless_it_ends_well) {
 }
 
 TEST(Call, costs_exactly_its_gas) {
-    const Moves all{{ARGS, X},      {"id", FIELD}, {R, STK},    {"notes", X}, {STK, Y},
-                    {"v", PUT},     {"k", HAS},    {"k", GET},  {"k", DEL},   {NEW, X},
-                    {"n", Y},       {"v", SET},    {R, SAME},     {"a", X},     {"b", CAT},
-                    {Json{5}, INT}, {R, MKINT},    {"r", ROLE}, {7, X},       {2, MUL},
-                    {2, DIV},       {2, MOD},      {2, LT},     {2, ADD},     {2, SUB},
-                    {2, EQ},        {2, AND},      {2, OR},     {2, XOR},     {2, SHL},
-                    {2, SHR},       {1, MKBOOL},   {R, BOOL},   {LIST, X},    {"i", PUSH},
-                    {R, X},         {0, ITEM},     {R, LEN},    {ARGS, TEXT}, {R, SHA256},
-                    {"abc", X},     {1, Y},        {2, SLICE},  {"t", X},     {"d", EMIT}};
-    std::set<std::int64_t> used{static_cast<std::int64_t>(MEM), static_cast<std::int64_t>(PTR),
-                                static_cast<std::int64_t>(CALLER),
-                                static_cast<std::int64_t>(HEIGHT), static_cast<std::int64_t>(TIME),
-                                static_cast<std::int64_t>(JMP), static_cast<std::int64_t>(FAIL)};
+    const Moves all{
+        {ARGS, X},  {"id", FIELD},  {R, STK},   {"notes", X}, {STK, Y},    {"v", PUT}, {"k", HAS},
+        {"k", GET}, {"k", DEL},     {NEW, X},   {"n", Y},     {"v", SET},  {R, SAME},  {"a", X},
+        {"b", CAT}, {Json{5}, INT}, {R, MKINT}, {"r", ROLE},  {7, X},      {2, MUL},   {2, DIV},
+        {2, MOD},   {2, LT},        {2, ADD},   {2, SUB},     {2, EQ},     {2, AND},   {2, OR},
+        {2, XOR},   {2, SHL},       {2, SHR},   {1, MKBOOL},  {R, BOOL},   {LIST, X},  {"i", PUSH},
+        {R, X},     {0, ITEM},      {R, LEN},   {ARGS, TEXT}, {R, SHA256}, {"abc", X}, {1, Y},
+        {2, SLICE}, {"t", X},       {"d", EMIT}};
+    std::set<std::int64_t> used{
+        static_cast<std::int64_t>(MEM),    static_cast<std::int64_t>(PTR),
+        static_cast<std::int64_t>(CALLER), static_cast<std::int64_t>(HEIGHT),
+        static_cast<std::int64_t>(TIME),   static_cast<std::int64_t>(JMP),
+        static_cast<std::int64_t>(FAIL)};
     for (const auto& [from, to] : all) {
         used.insert(to);
         if (const auto* port = std::get_if<Port>(&from))
@@ -98,8 +97,8 @@ TEST(Call, keeps_and_tells_nothing_deeper_than_24) {
     for (const int depth : {24, 25}) {
         Json deep{1};
         for (int i = 0; i < depth; ++i) deep = Json::Array{deep};
-        for (const auto& moves : {Moves{{"notes", X}, {"k", Y}, {deep, PUT}},
-                                  Moves{{"t", X}, {deep, EMIT}}}) {
+        for (const auto& moves :
+             {Moves{{"notes", X}, {"k", Y}, {deep, PUT}}, Moves{{"t", X}, {deep, EMIT}}}) {
             const auto outcome = run(moves);
             EXPECT_EQ(outcome.status, depth == 24 ? Status::applied : Status::trapped);
             EXPECT_EQ(outcome.trap.contains("deeper than 24"), depth == 25) << outcome.trap;

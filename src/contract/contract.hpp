@@ -84,8 +84,8 @@ struct Call {
     const base::Json* action = nullptr;  // with the member "action"; arguments already checked
     base::WalletId caller;
     std::span<const std::string> roles;
-    base::Height height;  // of the block that is being executed
-    base::Time time;      // its iat
+    base::Height height;   // of the block that is being executed
+    base::Time time;       // its iat
     std::int64_t gas = 0;  // at most this much
 };
 

@@ -80,10 +80,10 @@ TEST(Function, is_refused_with_the_member) {
         {"params", Json::object({{"type", "string"}}), Fault::bad_schema,
          "arguments are an object"},
         {"params",
-         Json::object({{"type", "object"},
-                       {"additionalProperties", false},
-                       {"properties",
-                        Json::object({{"action", Json::object({{"type", "string"}})}})}}),
+         Json::object(
+             {{"type", "object"},
+              {"additionalProperties", false},
+              {"properties", Json::object({{"action", Json::object({{"type", "string"}})}})}}),
          Fault::bad_schema, "/properties/action: this member names the function"},
         {"image", 5, Fault::payload_value, "image"},
         {"image", "====", Fault::bad_image, "base64url"},
@@ -130,8 +130,7 @@ TEST(Function, may_not_touch_what_the_law_keeps) {
 TEST(Function, checks_arguments_without_the_member_action) {
     const auto function = parse_function(payload(), Limits{});
     ASSERT_TRUE(function.has_value());
-    EXPECT_TRUE(
-        check_arguments(*function, Json::object({{"action", "store_it"}, {"id", "abc"}})));
+    EXPECT_TRUE(check_arguments(*function, Json::object({{"action", "store_it"}, {"id", "abc"}})));
     const auto longer =
         check_arguments(*function, Json::object({{"action", "store_it"}, {"id", "abcd"}}));
     EXPECT_EQ(longer.fault(), Fault::bad_arguments);

@@ -28,37 +28,21 @@ void expect_traps(const PortCases& cases) {
 
 }  // namespace
 
-TEST(Ports, give_what_the_table_says) {
-    expect_shown(ports_give(std::string(43, 'A')));
-}
+TEST(Ports, give_what_the_table_says) { expect_shown(ports_give(std::string(43, 'A'))); }
 
-TEST(Ports, trap_rather_than_guess) {
-    expect_traps(ports_trap());
-}
+TEST(Ports, trap_rather_than_guess) { expect_traps(ports_trap()); }
 
-TEST(Numbers, give_what_the_table_says) {
-    expect_shown(numbers_give());
-}
+TEST(Numbers, give_what_the_table_says) { expect_shown(numbers_give()); }
 
-TEST(Numbers, trap_rather_than_guess) {
-    expect_traps(numbers_trap());
-}
+TEST(Numbers, trap_rather_than_guess) { expect_traps(numbers_trap()); }
 
-TEST(Values, give_what_the_table_says) {
-    expect_shown(values_give());
-}
+TEST(Values, give_what_the_table_says) { expect_shown(values_give()); }
 
-TEST(Values, trap_rather_than_guess) {
-    expect_traps(values_trap());
-}
+TEST(Values, trap_rather_than_guess) { expect_traps(values_trap()); }
 
-TEST(Records, give_what_the_table_says) {
-    expect_shown(records_give());
-}
+TEST(Records, give_what_the_table_says) { expect_shown(records_give()); }
 
-TEST(Records, trap_rather_than_guess) {
-    expect_traps(records_trap());
-}
+TEST(Records, trap_rather_than_guess) { expect_traps(records_trap()); }
 
 TEST(Ports, take_the_longest_key_and_message) {
     EXPECT_EQ(run(put_at("notes", kLongestKey)).diff.count({"notes", kLongestKey}), 1U);
@@ -66,9 +50,14 @@ TEST(Ports, take_the_longest_key_and_message) {
 }
 
 TEST(PortTable, is_the_one_in_the_specification) {
-    constexpr std::array<const char*, 8> kOf{
-        "",          "text v",            "text X",        "X, v", "X, v, text Y",
-        "written v", "written v, text X", "written record"};
+    constexpr std::array<const char*, 8> kOf{"",
+                                             "text v",
+                                             "text X",
+                                             "X, v",
+                                             "X, v, text Y",
+                                             "written v",
+                                             "written v, text X",
+                                             "written record"};
     std::vector<std::string> rows;
     for (const auto& row : port_table())
         rows.push_back("| " + std::to_string(static_cast<std::int64_t>(row.port)) + " | `" +
@@ -97,9 +86,9 @@ TEST(PortTable, finds_by_number_and_by_name_and_has_each_once) {
         EXPECT_EQ(row.price == 0, kFree.contains(row.port)) << row.name;
     }
     EXPECT_EQ(find_port("GOTO"), nullptr);
-    for (const std::int64_t number : {std::int64_t{0}, std::int64_t{1}, std::int64_t{-1},
-                                      std::int64_t{-3}, std::int64_t{-63}, std::int64_t{-64},
-                                      std::int64_t{-65}, kMin, kMax})
+    for (const std::int64_t number :
+         {std::int64_t{0}, std::int64_t{1}, std::int64_t{-1}, std::int64_t{-3}, std::int64_t{-63},
+          std::int64_t{-64}, std::int64_t{-65}, kMin, kMax})
         EXPECT_EQ(find_port(number), nullptr) << number;
 }
 

@@ -28,8 +28,7 @@ std::string json_pointer_step(std::string at, std::string_view name) {
 
 namespace {
 
-constexpr std::array<std::string_view, 5> kTypes{"array", "boolean", "integer", "object",
-                                                 "string"};
+constexpr std::array<std::string_view, 5> kTypes{"array", "boolean", "integer", "object", "string"};
 struct Keyword {
     std::string_view name;
     std::string_view type;  // the only one that it stands with; empty: all
@@ -129,8 +128,8 @@ base::Judged<Schema> Schema::parse(const Json& text) {
 
 Schema::Node Schema::compile(const Json& text) {
     Node node;
-    node.type = static_cast<Type>(std::ranges::find(kTypes, *text.find("type")->string()) -
-                                  kTypes.begin());
+    node.type =
+        static_cast<Type>(std::ranges::find(kTypes, *text.find("type")->string()) - kTypes.begin());
     for (const char* name : kLow)
         if (const Json* bound = text.find(name)) node.low = *bound->integer();
     for (const char* name : kHigh)

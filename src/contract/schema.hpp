@@ -35,9 +35,9 @@ class Schema {
         Type type = Type::object;
         std::int64_t low = std::numeric_limits<std::int64_t>::min();  // items, code points, number
         std::int64_t high = std::numeric_limits<std::int64_t>::max();
-        base::Json::Array only;     // one value at most
-        base::Json::Array allowed;  // any when empty
-        std::vector<Node> items;    // one at most
+        base::Json::Array only;            // one value at most
+        base::Json::Array allowed;         // any when empty
+        std::vector<Node> items;           // one at most
         std::vector<Property> properties;  // in the order of their names
     };
 

@@ -28,8 +28,8 @@ struct Place {
 
 std::string pointer(const Place& place) {
     if (place.above == nullptr) return {};
-    return json_pointer_step(pointer(*place.above), place.is_item ? std::to_string(place.index)
-                                                                  : std::string{place.name});
+    return json_pointer_step(pointer(*place.above),
+                             place.is_item ? std::to_string(place.index) : std::string{place.name});
 }
 
 Refusal wrong(const Place& place, std::string_view what) {
@@ -48,8 +48,7 @@ bool has_type(const Json& value, Type type) {
     return false;
 }
 
-constexpr std::array<std::string_view, 5> kWords{"array", "boolean", "integer", "object",
-                                                 "string"};
+constexpr std::array<std::string_view, 5> kWords{"array", "boolean", "integer", "object", "string"};
 
 /// The bounds hold for `n`: items, the number itself, or code points.
 base::Judged<void> check_bounds(const Node& node, std::int64_t n, const Place& place) {
@@ -65,8 +64,8 @@ base::Judged<void> check_value(const Node& node, const Json& value, const Place&
                                std::string_view aside);
 
 /// Members and properties are both in the order of their names: one walk along both.
-base::Judged<void> check_members(const Node& node, const Json::Object& members,
-                                 const Place& place, std::string_view aside) {
+base::Judged<void> check_members(const Node& node, const Json::Object& members, const Place& place,
+                                 std::string_view aside) {
     auto property = node.properties.begin();
     const auto skip_to = [&](std::string_view name) -> base::Judged<void> {
         for (; property != node.properties.end() && property->name < name; ++property)
@@ -78,8 +77,7 @@ base::Judged<void> check_members(const Node& node, const Json::Object& members,
         if (auto good = skip_to(name); !good) return good;
         if (property == node.properties.end() || property->name != name)
             return wrong({&place, name}, "is not a member of this");
-        if (auto good = check_value(property->node, member, {&place, name}, {}); !good)
-            return good;
+        if (auto good = check_value(property->node, member, {&place, name}, {}); !good) return good;
         ++property;
     }
     for (; property != node.properties.end(); ++property)
@@ -94,14 +92,12 @@ base::Judged<void> check_value(const Node& node, const Json& value, const Place&
                      "type is " + std::string{kWords.at(static_cast<std::size_t>(node.type))});
     if (!node.only.empty() && !(node.only.front() == value))
         return wrong(place, "is not the one value allowed");
-    if (!node.allowed.empty() &&
-        std::ranges::find(node.allowed, value) == node.allowed.end())
+    if (!node.allowed.empty() && std::ranges::find(node.allowed, value) == node.allowed.end())
         return wrong(place, "is not one of the values allowed");
     if (const auto* text = value.string())
         return check_bounds(node, static_cast<std::int64_t>(base::code_points(*text)), place);
     if (const auto* number = value.integer()) return check_bounds(node, *number, place);
-    if (const auto* members = value.members())
-        return check_members(node, *members, place, aside);
+    if (const auto* members = value.members()) return check_members(node, *members, place, aside);
     const auto* items = value.array();
     if (items == nullptr) return {};
     if (auto good = check_bounds(node, static_cast<std::int64_t>(items->size()), place); !good)

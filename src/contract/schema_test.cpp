@@ -81,7 +81,8 @@ TEST(Schema, judges_values_and_names_the_place) {
     for (const auto& [value, place] : {
              Case{R"({"name":"学生学生"})", ""},
              Case{R"({"name":"x","age":0,"on":true,"kind":"b","law":1,"tags":["a","b"],
-                      "inner":{"x":false},"a~b":true})", ""},
+                      "inner":{"x":false},"a~b":true})",
+                  ""},
              Case{R"([])", "/: type is object"},
              Case{R"({})", "/name: is missing"},
              Case{R"({"name":""})", "/name: minLength is 1"},

@@ -73,8 +73,7 @@ int depth_of(const Json& value) {
     if (const auto* items = value.array())
         for (const Json& item : *items) deepest = std::max(deepest, 1 + depth_of(item));
     if (const auto* members = value.members())
-        for (const auto& member : *members)
-            deepest = std::max(deepest, 1 + depth_of(member.value));
+        for (const auto& member : *members) deepest = std::max(deepest, 1 + depth_of(member.value));
     return deepest;
 }
 

@@ -22,7 +22,7 @@ std::int64_t text_length(const base::Json& value);
 /// 0 for what holds no other value.
 int depth_of(const base::Json& value);
 
-inline constexpr std::size_t kHandlesMax = 4'096;       // of one call, besides the constants
+inline constexpr std::size_t kHandlesMax = 4'096;  // of one call, besides the constants
 inline constexpr std::size_t kHandlesUsual = 32;
 inline constexpr std::size_t kRoomUsual = 2'048;        // bytes
 inline constexpr std::int64_t kMadeBytesMax = 1 << 20;  // the sizes of what one call made

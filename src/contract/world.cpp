@@ -34,9 +34,14 @@ std::int64_t text_bytes(const std::string* text) {
 
 World::World(const Function& function, const Call& call, const RecordView& before,
              oisc::Memory<Word>& memory)
-    : function_{function}, call_{call}, before_{before}, memory_{memory},
-      caller_text_{base::text(call.caller)}, values_{function.image.constants},
-      args_{values_.refer(*call.action)}, caller_{values_.refer(caller_text_)} {}
+    : function_{function},
+      call_{call},
+      before_{before},
+      memory_{memory},
+      caller_text_{base::text(call.caller)},
+      values_{function.image.constants},
+      args_{values_.refer(*call.action)},
+      caller_{values_.refer(caller_text_)} {}
 
 std::int64_t World::bytes(Counts counts, Word v) const {
     const auto size = [&](Word handle) {

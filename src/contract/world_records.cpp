@@ -16,8 +16,7 @@ namespace {
 bool is_key(std::string_view key) {
     const auto printable = [](char c) { return c >= 0x20 && c < 0x7F; };
     return !key.empty() && key.size() <= kKeyBytesMax &&
-           (std::ranges::all_of(key, printable) ||
-            (base::is_utf8(key) && !base::has_control(key)));
+           (std::ranges::all_of(key, printable) || (base::is_utf8(key) && !base::has_control(key)));
 }
 
 }  // namespace

@@ -71,8 +71,7 @@ PortAnswer World::ask(Port port, const Json& value) {
 }
 
 PortAnswer World::length(const Json& value) {
-    if (const auto* text = value.string())
-        return give(static_cast<Word>(base::code_points(*text)));
+    if (const auto* text = value.string()) return give(static_cast<Word>(base::code_points(*text)));
     if (const auto* items = value.array()) return give(static_cast<Word>(items->size()));
     if (const auto* members = value.members()) return give(static_cast<Word>(members->size()));
     return trap("neither a string nor an array nor an object");

@@ -48,8 +48,8 @@ std::int64_t Engine::clock_behind() const {
 
 void Engine::tell_clock() {
     const auto behind = clock_behind();
-    const bool news = (behind == 0) != (told_behind_ == 0) ||
-                      std::abs(behind - told_behind_) >= kToldAgain;
+    const bool news =
+        (behind == 0) != (told_behind_ == 0) || std::abs(behind - told_behind_) >= kToldAgain;
     if (!news) return;
     told_behind_ = behind;
     effects_.push_back(Say{behind == 0 ? "this machine's clock is no longer behind its peers'"

@@ -38,14 +38,13 @@ struct Desk {
     void greet(wire::PeerId peer) {
         const auto& tip = *net.chain->tip();
         step(PeerUp{peer});
-        step(Arrived{
-            peer, wire::Hello{net.network(), tip.height(), tip.work, tip.id(), {}, {}, {}}});
+        step(Arrived{peer,
+                     wire::Hello{net.network(), tip.height(), tip.work, tip.id(), {}, {}, {}}});
     }
     /// An empty block 3 so many seconds before the clock.
     ledger::Block ahead(std::int64_t seconds) {
         const auto& tip = net.chain->tip();
-        return net.block_on(tip, {}, "founder",
-                            now.seconds + seconds - tip->header().iat.seconds);
+        return net.block_on(tip, {}, "founder", now.seconds + seconds - tip->header().iat.seconds);
     }
     void hear(wire::PeerId peer, const ledger::Block& block) {
         step(Arrived{peer, wire::Head{block.token.jws.token, {}}});

@@ -158,9 +158,8 @@ void Engine::tip_moved(const ledger::LinkPtr& old_tip, std::optional<wire::PeerI
                                std::to_string(common->height().value + 1) + " on"});
     pool_.move_to(tip, fallen_out, now_, cache_);
     settle(*common);
-    effects_.push_back(Say{"block " + std::to_string(tip->height().value) + " " +
-                           tip->id().hex() + " entries " +
-                           std::to_string(tip->block.entries.size())});
+    effects_.push_back(Say{"block " + std::to_string(tip->height().value) + " " + tip->id().hex() +
+                           " entries " + std::to_string(tip->block.entries.size())});
     announce(*tip, from);
 }
 

@@ -22,8 +22,8 @@ struct VoteMemory {
 
 /// What the operator decided; the law is in the chain.
 struct Options {
-    std::optional<base::KeyId> miner;  // mine with this key
-    bool alone = false;                // also while no peer is there
+    std::optional<base::KeyId> miner;                   // mine with this key
+    bool alone = false;                                 // also while no peer is there
     std::optional<base::KeyId> witness = std::nullopt;  // vote with this key
     /// None: it was lost, so the witness is silent until a block younger than its start is final.
     std::optional<VoteMemory> voted = std::nullopt;
@@ -33,15 +33,15 @@ struct Options {
 // What a peer owes us, and for how long (seconds).
 inline constexpr int kPatience = 8;  // what a bad link explains, between two good blocks
 inline constexpr std::int64_t kAnswerSeconds = 20;
-inline constexpr std::int64_t kHeadSeconds = 5;      // entries of a new block, then its lines
-inline constexpr std::int64_t kFetchSeconds = 120;   // a file of blocks by torrent
-inline constexpr std::int64_t kGreetSeconds = 30;    // between two hellos on one link
-inline constexpr std::int64_t kHelloSeconds = 120;   // until a peer has said its first
-inline constexpr std::int64_t kRedraftSeconds = 1;   // at least, between two drafts on one tip
-inline constexpr std::int64_t kEmptySeconds = 1;     // before a block without transactions
-inline constexpr std::int64_t kIdleSeconds = 600;    // between two blocks of a chain at rest
+inline constexpr std::int64_t kHeadSeconds = 5;         // entries of a new block, then its lines
+inline constexpr std::int64_t kFetchSeconds = 120;      // a file of blocks by torrent
+inline constexpr std::int64_t kGreetSeconds = 30;       // between two hellos on one link
+inline constexpr std::int64_t kHelloSeconds = 120;      // until a peer has said its first
+inline constexpr std::int64_t kRedraftSeconds = 1;      // at least, between two drafts on one tip
+inline constexpr std::int64_t kEmptySeconds = 1;        // before a block without transactions
+inline constexpr std::int64_t kIdleSeconds = 600;       // between two blocks of a chain at rest
 inline constexpr std::int64_t kHopelessBlocks = 1'024;  // without a justified checkpoint
-inline constexpr std::int64_t kSettleIntervals = 3;  // after a jump, before a witness votes
+inline constexpr std::int64_t kSettleIntervals = 3;     // after a jump, before a witness votes
 inline constexpr std::size_t kEarlyVotesMax = 1'024;
 inline constexpr std::size_t kCandidatesMax = 100'000;  // headers of a chain that is being fetched
 inline constexpr std::int64_t kFileBytesMax = std::int64_t{4} << 30U;
@@ -58,7 +58,7 @@ class Engine {
     /// A header chain that a peer offers: bodies are fetched only after the headers have passed.
     struct Candidate {
         ledger::HeaderParent last;
-        base::uint128 work = 0;  // of the whole chain up to `last`
+        base::uint128 work = 0;              // of the whole chain up to `last`
         std::vector<base::BlockId> missing;  // bodies still to fetch, oldest first
         ledger::Params params;               // where it leaves our chain
         base::Height sure;                   // they hold up to here
@@ -77,7 +77,7 @@ class Engine {
         base::Time head_at;
         std::map<base::EntryId, std::string> found;  // entries of that block so far
         std::int64_t offered = -1;  // number of the first segment that it was told of
-        std::int64_t ahead = 0;  // seconds by which its newest head, refused for this, leads us
+        std::int64_t ahead = 0;     // seconds by which its newest head, refused for this, leads us
     };
     struct Download {
         wire::FileOffer offer;
@@ -188,7 +188,7 @@ class Engine {
     ledger::Chain chain_;
     Pool pool_;
     std::map<wire::PeerId, Peer> peers_;
-    std::set<base::BlockId> refused_;  // block ids that can never pass
+    std::set<base::BlockId> refused_;                   // block ids that can never pass
     std::vector<wire::FileOffer> files_;                // that somebody exported
     std::map<std::int64_t, wire::FileOffer> segments_;  // that are seeded, by number
     std::int64_t sealed_ = 0;                           // of our final chain, looked after
@@ -196,11 +196,11 @@ class Engine {
     Licence licence_;
     std::map<base::BlockId, std::vector<std::string>> early_votes_;  // whose target is not here
     std::optional<VoteMemory> voted_;
-    std::optional<base::Time> started_;  // the first event's time
-    base::Time tip_at_;                  // when the tip moved last
-    base::Time settled_at_;              // a witness votes from here on
-    base::Height second_began_at_;       // the tip's height when this second began
-    std::optional<base::BlockId> mining_on_;  // the parent of the draft that is searched
+    std::optional<base::Time> started_;              // the first event's time
+    base::Time tip_at_;                              // when the tip moved last
+    base::Time settled_at_;                          // a witness votes from here on
+    base::Height second_began_at_;                   // the tip's height when this second began
+    std::optional<base::BlockId> mining_on_;         // the parent of the draft that is searched
     std::pair<std::uint64_t, std::size_t> drafted_;  // pool and votes that the draft was made of
     base::Time drafted_at_;
     std::vector<LastRefusal> last_refusal_;

@@ -73,8 +73,8 @@ class Office {
             const auto [witness, payload] = votes_.front();
             votes_.pop_front();
             ++votes_signed;
-            step(witness, Signed{jose::sign_token(net_.signer(miners_[witness]), jose::Typ::vote,
-                                                  payload)});
+            step(witness,
+                 Signed{jose::sign_token(net_.signer(miners_[witness]), jose::Typ::vote, payload)});
         }
         return effects;
     }
@@ -84,7 +84,8 @@ class Office {
         if (!found) return;
         const auto& draft = found.mapped();
         step(who, Mined{net_.seal(draft.header, draft.entries, miners_[who])});
-        while (swarm_.deliver()) {}
+        while (swarm_.deliver()) {
+        }
     }
     /// So many seconds, in each of which everybody ticks, hears, and the one whose turn it is finds
     /// a nonce.
@@ -92,15 +93,17 @@ class Office {
         for (int i = 0; i < seconds; ++i) {
             now.seconds += 1;
             for (std::size_t who = 0; who < engines_.size(); ++who) step(who, Ticked{});
-            while (swarm_.deliver()) {}
-            auto turn = drafts_.lower_bound(static_cast<std::size_t>(now.seconds) %
-                                            engines_.size());
+            while (swarm_.deliver()) {
+            }
+            auto turn =
+                drafts_.lower_bound(static_cast<std::size_t>(now.seconds) % engines_.size());
             if (turn == drafts_.end()) turn = drafts_.begin();
             if (turn == drafts_.end()) continue;
             const auto [who, draft] = *turn;
             drafts_.erase(turn);
             step(who, Mined{net_.seal(draft.header, draft.entries, miners_[who])});
-            while (swarm_.deliver()) {}
+            while (swarm_.deliver()) {
+            }
         }
     }
     /// Delivers and mines until nothing is left to do.
@@ -125,7 +128,7 @@ class Office {
     int votes_signed = 0;
     std::vector<std::string> written;  // files, by whomever
     std::vector<std::string> fetched;
-    bool alone = false;  // those who come mine without peers, too
+    bool alone = false;        // those who come mine without peers, too
     bool mines_empty = false;  // blocks without entries, for votes to come to
 
   private:
@@ -146,8 +149,7 @@ class Office {
     void keep(std::size_t who, const Share& file) {
         if (!file.written) written.push_back(file.name);
         swarm_.write(folder(who), file.name, file.text);
-        swarms_[who]->share(
-            {file.name, folder(who), base::torrent_v2(file.name, file.text).text});
+        swarms_[who]->share({file.name, folder(who), base::torrent_v2(file.name, file.text).text});
     }
 
     TestNetwork& net_;

@@ -57,14 +57,13 @@ TEST(Engine, a_late_peer_catches_up_also_with_blocks_larger_than_a_message) {
         std::vector<std::string> entries;
         // Three blocks of 60 transactions with 64 actions each are larger than one message.
         for (int n = 0; i < 3 && n < 60; ++n)
-            entries.push_back(net.tx(
-                "bob", ++seq, std::vector<base::Json>(64, note(std::string(100, 'x')))));
+            entries.push_back(
+                net.tx("bob", ++seq, std::vector<base::Json>(64, note(std::string(100, 'x')))));
         ASSERT_TRUE(net.mine(entries).has_value());
         office.now = net.chain->tip()->header().iat;
         office.step(old, Restored{net.chain->tip()->block});
     }
-    EXPECT_GT(ledger::lines(net.chain->tip()->ancestor({3})->block).size(),
-              wire::kMessageBytesMax);
+    EXPECT_GT(ledger::lines(net.chain->tip()->ancestor({3})->block).size(), wire::kMessageBytesMax);
     const auto late = office.open(std::nullopt);
     office.link(old, late);
     office.run();
@@ -157,8 +156,13 @@ TEST(Engine, blames_nobody_under_a_law_that_it_does_not_know) {
     ASSERT_EQ(office.view(me).tip->id(), net.chain->tip()->id());
     const wire::PeerId peer{99};
     office.step(me, PeerUp{peer});
-    office.step(me, Arrived{peer, wire::Hello{net.network(), {from}, net.chain->tip()->work + 256,
-                                              {base::sha256("x")}, {}, {}, {}}});
+    office.step(me, Arrived{peer, wire::Hello{net.network(),
+                                              {from},
+                                              net.chain->tip()->work + 256,
+                                              {base::sha256("x")},
+                                              {},
+                                              {},
+                                              {}}});
     office.step(me, Arrived{peer, wire::Head{"a block of that law", {}}});
     EXPECT_TRUE(office.dropped.empty());
     office.step(me, Arrived{peer, wire::Hello{{base::sha256("another")}, {}, {}, {}, {}, {}, {}}});
@@ -212,8 +216,8 @@ TEST(Engine, asks_for_the_lines_of_a_block_whose_entries_do_not_come) {
                 sent.push_back(*wire::decode(send->bytes));
         return sent;
     };
-    const auto heard = asks(
-        office.step(me, Arrived{silent, wire::Head{block.token.jws.token, {id}}}));
+    const auto heard =
+        asks(office.step(me, Arrived{silent, wire::Head{block.token.jws.token, {id}}}));
     EXPECT_EQ(heard, (std::vector<wire::Message>{wire::Get{{id}}}));
     office.now.seconds += kHeadSeconds;
     EXPECT_TRUE(asks(office.step(me, Ticked{})).empty());
@@ -225,8 +229,8 @@ TEST(Engine, asks_for_the_lines_of_a_block_whose_entries_do_not_come) {
     office.step(me, Arrived{silent, wire::Blocks{block.token.id, 0, {block.token.jws.token, tx}}});
     EXPECT_EQ(office.view(me).tip->id(), block.token.id);
     // What can never be a block is not waited for.
-    const auto next = net.block_on(office.view(me).tip, {net.tx("bob", 2, {note("y")}),
-                                                         net.tx("bob", 3, {note("z")})});
+    const auto next = net.block_on(office.view(me).tip,
+                                   {net.tx("bob", 2, {note("y")}), net.tx("bob", 3, {note("z")})});
     office.step(me, Arrived{silent, wire::Head{next.token.jws.token, {id, id}}});
     EXPECT_EQ(office.dropped, std::vector{Fault::bad_message});
 }
@@ -242,10 +246,14 @@ TEST(Engine, takes_an_offered_file_and_drops_whoever_offered_a_bad_one) {
         auto office = std::make_unique<Office>(net);
         const auto me = office->open(std::nullopt);
         office->step(me, PeerUp{{99}});
-        const auto asked = office->step(
-            me, Arrived{{99}, wire::Hello{net.network(), {3}, net.chain->tip()->work,
-                                          net.chain->tip()->id(), {}, {},
-                                          {{"blocks.txt", id, {0}, {3}}}}});
+        const auto asked = office->step(me, Arrived{{99},
+                                                    wire::Hello{net.network(),
+                                                                {3},
+                                                                net.chain->tip()->work,
+                                                                net.chain->tip()->id(),
+                                                                {},
+                                                                {},
+                                                                {{"blocks.txt", id, {0}, {3}}}}});
         EXPECT_GE(place_of<Fetch>(asked), 0);
         const auto done = office->step(me, Fetched{id, content});
         EXPECT_EQ(place_of<Share>(done) >= 0, office->dropped.empty());
@@ -284,9 +292,9 @@ TEST(Pool, is_bounded_per_wallet_and_tells_what_it_refuses) {
     const auto more = pool.add(net.tx("bob", kPoolWalletMax + 1, {note("x")}), now, net.cache);
     EXPECT_EQ(std::get<base::Refusal>(more).fault, Fault::pool_wallet_full);
     EXPECT_EQ(pool.next_seqs().begin()->second, static_cast<std::int64_t>(kPoolWalletMax) + 1);
-    const auto denied = pool.add(
-        net.tx("alice", 1, {base::Json::object({{"action", "deny"}, {"text", "no"}})}), now,
-        net.cache);
+    const auto denied =
+        pool.add(net.tx("alice", 1, {base::Json::object({{"action", "deny"}, {"text", "no"}})}),
+                 now, net.cache);
     EXPECT_EQ(std::get<ledger::Receipt>(denied).message, "no");
     EXPECT_EQ(pool.size(), kPoolWalletMax);
     EXPECT_EQ(pool.in_turns().size(), kPoolWalletMax);

@@ -77,8 +77,7 @@ void Engine::greet(wire::PeerId id) {
     auto files = files_for(peer.hello ? peer.hello->height : tip.height());
     peer.offered = first_segment(files);
     send(id, wire::Hello{chain_.genesis()->id(), tip.height(), tip.work, tip.id(),
-                         chain_.justified()->height(), chain_.final()->height(),
-                         std::move(files)});
+                         chain_.justified()->height(), chain_.final()->height(), std::move(files)});
 }
 
 void Engine::greet_all() {
@@ -174,8 +173,7 @@ const std::string* Engine::find_entry(const base::EntryId& id) const {
     const auto& tip = *chain_.tip();
     const auto* place = tip.find_entry(id);
     if (place == nullptr) return nullptr;
-    return &tip.ancestor(place->height)
-                ->block.entries.at(static_cast<std::size_t>(place->index));
+    return &tip.ancestor(place->height)->block.entries.at(static_cast<std::size_t>(place->index));
 }
 
 void Engine::heard(wire::PeerId from, const wire::Get& message) {

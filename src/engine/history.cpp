@@ -28,8 +28,8 @@ std::string folder_of(const std::string& name) {
 void Engine::on(const Export& event) {
     const auto& tip = *chain_.tip();
     if (event.from.value < 0 || event.to < event.from || event.to > tip.height()) {
-        replies_.push_back(Reply{event.ticket, Refusal{Fault::unknown_parent,
-                                                       "no such blocks in the best chain"}});
+        replies_.push_back(Reply{
+            event.ticket, Refusal{Fault::unknown_parent, "no such blocks in the best chain"}});
         return;
     }
     std::string text;

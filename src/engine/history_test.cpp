@@ -59,8 +59,8 @@ Effects fetch(Office& office, std::size_t who, TestNetwork& net, const wire::Fil
     office.step(who, PeerUp{{99}});
     const auto& tip = *net.chain->tip();
     const auto asked = office.step(
-        who, Arrived{{99}, wire::Hello{net.network(), tip.height(), tip.work, tip.id(), {}, {},
-                                       {file}}});
+        who, Arrived{{99},
+                     wire::Hello{net.network(), tip.height(), tip.work, tip.id(), {}, {}, {file}}});
     const auto at = place_of<Fetch>(asked);
     EXPECT_GE(at, 0);
     if (at >= 0) {
@@ -142,8 +142,8 @@ TEST(History, a_file_that_is_not_the_segment_of_its_name_is_forgotten) {
         Office office{net};
         const auto me = office.open(std::nullopt);
         const auto text = text_of(net, 0, last);
-        const auto done = fetch(office, me, net,
-                                {name, base::torrent_v2(name, text).id, {0}, {last}}, text);
+        const auto done =
+            fetch(office, me, net, {name, base::torrent_v2(name, text).id, {0}, {last}}, text);
         const bool good = last == 4;
         EXPECT_EQ(place_of<Share>(done) >= 0, good) << last;
         EXPECT_EQ(place_of<Forget>(done) >= 0, !good) << last;

@@ -20,8 +20,7 @@ ledger::Place Pool::place(base::Time now) const {
 Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::Cache& cache) {
     const base::EntryId id{base::sha256(token)};
     if (waiting_.find(id.hash) != nullptr) return Added{id, false};
-    if (size() >= max_ || bytes_ + token.size() > kPoolBytesMax)
-        return Refusal{Fault::pool_full};
+    if (size() >= max_ || bytes_ + token.size() > kPoolBytesMax) return Refusal{Fault::pool_full};
     const auto tx = ledger::open_entry(token, tip_->state, cache);
     if (!tx) return tx.error();
     const auto sender = cache.wallets.of_key(tip_->state, (*tx)->jws.kid);
@@ -34,9 +33,8 @@ Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::Cache& c
     if (!receipt) return receipt.error();
     if (receipt->status != contract::Status::applied) return *receipt;
     state_->take(attempt.diff());
-    waiting_ = waiting_.put(
-        id.hash,
-        Waiting{std::string{token}, id, sender->id, (*tx)->seq, (*tx)->exp, next_arrival_});
+    waiting_ = waiting_.put(id.hash, Waiting{std::string{token}, id, sender->id, (*tx)->seq,
+                                             (*tx)->exp, next_arrival_});
     if (arrivals_.empty()) oldest_ = now;
     arrivals_.emplace(next_arrival_++, id);
     wallets_[sender->id].emplace((*tx)->seq, id);

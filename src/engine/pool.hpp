@@ -13,7 +13,7 @@
 
 namespace engine {
 
-inline constexpr std::size_t kPoolMax = 10'000;        // transactions
+inline constexpr std::size_t kPoolMax = 10'000;         // transactions
 inline constexpr std::size_t kPoolBytesMax = 64 << 20;  // of their tokens
 inline constexpr std::size_t kPoolWalletMax = 256;      // of one wallet
 

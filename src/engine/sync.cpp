@@ -76,9 +76,12 @@ base::Judged<void> Engine::begin_candidate(Peer& peer, const ledger::BlockToken&
     const auto& final = *chain_.final();
     if (parent->ancestor(final.height()) != &final)
         return Refusal{Fault::below_final, "block " + std::to_string(first.header.height.value)};
-    peer.candidate = Candidate{ledger::header_parent(*parent), parent->work, {},
+    peer.candidate = Candidate{ledger::header_parent(*parent),
+                               parent->work,
+                               {},
                                parent->params(),
-                               {parent->height().value + ledger::kNoticeBlocks}, {}};
+                               {parent->height().value + ledger::kNoticeBlocks},
+                               {}};
     return {};
 }
 
@@ -119,8 +122,7 @@ void Engine::heard(wire::PeerId from, const wire::Headers& message) {
     if (!peer.candidate) {  // nothing new so far
         if (!more || message.tokens.empty()) return;
         bear(from, "headers that are known");
-        if (peers_.contains(from))
-            ask_headers(from, {{base::sha256(message.tokens.back())}});
+        if (peers_.contains(from)) ask_headers(from, {{base::sha256(message.tokens.back())}});
         return;
     }
     if (more && peer.candidate->missing.size() < kCandidatesMax)
@@ -152,8 +154,7 @@ void Engine::ask_blocks(wire::PeerId id) {
     peer.asked = Peer::Asked::blocks;
     peer.asked_at = now_;
     const auto end = missing.begin() + static_cast<std::ptrdiff_t>(count);
-    send(id, wire::GetBlocks{{missing.begin(), end},
-                             static_cast<std::int64_t>(peer.lines.size())});
+    send(id, wire::GetBlocks{{missing.begin(), end}, static_cast<std::int64_t>(peer.lines.size())});
 }
 
 void Engine::heard(wire::PeerId from, const wire::GetBlocks& message) {

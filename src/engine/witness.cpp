@@ -121,8 +121,8 @@ void Engine::show_finality(View& view) {
     else if (!voted_)
         view.witness = Witness::forgot;
     else
-        view.witness = checkpoint.height() < voted_->target ? Witness::waits_for_height
-                                                             : Witness::votes;
+        view.witness =
+            checkpoint.height() < voted_->target ? Witness::waits_for_height : Witness::votes;
     if (voted_) view.silent_until = voted_->target;
 }
 
@@ -143,13 +143,13 @@ void Engine::plan_vote() {
     const auto sits = [&](const std::vector<base::WalletId>& list) {
         return std::ranges::binary_search(list, wallet->id);
     };
-    const bool enters = wallet->has_role("witness") && !sits(tip.finality.witnesses) &&
-                        !sits(tip.finality.heard);
+    const bool enters =
+        wallet->has_role("witness") && !sits(tip.finality.witnesses) && !sits(tip.finality.heard);
     if (!sits(ledger::voters_of(*target)) && !enters) return;
     voted_ = VoteMemory{source.height, target->height()};
-    effects_.push_back(Sign{ledger::vote_payload(chain_.genesis()->id(), source,
-                                                 {target->height(), target->id()}),
-                            source.height, target->height()});
+    effects_.push_back(
+        Sign{ledger::vote_payload(chain_.genesis()->id(), source, {target->height(), target->id()}),
+             source.height, target->height()});
 }
 
 }  // namespace engine

@@ -34,8 +34,11 @@ class Council {
     }
     void submit(const std::string& who, std::int64_t seq, base::Json action) {
         const auto now = office.now;
-        office.step(0, Submitted{1, net.tx(who, {net.network(), seq, {now.seconds - 5},
-                                                 {now.seconds + 600}, {std::move(action)}})});
+        office.step(0, Submitted{1, net.tx(who, {net.network(),
+                                                 seq,
+                                                 {now.seconds - 5},
+                                                 {now.seconds + 600},
+                                                 {std::move(action)}})});
     }
     std::size_t seats() { return office.view(0).tip->finality.voters.size(); }
     Height final(std::size_t who) { return office.view(who).final->height(); }
@@ -80,9 +83,11 @@ class Rested {
             base::Json::object({{"action", "set_roles"},
                                 {"roles", base::Json::Array{"miner", "witness"}},
                                 {"wallet", base::text(base::WalletId{net.key("bob").id().hash})}});
-        office.step(0, Submitted{1, net.tx("founder", {net.network(), 5,
+        office.step(0, Submitted{1, net.tx("founder", {net.network(),
+                                                       5,
                                                        {office.now.seconds - 5},
-                                                       {office.now.seconds + 600}, {roles}})});
+                                                       {office.now.seconds + 600},
+                                                       {roles}})});
         office.pass(120);
         office.alone = false;
     }
@@ -146,8 +151,8 @@ TEST(Witness, a_lonely_one_goes_on_and_comes_back_to_the_others_however_much_it_
     std::string tx;
     for (std::int64_t seq = 1; seq <= 120; ++seq) {
         const auto now = office.now.seconds;
-        tx = council.net.tx("alice", {council.net.network(), seq, {now - 5}, {now + 900},
-                                      {note("alone")}});
+        tx = council.net.tx("alice",
+                            {council.net.network(), seq, {now - 5}, {now + 900}, {note("alone")}});
         office.step(2, Submitted{2, tx});
         office.find_for(2);
         office.pass(1);
@@ -204,8 +209,12 @@ TEST(Witness, a_vote_that_comes_before_its_block_waits_for_it) {
     const auto me = office.open(std::nullopt);
     const wire::PeerId peer{99};
     office.step(me, PeerUp{peer});
-    office.step(me, Arrived{peer, wire::Hello{net.network(), {4}, net.chain->tip()->work,
-                                              net.chain->tip()->id(), {}, {}, {}}});
+    office.step(
+        me,
+        Arrived{
+            peer,
+            wire::Hello{
+                net.network(), {4}, net.chain->tip()->work, net.chain->tip()->id(), {}, {}, {}}});
     office.step(me, Arrived{peer, wire::Entries{{net.vote("founder", *net.chain->tip())}}});
     EXPECT_EQ(office.view(me).justified->height(), Height{0});
     for (std::int64_t height = 3; height <= 4; ++height)
@@ -229,11 +238,11 @@ TEST(Witness, one_that_voted_twice_is_told_of_until_it_has_lost_the_role) {
     const auto other = net.add(twin);
     ASSERT_TRUE(other.has_value());
     office.step(me, Arrived{peer, wire::Entries{{net.vote("founder", *first),
-                                                net.vote("founder", **other)}}});
+                                                 net.vote("founder", **other)}}});
     ASSERT_EQ(office.view(me).crimes.size(), 1U);
     const auto& [one, two] = office.view(me).crimes.front();
-    const auto evidence = base::Json::object(
-        {{"action", "evidence"}, {"votes", base::Json::Array{one, two}}});
+    const auto evidence =
+        base::Json::object({{"action", "evidence"}, {"votes", base::Json::Array{one, two}}});
     ASSERT_TRUE(net.mine({net.tx("bob", 1, {evidence})}).has_value());
     office.step(me, Restored{net.chain->tip()->block});
     EXPECT_EQ(office.view(me).tip->id(), net.chain->tip()->id());
@@ -250,8 +259,9 @@ TEST(Witness, drops_whoever_sends_a_vote_that_is_none) {
             office.step(me, Restored{net.chain->tip()->ancestor({height})->block});
         const wire::PeerId peer{99};
         office.step(me, PeerUp{peer});
-        office.step(me, Arrived{peer, wire::Hello{net.network(), {4}, 0, net.chain->tip()->id(),
-                                                  {}, {}, {}}});
+        office.step(
+            me,
+            Arrived{peer, wire::Hello{net.network(), {4}, 0, net.chain->tip()->id(), {}, {}, {}}});
         office.step(me, Arrived{peer, wire::Entries{{net.vote(who, *net.chain->tip())}}});
         EXPECT_EQ(office.dropped, std::vector{Fault::not_a_witness});
     }

@@ -42,9 +42,8 @@ void derive_key(std::string_view passphrase, std::string_view p2s, int iteration
     salt += p2s;
     const Digest sha512{must(EVP_MD_fetch(nullptr, "SHA512", nullptr), "EVP_MD_fetch")};
     must(PKCS5_PBKDF2_HMAC(passphrase.data(), static_cast<int>(passphrase.size()),
-                           bytes(std::string_view{salt}), static_cast<int>(salt.size()),
-                           iterations, sha512.get(), static_cast<int>(key.bytes.size()),
-                           bytes(key.bytes)),
+                           bytes(std::string_view{salt}), static_cast<int>(salt.size()), iterations,
+                           sha512.get(), static_cast<int>(key.bytes.size()), bytes(key.bytes)),
          "PKCS5_PBKDF2_HMAC");
 }
 
@@ -107,12 +106,11 @@ base::Result<std::string> unseal(const Secret& key, std::string_view iv,
     Secret plaintext{std::string(ciphertext.size(), '\0')};
     int size = 0;
     std::string nothing_more(kTagSize, '\0');
-    const bool authentic =
-        update(context, nullptr, authenticated) &&
-        update(context, bytes(plaintext.bytes), ciphertext) &&
-        EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_AEAD_SET_TAG, static_cast<int>(tag.size()),
-                            tag.data()) == 1 &&
-        EVP_CipherFinal_ex(context.get(), bytes(nothing_more), &size) == 1;
+    const bool authentic = update(context, nullptr, authenticated) &&
+                           update(context, bytes(plaintext.bytes), ciphertext) &&
+                           EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_AEAD_SET_TAG,
+                                               static_cast<int>(tag.size()), tag.data()) == 1 &&
+                           EVP_CipherFinal_ex(context.get(), bytes(nothing_more), &size) == 1;
     if (!authentic) return Fault::wrong_passphrase;
     return plaintext.bytes;
 }
@@ -124,8 +122,7 @@ struct Header {
 
 base::Result<Header> read_header(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json || json->members() == nullptr || json->members()->size() != 5)
-        return Fault::bad_jwe;
+    if (!json || json->members() == nullptr || json->members()->size() != 5) return Fault::bad_jwe;
     const auto string_of = [&](std::string_view name) {
         const auto* const value = json->find(name);
         return value == nullptr ? nullptr : value->string();

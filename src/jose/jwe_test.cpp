@@ -19,7 +19,8 @@ using jose::kPbes2IterationsMin;
 const std::string kPassphrase = "correct horse battery stäple";
 
 jose::JweChance chance() {
-    return {.salt = std::string(16, 's'), .content_key = std::string(32, 'k'),
+    return {.salt = std::string(16, 's'),
+            .content_key = std::string(32, 'k'),
             .iv = std::string(12, 'i')};
 }
 

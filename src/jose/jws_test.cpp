@@ -46,8 +46,8 @@ TEST(Jws, splits_what_sign_token_wrote) {
 
 TEST(Jws, knows_eight_types) {
     const std::set<std::string_view> names{
-        name(Typ::block),    name(Typ::transaction), name(Typ::wallet), name(Typ::function),
-        name(Typ::vote),     name(Typ::proof),       name(Typ::login),  name(Typ::access)};
+        name(Typ::block), name(Typ::transaction), name(Typ::wallet), name(Typ::function),
+        name(Typ::vote),  name(Typ::proof),       name(Typ::login),  name(Typ::access)};
     EXPECT_EQ(names, (std::set<std::string_view>{"at+jwt", "block+jwt", "function+jwt", "login+jwt",
                                                  "proof+jwt", "transaction+jwt", "vote+jwt",
                                                  "wallet+jwt"}));
@@ -144,8 +144,8 @@ TEST(Jws, refuses_a_token_signed_with_the_public_key_as_secret) {
 
 TEST(Jws, refuses_another_type_than_expected) {
     EXPECT_TRUE(parse_jws(good_token(), Typ::transaction));
-    for (const auto typ : {Typ::block, Typ::wallet, Typ::function, Typ::vote, Typ::proof,
-                           Typ::login, Typ::access})
+    for (const auto typ :
+         {Typ::block, Typ::wallet, Typ::function, Typ::vote, Typ::proof, Typ::login, Typ::access})
         EXPECT_EQ(parse_jws(good_token(), typ).fault(), Fault::wrong_typ) << name(typ);
 }
 
@@ -203,8 +203,8 @@ TEST(Jws, is_canonical_base64url_and_nothing_else) {
 
 TEST(Jws, is_at_most_64_kib) {
     const auto token_of = [](std::size_t size) {
-        const auto head = base::base64url(R"({"alg":"RS256","kid":")" + kKid +
-                                          R"(","typ":"wallet+jwt"})") + '.';
+        const auto head =
+            base::base64url(R"({"alg":"RS256","kid":")" + kKid + R"(","typ":"wallet+jwt"})") + '.';
         const auto payload = (size - head.size() - 5) / 4 * 4;
         auto token = head + std::string(payload, 'A') + '.';
         return token + std::string(size - token.size(), 'A');

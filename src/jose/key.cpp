@@ -22,7 +22,7 @@ constexpr std::string_view kExponent = "AQAB";  // 65537
 /// (ROCA, CVE-2017-15361) made primes of the form k M + (65537^a mod M), M a product of small
 /// primes: modulo each of these its moduli lie in the subgroup of 65537.  Of other keys one in
 /// some 2^27 does.
-constexpr std::array<std::uint32_t, 17> kRocaPrimes{11, 13, 17, 19,  37,  53,  61,  71, 73,
+constexpr std::array<std::uint32_t, 17> kRocaPrimes{11, 13, 17,  19,  37,  53,  61,  71, 73,
                                                     79, 97, 103, 107, 109, 127, 151, 157};
 
 constexpr bool in_subgroup_of_65537(std::uint32_t residue, std::uint32_t prime) {

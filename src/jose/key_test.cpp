@@ -114,8 +114,8 @@ TEST(Key, refuses_a_jwk_of_another_shape) {
         {"e with a zero byte in front", R"({"e":"AAEAAQ","kty":"RSA","n":")" + n + "\"}",
          Fault::weak_key},
         {"padded n", R"({"e":"AQAB","kty":"RSA","n":")" + n + "==\"}", Fault::bad_base64url},
-        {"spare bits in n", R"({"e":"AQAB","kty":"RSA","n":")" + n.substr(0, n.size() - 1) +
-                                "x\"}", Fault::bad_base64url},
+        {"spare bits in n", R"({"e":"AQAB","kty":"RSA","n":")" + n.substr(0, n.size() - 1) + "x\"}",
+         Fault::bad_base64url},
         {"a zero byte before n",
          R"({"e":"AQAB","kty":"RSA","n":")" +
              base::base64url(std::string(1, '\0') + modulus_of_alice()) + "\"}",

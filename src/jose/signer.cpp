@@ -40,8 +40,8 @@ class MemorySigner final : public Signer {
         const base::Hash hash = base::sha256(text);
         std::string signature(key_.modulus().size(), '\0');
         std::size_t size = signature.size();
-        const int result = EVP_PKEY_sign(context_.get(), bytes(signature), &size, hash.data(),
-                                         hash.size());
+        const int result =
+            EVP_PKEY_sign(context_.get(), bytes(signature), &size, hash.data(), hash.size());
         if (result != 1) ERR_clear_error();
         must(result == 1 && size == signature.size() ? 1 : 0, "EVP_PKEY_sign");
         return signature;

@@ -80,16 +80,15 @@ TEST(Signer, takes_the_larger_sizes) {
     const auto signer = signer_from_der(generate(3072, 65537));
     ASSERT_TRUE(signer);
     EXPECT_EQ((*signer)->key().bits(), 3072);
-    EXPECT_TRUE(
-        jose::Verifier{}.verify("text", (*signer)->sign("text"), (*signer)->key()));
+    EXPECT_TRUE(jose::Verifier{}.verify("text", (*signer)->sign("text"), (*signer)->key()));
 }
 
 TEST(Signer, refuses_what_is_no_private_rsa_key) {
     const std::string der = test_keys::private_der("alice");
     const Key curve{EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")};
-    for (const std::string& text : {std::string{}, std::string{"-----BEGIN"}, der.substr(1),
-                                    der.substr(0, der.size() - 1), der + '\0', pkcs8(curve.get()),
-                                    std::string(1'000, '\x30')})
+    for (const std::string& text :
+         {std::string{}, std::string{"-----BEGIN"}, der.substr(1), der.substr(0, der.size() - 1),
+          der + '\0', pkcs8(curve.get()), std::string(1'000, '\x30')})
         EXPECT_EQ(signer_from_der(text).fault(), Fault::payload_value) << text.size();
     EXPECT_EQ(ERR_peek_error(), 0U);
 }

@@ -29,9 +29,9 @@ constexpr std::size_t kKeysMax = 1024;
 
 Key import_key(const PublicKey& key) {
     const std::string& modulus = key.modulus();
-    const Number n{must(BN_bin2bn(bytes(std::string_view{modulus}),
-                                  static_cast<int>(modulus.size()), nullptr),
-                        "BN_bin2bn")};
+    const Number n{
+        must(BN_bin2bn(bytes(std::string_view{modulus}), static_cast<int>(modulus.size()), nullptr),
+             "BN_bin2bn")};
     const Builder builder{must(OSSL_PARAM_BLD_new(), "OSSL_PARAM_BLD_new")};
     must(OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_N, n.get()), "push n");
     must(OSSL_PARAM_BLD_push_ulong(builder.get(), OSSL_PKEY_PARAM_RSA_E, RSA_F4), "push e");
@@ -74,8 +74,8 @@ struct Verifier::Cache {
     }
 
     [[nodiscard]] Context make_context(const PublicKey& key) const {
-        Context context{must(
-            EVP_PKEY_CTX_new_from_pkey(nullptr, import_key(key).get(), nullptr), "verify context")};
+        Context context{must(EVP_PKEY_CTX_new_from_pkey(nullptr, import_key(key).get(), nullptr),
+                             "verify context")};
         must(EVP_PKEY_verify_init(context.get()), "EVP_PKEY_verify_init");
         must(EVP_PKEY_CTX_set_rsa_padding(context.get(), RSA_PKCS1_PADDING), "set padding");
         must(EVP_PKEY_CTX_set_signature_md(context.get(), sha256.get()), "set digest");

@@ -39,8 +39,8 @@ struct Macro {
 
 bool is_space(char c) { return c == ' ' || c == '\t' || c == '\r'; }
 bool in_name(char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           c == '_' || c == '@';
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
+           c == '@';
 }
 bool begins_name(char c) { return in_name(c) && !(c >= '0' && c <= '9'); }
 
@@ -120,8 +120,7 @@ class Assembler {
                                 ".macro wants a name, outside another macro");
                 const auto [macro, fresh] = macros_.try_emplace(line.words[1].text);
                 if (!fresh)
-                    return fail(number, line.words[1].column,
-                                macro->first + " is defined twice");
+                    return fail(number, line.words[1].column, macro->first + " is defined twice");
                 open = &macro->second;
                 opened = number;
                 for (std::size_t i = 2; i < line.words.size(); ++i)

@@ -40,18 +40,22 @@ TEST(Assembler, lays_out_cells) {
              Case{"C is the next instruction", "start: 1 2\n4 5", {1, 2, 3, 4, 5, 6}},
              Case{"the next instruction is ?", "start: ? ?+1 ?-1", {3, 4, 2}},
              Case{"words", "start: .word -5 start+2 ?", {-5, 2, 3}},
-             Case{"labels forwards and backwards", "start: a b start\na: b: 0 0 0",
+             Case{"labels forwards and backwards",
+                  "start: a b start\na: b: 0 0 0",
                   {3, 3, 0, 0, 0, 0}},
              Case{"a label on a line of its own", "\n  start:\n\n 1 start 3", {1, 0, 3}},
-             Case{"names for numbers", ".equ k -7\n.equ twice k+k\nstart: k twice -k",
-                  {-7, -14, 7}},
+             Case{
+                 "names for numbers", ".equ k -7\n.equ twice k+k\nstart: k twice -k", {-7, -14, 7}},
              Case{"ports", "start: ARGS X\nR LT -1", {-8, -4, 3, -2, -32, -1}},
              Case{"comments", "; one\nstart: 1 2 3 ; two\n;three", {1, 2, 3}},
-             Case{"constants are handles", "start: 1 2 3\n.const a \"x\"\n.const b {\"y\":[]}",
+             Case{"constants are handles",
+                  "start: 1 2 3\n.const a \"x\"\n.const b {\"y\":[]}",
                   {1, 2, 3, 1, 2}},
-             Case{"lines may end as on other systems", "start:\t1 2 3\r\n4 5 6\r\n",
+             Case{"lines may end as on other systems",
+                  "start:\t1 2 3\r\n4 5 6\r\n",
                   {1, 2, 3, 4, 5, 6}},
-             Case{"the extremes", "start: 9223372036854775807 -9223372036854775807-1 0",
+             Case{"the extremes",
+                  "start: 9223372036854775807 -9223372036854775807-1 0",
                   {std::numeric_limits<std::int64_t>::max(),
                    std::numeric_limits<std::int64_t>::min(), 0}},
          })
@@ -103,8 +107,8 @@ TEST(Assembler, says_where_it_does_not_understand) {
     for (int i = 0; i < 300; ++i) wide += "a\n";
     std::string doubled = ".macro a0 p\n p 0 0\n.endm\n";
     for (int i = 1; i < 16; ++i)
-        doubled += ".macro a" + std::to_string(i) + " p\n a" + std::to_string(i - 1) +
-                   " p+p+p+p\n.endm\n";
+        doubled +=
+            ".macro a" + std::to_string(i) + " p\n a" + std::to_string(i - 1) + " p+p+p+p\n.endm\n";
     doubled += "start: a15 1";
     std::string large = "start:\n";  // ten bytes a cell
     for (int i = 0; i < 5'000; ++i) large += " -9223372036854775807 0 0\n";
@@ -143,8 +147,7 @@ TEST(Assembler, says_where_it_does_not_understand) {
              Case{"\n.macro a\n 1 2 3", 2, 1, ".macro without .endm"},
              Case{" .endm", 1, 2, ".endm without .macro"},
              Case{".macro a\n.endm\n.macro a\n.endm", 3, 8, "a is defined twice"},
-             Case{".macro a p\n p p p\n.endm\nstart:\n a 1 2", 5, 2,
-                  "macro a takes 1 operands"},
+             Case{".macro a p\n p p p\n.endm\nstart:\n a 1 2", 5, 2, "macro a takes 1 operands"},
              Case{".macro a p\n p oh p\n.endm\nstart:\n  a 1", 5, 3, "what is oh?"},
              Case{endless, 4, 8, "macros nest too deep"},
              Case{wide, 223, 1, "too many cells"},

@@ -25,19 +25,16 @@ Operand Builder::new_label() {
 }
 
 Operand Builder::pooled(Constant constant) {
-    const auto [at, fresh] =
-        pooled_.emplace(constant, static_cast<std::int64_t>(pool_.size()));
+    const auto [at, fresh] = pooled_.emplace(constant, static_cast<std::int64_t>(pool_.size()));
     if (fresh) pool_.push_back(constant);
     return {Operand::Kind::pool, at->second};
 }
 
-Operand Builder::number(std::int64_t number) {
-    return pooled({Constant::Kind::number, number});
-}
+Operand Builder::number(std::int64_t number) { return pooled({Constant::Kind::number, number}); }
 
 Operand Builder::handle(const base::Json& value) {
-    const auto [at, fresh] = handles_.emplace(base::write_json(value),
-                                              static_cast<std::int64_t>(values_.size()) + 1);
+    const auto [at, fresh] =
+        handles_.emplace(base::write_json(value), static_cast<std::int64_t>(values_.size()) + 1);
     if (fresh) {
         constant_bytes_ += at->first.size();
         if (constant_bytes_ > kConstantBytesMax) throw TooLarge{};
@@ -51,8 +48,7 @@ Operand Builder::address(const Operand& label) {
 }
 
 void Builder::place(const Operand& label) {
-    labels_.at(static_cast<std::size_t>(label.value)) =
-        static_cast<std::int64_t>(code_.size()) * 3;
+    labels_.at(static_cast<std::size_t>(label.value)) = static_cast<std::int64_t>(code_.size()) * 3;
 }
 
 void Builder::op(const Operand& a, const Operand& b, const Operand& c) {

@@ -74,7 +74,7 @@ class Builder {
     std::vector<base::Json> values_;
     std::map<std::string, std::int64_t> handles_;  // by canonical text
     std::size_t constant_bytes_ = 0;
-    std::vector<std::int64_t> labels_;             // -1: not placed yet
+    std::vector<std::int64_t> labels_;  // -1: not placed yet
     std::int64_t cells_ = 0;
     int line_ = 1;
     Operand zero_ = new_cell();  // holds 0 before and after every instruction

@@ -204,8 +204,7 @@ class Checker {
             return;
         }
         if (function_->type.is(none))
-            return fault(statement.place,
-                         function_->name + " returns nothing",
+            return fault(statement.place, function_->name + " returns nothing",
                          function_->action ? "" : "write its type: function f(): int { … }");
         scope_.need(statement.parts[0], function_->type, "what is returned");
     }
@@ -241,8 +240,7 @@ class Checker {
             return fault(step.place, "a test calls an action");
         if (call.parts.size() != action->second->parameters.size())
             fault(step.place, call.text + " takes " +
-                                  std::to_string(action->second->parameters.size()) +
-                                  " arguments");
+                                  std::to_string(action->second->parameters.size()) + " arguments");
     }
 
     File& file_;

@@ -76,9 +76,11 @@ std::optional<Diagnostic> refusal(const Compiled& action, Place place) {
     const auto read = base::parse_json(base::write_json(token));
     constexpr contract::Limits limits{.cells_max = 65'536, .gas_per_tx_max = base::kJsonIntegerMax};
     const auto fault = [&](base::Fault rule, const std::string& detail) {
-        return Diagnostic{place, "peers would refuse " + action.name + ": " +
-                                     std::string{base::rule(rule).says} +
-                                     (detail.empty() ? "" : ": " + detail), ""};
+        return Diagnostic{place,
+                          "peers would refuse " + action.name + ": " +
+                              std::string{base::rule(rule).says} +
+                              (detail.empty() ? "" : ": " + detail),
+                          ""};
     };
     if (!read) return fault(read.fault(), "");
     const auto function = contract::parse_function(*read, limits);
@@ -95,8 +97,8 @@ void compile_actions(Contract& contract, const Types& types, std::vector<Diagnos
                  "the others go into another file"});
         auto compiled = compile_action(contract.file, function, types);
         if (!compiled)
-            return faults.push_back({function.place,
-                                     "the program of " + function.name + " is too large", ""});
+            return faults.push_back(
+                {function.place, "the program of " + function.name + " is too large", ""});
         if (auto refused = refusal(*compiled, function.place)) faults.push_back(*refused);
         contract.actions.push_back(std::move(*compiled));
     }

@@ -99,8 +99,7 @@ TEST(Compiler, says_what_is_wrong_with_names_and_types) {
              {body("len(\"x\");"), "2:14", "computed and not used", ""},
              {body("a();"), "2:14", "only a transaction calls it", "function"},
              {head + "function f(): int { }", "2:10", "does not return on every path", ""},
-             {head + "function f() { g(); } function g() { f(); }", "2:10", "calls itself",
-              "loop"},
+             {head + "function f() { g(); } function g() { f(); }", "2:10", "calls itself", "loop"},
              {head + "action b(x: value) { }", "2:13", "not `value`", "declare a type"},
              {head + "action b(x: Tt) { }", "2:13", "there is no type Tt", "did you mean T?"},
              {head + "action b(action: int) { }", "2:10", "is a word of the language", ""},
@@ -226,9 +225,8 @@ TEST(Compiler, types_become_the_argument_schema) {
         "type Q = P with { more: [int](1..3); }\n"
         "action a(p: P, q: Q, list: [P]) { }");
     ASSERT_TRUE(contract.has_value());
-    const std::string members =
-        R"("id":{"maxLength":20,"minLength":1,"type":"string"},)"
-        R"("kind":{"enum":["a","b"],"type":"string"},)";
+    const std::string members = R"("id":{"maxLength":20,"minLength":1,"type":"string"},)"
+                                R"("kind":{"enum":["a","b"],"type":"string"},)";
     const std::string rest =
         R"("n":{"maximum":9,"minimum":0,"type":"integer"},"ok":{"type":"boolean"}},"required":[)";
     const std::string p = R"({"additionalProperties":false,"properties":{)" + members + rest +
@@ -245,12 +243,12 @@ TEST(Compiler, types_become_the_argument_schema) {
 }
 
 TEST(Compiler, an_action_declares_the_collections_that_it_can_touch) {
-    const auto contract = compile(
-        "version 3;\ncollection a: int; collection b: int; collection c: int;\n"
-        "function f() { b[\"k\"] = 1; }\n"
-        "action x() by teacher, clerk gas 5_000 {\n"
-        "    f(); if (exists(a[\"k\"])) { delete a[\"k\"]; } }\n"
-        "action y() { c[\"k\"] = 1; }");
+    const auto contract =
+        compile("version 3;\ncollection a: int; collection b: int; collection c: int;\n"
+                "function f() { b[\"k\"] = 1; }\n"
+                "action x() by teacher, clerk gas 5_000 {\n"
+                "    f(); if (exists(a[\"k\"])) { delete a[\"k\"]; } }\n"
+                "action y() { c[\"k\"] = 1; }");
     ASSERT_TRUE(contract.has_value());
     const auto& x = contract->actions[0];
     EXPECT_EQ(x.collections, (std::vector<std::string>{"a", "b"}));

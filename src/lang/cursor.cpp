@@ -12,10 +12,10 @@ namespace lang {
 namespace {
 
 constexpr std::array<std::string_view, 28> kKeywords{
-    "action", "bool",    "break",  "by",       "caller", "collection", "const",
-    "continue", "delete", "else",  "emit",     "fail",   "false",      "for",
-    "function", "if",     "in",    "int",      "let",    "require",    "return",
-    "string",   "test",   "true",  "type",     "value",  "while",      "with"};
+    "action",   "bool",   "break", "by",   "caller", "collection", "const",
+    "continue", "delete", "else",  "emit", "fail",   "false",      "for",
+    "function", "if",     "in",    "int",  "let",    "require",    "return",
+    "string",   "test",   "true",  "type", "value",  "while",      "with"};
 constexpr std::array<std::string_view, 7> kDeclarations{
     "action", "function", "type", "collection", "const", "test", "version"};
 
@@ -52,8 +52,8 @@ void Cursor::need(std::string_view text, std::string_view hint) {
 
 Token Cursor::name(std::string_view what) {
     if (peek().kind != Token::Kind::name)
-        fail(peek().place, "the name of " + std::string{what} + " is missing before " +
-                               shown(peek()));
+        fail(peek().place,
+             "the name of " + std::string{what} + " is missing before " + shown(peek()));
     if (is_keyword(peek().text))
         fail(peek().place, shown(peek()) + " is a word of the language and names nothing else");
     return next();

@@ -33,8 +33,7 @@ std::string disassemble(const oisc::Image& image, const std::vector<int>& lines)
         if (next < 0) c = std::to_string(next);
         if (next >= 0 && next != pc + 3) c = fmt::format("L{}", next);
         text += fmt::format(" {:<8} {:<8} {:<8} ; {}, line {}\n", operand(cell(pc)),
-                            operand(cell(pc + 1)), c, pc,
-                            lines[static_cast<std::size_t>(pc / 3)]);
+                            operand(cell(pc + 1)), c, pc, lines[static_cast<std::size_t>(pc / 3)]);
     }
     // Each constant has a cell, in the order of the constants.
     std::size_t handle = 1;

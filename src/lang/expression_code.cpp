@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "lang/expressions.hpp"
 #include "lang/checker.hpp"
+#include "lang/expressions.hpp"
 
 namespace lang {
 
@@ -58,8 +58,7 @@ bool is_quiet(const Expr& expr, bool boxed) {
 void ExpressionCode::enter(const Function& function) {
     entry(function);
     variables_ = frames_.at(function.name);
-    while (variables_.size() < function.variables.size())
-        variables_.push_back(builder_.new_cell());
+    while (variables_.size() < function.variables.size()) variables_.push_back(builder_.new_cell());
     temporaries_.clear();
     begin_statement();
 }
@@ -193,8 +192,7 @@ Operand ExpressionCode::builtin(const Expr& expr) {
     if (expr.text == "int") return fire(Port::INT, boxed(parts[0]));
     if (expr.text == "bool") return fire(Port::BOOL, boxed(parts[0]));
     // Whatever follows nothing is a string, or CAT traps.
-    if (expr.text == "string")
-        return fire(Port::CAT, builder_.handle(Json{""}), boxed(parts[0]));
+    if (expr.text == "string") return fire(Port::CAT, builder_.handle(Json{""}), boxed(parts[0]));
     if (expr.text == "push") {
         const auto operands = all({{&parts[0], false}, {&parts[1], true}});
         return fire(Port::PUSH, operands[0], operands[1]);
@@ -266,8 +264,7 @@ Operand ExpressionCode::compare(const Expr& expr, bool& turned) {
     const std::string& symbol = expr.text;
     turned = symbol == "!=" || symbol == "<=" || symbol == ">=";
     if (symbol == "==" || symbol == "!=")
-        return fire(expr.parts[0].type.is_word() ? Port::EQ : Port::SAME, operands[0],
-                    operands[1]);
+        return fire(expr.parts[0].type.is_word() ? Port::EQ : Port::SAME, operands[0], operands[1]);
     const bool swapped = symbol == ">" || symbol == "<=";
     return swapped ? fire(Port::LT, operands[1], operands[0])
                    : fire(Port::LT, operands[0], operands[1]);
@@ -306,8 +303,8 @@ void ExpressionCode::branch(const Expr& condition, const Operand& label, bool wh
         return;
     }
     if (condition.kind == Expr::Kind::unary) return branch(parts[0], label, !when);
-    const bool joins = condition.kind == Expr::Kind::binary &&
-                       (condition.text == "&&" || condition.text == "||");
+    const bool joins =
+        condition.kind == Expr::Kind::binary && (condition.text == "&&" || condition.text == "||");
     if (joins && (condition.text == "||") == when) {  // either of them suffices
         branch(parts[0], label, when);
         return branch(parts[1], label, when);
@@ -362,8 +359,7 @@ void ExpressionCode::put_into(const Expr& target, Operand made) {
     }
     const Expr& base = target.parts[0];
     if (!is_quiet(base, false)) made = keep(made);
-    const auto changed =
-        fire(Port::SET, value(base), builder_.handle(Json{target.text}), made);
+    const auto changed = fire(Port::SET, value(base), builder_.handle(Json{target.text}), made);
     put_into(base, changed);
 }
 

@@ -36,8 +36,8 @@ class ExpressionCode {
     void erase(const Expr& record);
     void emit(const Expr& words, const Expr& data);
 
-    std::set<std::string> collections;     // touched so far
-    std::vector<const Function*> wanted;   // called, and not yet written
+    std::set<std::string> collections;    // touched so far
+    std::vector<const Function*> wanted;  // called, and not yet written
 
   private:
     /// A part of a trigger: as a word, or as the handle of its JSON value.

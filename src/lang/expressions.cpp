@@ -66,8 +66,7 @@ std::set<std::string> callees(const Function& function) {
     return names;
 }
 
-std::string Scope::meant(const std::string& typed,
-                         const std::vector<std::string>& known) const {
+std::string Scope::meant(const std::string& typed, const std::vector<std::string>& known) const {
     if (faults_.size() >= kDiagnosticsMax) return {};
     const auto near = base::nearest(typed, known);
     return near.empty() ? "" : "did you mean " + near + "?";
@@ -117,8 +116,7 @@ void Scope::check(Expr& expr) {
     const bool names_collection = expr.kind == Expr::Kind::index &&
                                   expr.parts[0].kind == Expr::Kind::name &&
                                   collections.contains(expr.parts[0].text);
-    for (std::size_t i = names_collection ? 1 : 0; i < expr.parts.size(); ++i)
-        check(expr.parts[i]);
+    for (std::size_t i = names_collection ? 1 : 0; i < expr.parts.size(); ++i) check(expr.parts[i]);
     switch (expr.kind) {
         case Expr::Kind::integer: expr.type = simple(integer); break;
         case Expr::Kind::text: expr.type = simple(text); break;
@@ -158,11 +156,9 @@ Type Scope::name_type(Expr& expr) {
         return expr.type;
     }
     if (collections.contains(expr.text))
-        fault(expr.place, expr.text + " is a collection: name a record of it",
-              expr.text + "[id]");
+        fault(expr.place, expr.text + " is a collection: name a record of it", expr.text + "[id]");
     else
-        fault(expr.place, "there is nothing called " + expr.text,
-              meant(expr.text, known_names()));
+        fault(expr.place, "there is nothing called " + expr.text, meant(expr.text, known_names()));
     return simple(unknown);
 }
 
@@ -170,8 +166,7 @@ Type Scope::member_type(const Expr& expr) {
     const Type& base = expr.parts[0].type;
     if (base.is(unknown) || base.is(value)) return base;
     if (!base.is(record)) {
-        fault(expr.place, base.name + " has no members",
-              expr.text == "length" ? "len(x)" : "");
+        fault(expr.place, base.name + " has no members", expr.text == "length" ? "len(x)" : "");
         return simple(unknown);
     }
     if (const Field* field = find_field(base, expr.text)) return field->type;
@@ -183,7 +178,7 @@ Type Scope::member_type(const Expr& expr) {
 
 Type Scope::index_type(Expr& expr) {
     const auto found = expr.parts[0].kind == Expr::Kind::name ? collections.find(expr.parts[0].text)
-                                                             : collections.end();
+                                                              : collections.end();
     if (found != collections.end() && local(expr.parts[0].text) == nullptr) {
         expr.collection = true;
         need(expr.parts[1], simple(text), "the key of a record");
@@ -195,8 +190,7 @@ Type Scope::index_type(Expr& expr) {
         need(expr.parts[1], simple(integer), "the number of an item");
         return base.is(list) ? *base.item : base;
     }
-    fault(expr.place, base.name + " has no items",
-          "declare a collection: collection NAME: TYPE;");
+    fault(expr.place, base.name + " has no items", "declare a collection: collection NAME: TYPE;");
     return simple(unknown);
 }
 
@@ -218,9 +212,8 @@ Type Scope::call_type(Expr& expr) {
         return simple(unknown);
     }
     if (expr.parts.size() != function.parameters.size())
-        fault(expr.place, function.name + " takes " +
-                              std::to_string(function.parameters.size()) + " arguments, here are " +
-                              std::to_string(expr.parts.size()));
+        fault(expr.place, function.name + " takes " + std::to_string(function.parameters.size()) +
+                              " arguments, here are " + std::to_string(expr.parts.size()));
     for (std::size_t i = 0; i < std::min(expr.parts.size(), function.parameters.size()); ++i)
         need(expr.parts[i], function.variables.at(i).type, function.parameters[i].name);
     return function.type;
@@ -230,8 +223,9 @@ Type Scope::builtin_type(Expr& expr) {
     const Builtin& builtin = *find_builtin(expr.text);
     const std::string how{builtin.how};
     if (expr.parts.size() != builtin.takes.size()) {
-        fault(expr.place, expr.text + " takes " + std::to_string(builtin.takes.size()) +
-                              " arguments, here are " + std::to_string(expr.parts.size()),
+        fault(expr.place,
+              expr.text + " takes " + std::to_string(builtin.takes.size()) +
+                  " arguments, here are " + std::to_string(expr.parts.size()),
               how);
         return simple(builtin.gives == list ? unknown : builtin.gives);
     }

@@ -37,8 +37,7 @@ class Generator {
             emit_function(function);
         }
         Generated generated{builder_.finish(), code_.collections, std::move(variables_)};
-        for (auto& variable : generated.variables)
-            variable.address += generated.program.image.code;
+        for (auto& variable : generated.variables) variable.address += generated.program.image.code;
         return generated;
     }
 

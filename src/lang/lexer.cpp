@@ -53,8 +53,9 @@ class Lexer {
         if (begins_name(rest_.front())) {
             const auto size = run_of(in_name);
             if (size > kNameBytesMax)
-                faults_.push_back({place_, "a name has at most " + std::to_string(kNameBytesMax) +
-                                               " characters", ""});
+                faults_.push_back(
+                    {place_, "a name has at most " + std::to_string(kNameBytesMax) + " characters",
+                     ""});
             return take(Token::Kind::name, size);
         }
         if (is_digit(rest_.front())) return integer();

@@ -74,9 +74,8 @@ Expr primary(Cursor& cursor) {
                 return literal;
             }
             // Conversions are written as calls of a type's name.
-            if (cursor.sees("(", 1) &&
-                (!is_keyword(token.text) || token.text == "int" || token.text == "bool" ||
-                 token.text == "string")) {
+            if (cursor.sees("(", 1) && (!is_keyword(token.text) || token.text == "int" ||
+                                        token.text == "bool" || token.text == "string")) {
                 cursor.next();
                 cursor.next();
                 return make(cursor, Expr::Kind::call, token, list_until(cursor, ")"));

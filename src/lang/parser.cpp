@@ -219,8 +219,9 @@ class Parser {
         while (cursor_.take(","));
         cursor_.need(")");
         if (parts.size() != count)
-            cursor_.fail(place, "there are " + std::to_string(parts.size()) +
-                                    " arguments, not " + std::to_string(count),
+            cursor_.fail(place,
+                         "there are " + std::to_string(parts.size()) + " arguments, not " +
+                             std::to_string(count),
                          how);
         return parts;
     }
@@ -331,8 +332,8 @@ class Parser {
 
 File parse(std::string_view source, std::vector<Diagnostic>& faults) {
     if (source.size() > kSourceBytesMax) {
-        faults.push_back({{}, "a source has at most " + std::to_string(kSourceBytesMax) + " bytes",
-                          ""});
+        faults.push_back(
+            {{}, "a source has at most " + std::to_string(kSourceBytesMax) + " bytes", ""});
         return {};
     }
     auto tokens = lex(source, faults);

@@ -57,15 +57,15 @@ struct Expr {
         integer,
         text,
         boolean,
-        name,     // text
-        member,   // parts[0] . text
-        index,    // parts[0] [ parts[1] ]
-        call,     // text ( parts… )
-        object,   // { names[i]: parts[i], … }
-        with,     // parts[0] with { names[i]: parts[i + 1], … }
-        list,     // [ parts… ]
-        unary,    // text parts[0]
-        binary,   // parts[0] text parts[1]
+        name,    // text
+        member,  // parts[0] . text
+        index,   // parts[0] [ parts[1] ]
+        call,    // text ( parts… )
+        object,  // { names[i]: parts[i], … }
+        with,    // parts[0] with { names[i]: parts[i + 1], … }
+        list,    // [ parts… ]
+        unary,   // text parts[0]
+        binary,  // parts[0] text parts[1]
     };
     Kind kind = Kind::name;
     Place place;
@@ -122,8 +122,8 @@ struct Function {
     bool action = false;
     std::vector<Parameter> parameters;
     std::optional<Shape> result;
-    std::vector<std::string> roles;    // of an action: any of them; none: everybody
-    std::optional<std::int64_t> gas;   // of an action
+    std::vector<std::string> roles;   // of an action: any of them; none: everybody
+    std::optional<std::int64_t> gas;  // of an action
     std::vector<Statement> body;
     // Written by the checker; the parameters come first.
     std::vector<Variable> variables;

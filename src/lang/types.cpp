@@ -39,8 +39,8 @@ Type record_of(std::vector<Field> fields, std::string name) {
     std::size_t size = 1;
     for (const Field& field : fields) size += field.type.size;
     std::ranges::sort(fields, {}, &Field::name);
-    return {record, std::move(name),
-            std::make_shared<const std::vector<Field>>(std::move(fields)), nullptr, size};
+    return {record, std::move(name), std::make_shared<const std::vector<Field>>(std::move(fields)),
+            nullptr, size};
 }
 
 Type list_of(Type item) {
@@ -130,8 +130,8 @@ Type Types::declared(Known& known) {
     }
     for (auto& field : fields_of(declaration.members)) {
         if (std::ranges::find(fields, field.name, &Field::name) != fields.end())
-            faults_.push_back({declaration.place, "member " + field.name + " stands there twice",
-                               ""});
+            faults_.push_back(
+                {declaration.place, "member " + field.name + " stands there twice", ""});
         fields.push_back(std::move(field));
     }
     known.type = good ? record_of(std::move(fields), declaration.name) : simple(unknown);
@@ -197,9 +197,8 @@ Json Types::schema(const Shape& shape) const {
                              {"minimum", shape.least.value_or(-base::kJsonIntegerMax)},
                              {"type", "integer"}});
     if (shape.name == "string" && !shape.choices.empty())
-        return Json::object(
-            {{"enum", Json::Array(shape.choices.begin(), shape.choices.end())},
-             {"type", "string"}});
+        return Json::object({{"enum", Json::Array(shape.choices.begin(), shape.choices.end())},
+                             {"type", "string"}});
     if (shape.name == "string")
         return Json::object({{"maxLength", shape.most.value_or(kTextMax)},
                              {"minLength", shape.least.value_or(0)},

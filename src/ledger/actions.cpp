@@ -34,9 +34,9 @@ constexpr std::array kKnown{
 };
 
 constexpr std::array<std::string_view, 11> kReserved{
-    "evidence",     "register_function", "register_wallet", "retire_function",
-    "revoke_wallet", "rotate_epoch",      "set_key",         "set_params",
-    "set_roles",     "share_key",         "vote"};
+    "evidence",     "register_function", "register_wallet", "retire_function", "revoke_wallet",
+    "rotate_epoch", "set_key",           "set_params",      "set_roles",       "share_key",
+    "vote"};
 
 base::Judged<void> register_function(const Json& arguments, const Place& place, Overlay& changes,
                                      Cache& cache) {
@@ -55,8 +55,7 @@ base::Judged<void> register_function(const Json& arguments, const Place& place, 
     const contract::Limits limits{place.params.cells_max, place.params.tx_gas_max};
     auto function = contract::parse_function(*payload, limits);
     if (!function) return function.error();
-    if (is_reserved_action(function->name))
-        return Refusal{Fault::reserved_name, function->name};
+    if (is_reserved_action(function->name)) return Refusal{Fault::reserved_name, function->name};
     if (const auto present = changes.get({"functions", function->name})) {
         const auto record = base::parse_json(*present);
         if (*record->find("version")->integer() >= function->version)
@@ -78,8 +77,7 @@ base::Judged<void> retire_function(const Json& arguments, const Place& place, Ov
     if (!base::has_members(arguments, {"action", "name"}))
         return Refusal{Fault::bad_arguments, "retire_function takes name"};
     const auto* name = arguments.find("name")->string();
-    if (name == nullptr || !contract::is_name(*name))
-        return Refusal{Fault::bad_arguments, "/name"};
+    if (name == nullptr || !contract::is_name(*name)) return Refusal{Fault::bad_arguments, "/name"};
     const auto present = changes.get({"functions", *name});
     if (!present) return Refusal{Fault::unknown_action, *name};
     auto record = *base::parse_json(*present);
@@ -120,8 +118,7 @@ std::int64_t price(LawAction action) {
 base::Judged<void> apply_law_action(LawAction action, const base::Json& arguments,
                                     const Place& place, Overlay& changes, Cache& cache) {
     switch (action) {
-        case LawAction::register_wallet:
-            return register_wallet(arguments, place, changes, cache);
+        case LawAction::register_wallet: return register_wallet(arguments, place, changes, cache);
         case LawAction::register_function:
             return register_function(arguments, place, changes, cache);
         case LawAction::retire_function: return retire_function(arguments, place, changes);

@@ -71,8 +71,8 @@ TEST(Chain, a_block_needs_work_a_miner_and_its_signature) {
 TEST(Chain, the_first_broken_rule_is_reported) {
     TestNetwork net;
     auto header = net.block_on(net.chain->tip(), {}).token.header;
-    header.iat = {kStart};               // 3.12
-    header.state_root = base::Hash{1};   // 3.17
+    header.iat = {kStart};                                                        // 3.12
+    header.state_root = base::Hash{1};                                            // 3.17
     EXPECT_EQ(net.add(net.seal(header, {}, "bob")).fault(), Fault::not_a_miner);  // 3.09
     EXPECT_EQ(net.add(net.seal(header, {}, "alice")).fault(), Fault::time_not_after_parent);
 }
@@ -142,8 +142,8 @@ TEST(Chain, one_cache_serves_branches_that_know_other_functions_and_wallets) {
         auto function = TestNetwork::note_payload(2, false);
         function.set("gas_max", gas);
         const auto carol = register_wallet_action(net.wallet_token("carol", true), roles);
-        const auto link = net.add(net.block_on(
-            fork, {net.function_entry(function, 5), net.tx("founder", 6, {carol})}));
+        const auto link = net.add(
+            net.block_on(fork, {net.function_entry(function, 5), net.tx("founder", 6, {carol})}));
         JOT_ASSERT(link.has_value());
         return *link;
     };
@@ -217,9 +217,9 @@ TEST(Verify, executes_each_call_by_the_version_of_its_time) {
     ASSERT_TRUE(net.mine({net.tx("founder", number++, {retire})}).has_value());
     EXPECT_EQ(net.entry_fault(net.tx("bob", call, {note("x")})), Fault::unknown_action);
     // A branch on which it was not retired: the same cache, another answer.
-    EXPECT_TRUE(execute(forked, net.next_time(), {net.tx("bob", call, {note("x")})}, false,
-                        net.cache)
-                    .has_value());
+    EXPECT_TRUE(
+        execute(forked, net.next_time(), {net.tx("bob", call, {note("x")})}, false, net.cache)
+            .has_value());
     EXPECT_EQ(net.entry_fault(net.tx("bob", call, {note("x")})), Fault::unknown_action);
     ASSERT_TRUE(net.mine({version(3)}).has_value());
     calls(3);

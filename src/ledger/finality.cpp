@@ -64,8 +64,7 @@ void insert(Wallets& sorted, const WalletId& id) {
 
 Wallets read_wallets(const Json& list) {
     Wallets ids;
-    for (const Json& id : *list.array())
-        ids.push_back(*base::id_from_text<WalletId>(*id.string()));
+    for (const Json& id : *list.array()) ids.push_back(*base::id_from_text<WalletId>(*id.string()));
     return ids;
 }
 
@@ -184,8 +183,8 @@ base::Judged<Receipt> apply_vote(const Vote& vote, const Link& parent, Overlay& 
     insert(votes, *wallet);
     changes.put(votes_key(target->height()), Json::object({{"votes", to_json(votes)}}));
     const auto voters = voters_of(*target);
-    const auto counted = std::ranges::count_if(
-        votes, [&](const WalletId& voter) { return has(voters, voter); });
+    const auto counted =
+        std::ranges::count_if(votes, [&](const WalletId& voter) { return has(voters, voter); });
     if (two_thirds(static_cast<std::size_t>(counted), voters.size()))
         justify(*target, parent, changes, now);
     if (!has(now.witnesses, *wallet) && !has(now.heard, *wallet)) insert(now.heard, *wallet);

@@ -13,9 +13,9 @@ struct Link;
 /// `finality/now`: what a chain knows of itself.  Heights suffice, for within one chain a height
 /// names its block.
 struct Finality {
-    base::Height final;       // of the last final checkpoint
-    base::Height justified;   // of the highest justified one
-    base::Height changed;     // of the block that last changed `witnesses`
+    base::Height final;                     // of the last final checkpoint
+    base::Height justified;                 // of the highest justified one
+    base::Height changed;                   // of the block that last changed `witnesses`
     std::vector<base::WalletId> voters;     // `witnesses` in the state of the last final block
     std::vector<base::WalletId> witnesses;  // sorted, like all lists here
     std::vector<base::WalletId> heard;      // have the role, voted once, wait to enter

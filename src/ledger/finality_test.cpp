@@ -14,9 +14,7 @@ using base::Json;
 
 namespace {
 
-base::WalletId id_of(TestNetwork& net, const std::string& who) {
-    return {net.key(who).id().hash};
-}
+base::WalletId id_of(TestNetwork& net, const std::string& who) { return {net.key(who).id().hash}; }
 
 const Link& at(TestNetwork& net, std::int64_t height) {
     return *net.chain->tip()->ancestor({height});
@@ -65,8 +63,8 @@ TEST(Finality, a_checkpoint_is_justified_by_votes_and_final_by_the_next) {
     EXPECT_EQ(net.chain->tip()->finality.justified, Height{4});
     EXPECT_EQ(net.chain->tip()->finality.final, Height{0});
     const auto& receipt = net.chain->tip()->receipts.at(0);
-    EXPECT_EQ(line(receipt), "{\"events\":[],\"gas\":0,\"id\":\"" + receipt.id.hex() +
-                                 "\",\"status\":0}");
+    EXPECT_EQ(line(receipt),
+              "{\"events\":[],\"gas\":0,\"id\":\"" + receipt.id.hex() + "\",\"status\":0}");
     EXPECT_TRUE(net.chain->tip()->state.get({"finality", "4"}).has_value());
     vote_on(net, {"founder"});
     EXPECT_EQ(net.chain->tip()->finality.justified, Height{8});
@@ -205,8 +203,7 @@ TEST(Finality, a_key_that_was_given_up_still_convicts) {
                                  {"wallet", base::text(id_of(net, "alice"))}});
     ASSERT_EQ((*net.mine({net.tx("alice", 1, {std::move(set_key)})}))->receipts.size(), 1U);
     const auto link = net.mine({net.tx(
-        "bob", 1,
-        {Json::object({{"action", "evidence"}, {"votes", Json::Array{one, two}}})})});
+        "bob", 1, {Json::object({{"action", "evidence"}, {"votes", Json::Array{one, two}}})})});
     ASSERT_EQ((*link)->receipts.size(), 1U);
     EXPECT_TRUE(holders((*link)->state, "witness").size() == 1U);
 }
@@ -237,8 +234,7 @@ TEST(Chain, votes_outweigh_work_whether_they_wait_or_stand_in_blocks) {
     for (const Link* link = heavy.get(); link != fork.get(); link = link->parent.get())
         rest.insert(rest.begin(), link->block);
     blocks.insert(blocks.end(), rest.begin(), rest.end());
-    for (const auto& block : blocks)
-        ASSERT_TRUE(other.add(block, net.now, net.cache).has_value());
+    for (const auto& block : blocks) ASSERT_TRUE(other.add(block, net.now, net.cache).has_value());
     EXPECT_EQ(other.tip()->id(), carrier.token.id);
     EXPECT_EQ(other.justified()->id(), voted->id());
 }

@@ -17,8 +17,7 @@ namespace {
 State founded_state(const jose::PublicKey& founder, std::string name, const Params& params) {
     const State nothing;
     Overlay changes{&nothing};
-    const auto added =
-        add_wallet(changes, founder, std::move(name), {"admin", "miner", "witness"});
+    const auto added = add_wallet(changes, founder, std::move(name), {"admin", "miner", "witness"});
     JOT_ASSERT(added.has_value());
     put_law(changes, {kLaw, params});
     found_finality(changes, {founder.id().hash});
@@ -38,8 +37,8 @@ Header found(const Founding& founding) {
     header.ledger_root = state.ledger_root();
     header.history_root = merkle_root({});
     header.network = Json::object(
-        {{"founder", Json::object({{"jwk", jose::to_jwk(founding.founder)},
-                                   {"name", founding.founder_name}})},
+        {{"founder",
+          Json::object({{"jwk", jose::to_jwk(founding.founder)}, {"name", founding.founder_name}})},
          {"law", kLaw},
          {"name", founding.name},
          {"params", to_json(founding.params)}});
@@ -58,7 +57,7 @@ base::Judged<LinkPtr> judge_genesis(const Block& block, Cache& cache) {
         return Refusal{Fault::bad_genesis, "founder: jwk, name"};
     const auto key = jose::PublicKey::from_jwk(*person.find("jwk"));
     if (!key) return Refusal{key.fault(), "founder"};
-        if (network->find("law")->integer() == nullptr || *network->find("law")->integer() != kLaw)
+    if (network->find("law")->integer() == nullptr || *network->find("law")->integer() != kLaw)
         return Refusal{Fault::bad_genesis, "this program knows law 1 only"};
     const auto* name = network->find("name")->string();
     const auto* founder_name = person.find("name")->string();
@@ -71,8 +70,8 @@ base::Judged<LinkPtr> judge_genesis(const Block& block, Cache& cache) {
         token.header.difficulty < params->difficulty_min)
         return Refusal{Fault::bad_genesis, "difficulty"};
     if (token.jws.kid != key->id()) return Refusal{Fault::bad_genesis, "kid is not the founder's"};
-    Header expected = found(
-        {*name, *founder_name, *key, *params, token.header.difficulty, token.header.iat});
+    Header expected =
+        found({*name, *founder_name, *key, *params, token.header.difficulty, token.header.iat});
     expected.nonce = token.header.nonce;
     if (payload(expected) != token.jws.payload || !block.entries.empty())
         return Refusal{Fault::bad_genesis, "roots or entries"};

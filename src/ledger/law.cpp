@@ -58,8 +58,8 @@ base::Judged<void> set_params(const Json& arguments, const Place& place, Overlay
         return Refusal{Fault::bad_arguments, "set_params takes from, law and params"};
     const auto* from = arguments.find("from")->integer();
     if (from == nullptr || *from < place.height.value + kNoticeBlocks)
-        return Refusal{Fault::bad_params, "from: at least " + std::to_string(kNoticeBlocks) +
-                                              " blocks ahead"};
+        return Refusal{Fault::bad_params,
+                       "from: at least " + std::to_string(kNoticeBlocks) + " blocks ahead"};
     const auto* number = arguments.find("law")->integer();
     if (number == nullptr || *number < kLaw || *number > kLawMax)
         return Refusal{Fault::bad_params, "law"};

@@ -35,15 +35,13 @@ class TestNetwork {
         JOT_ASSERT(mine({function_entry(note_payload(1, false), 1),
                          function_entry(note_payload(1, true), 2)})
                        .has_value());
-        JOT_ASSERT(mine({wallet_entry("alice", {"miner"}, 3), wallet_entry("bob", {}, 4)})
-                       .has_value());
+        JOT_ASSERT(
+            mine({wallet_entry("alice", {"miner"}, 3), wallet_entry("bob", {}, 4)}).has_value());
     }
 
     jose::Signer& signer(const std::string& name) { return *signers_.at(name); }
     const jose::PublicKey& key(const std::string& name) { return signer(name).key(); }
-    [[nodiscard]] base::Time next_time() const {
-        return {chain->tip()->header().iat.seconds + 1};
-    }
+    [[nodiscard]] base::Time next_time() const { return {chain->tip()->header().iat.seconds + 1}; }
 
     /// A signed transaction, valid for ten minutes from the tip's time on.
     std::string tx(const std::string& who, std::int64_t seq, std::vector<base::Json> actions) {
@@ -56,10 +54,9 @@ class TestNetwork {
     std::string wallet_token(const std::string& who, bool named = false, std::int64_t days = 30,
                              std::int64_t from = kStart) {
         const auto id = named ? network() : base::NetworkId{};
-        return jose::sign_token(
-            signer(who), jose::Typ::wallet,
-            wallet_payload(who, key(who), named ? &id : nullptr, {from},
-                           {from + days * 24 * 60 * 60}));
+        return jose::sign_token(signer(who), jose::Typ::wallet,
+                                wallet_payload(who, key(who), named ? &id : nullptr, {from},
+                                               {from + days * 24 * 60 * 60}));
     }
     std::string wallet_entry(const std::string& who, std::set<std::string> roles,
                              std::int64_t seq) {
@@ -67,8 +64,8 @@ class TestNetwork {
     }
     std::string function_entry(const base::Json& payload, std::int64_t seq) {
         return tx("founder", seq,
-                  {register_function_action(jose::sign_token(
-                      signer("founder"), jose::Typ::function, base::write_json(payload)))});
+                  {register_function_action(jose::sign_token(signer("founder"), jose::Typ::function,
+                                                             base::write_json(payload)))});
     }
     [[nodiscard]] base::NetworkId network() const { return chain->genesis()->id(); }
 

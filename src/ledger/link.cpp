@@ -87,9 +87,7 @@ HeaderParent header_parent(const HeaderParent& before, const BlockToken& token) 
 
 HeaderParent header_parent(const Link& link) {
     const auto gap =
-        link.parent == nullptr
-            ? 0
-            : link.header().iat.seconds - link.parent->header().iat.seconds;
+        link.parent == nullptr ? 0 : link.header().iat.seconds - link.parent->header().iat.seconds;
     return {link.id(), link.height(), link.header().iat, link.header().difficulty, gap};
 }
 
@@ -107,8 +105,7 @@ base::Judged<void> judge_header(const HeaderParent& parent, const BlockToken& bl
         return Fault::wrong_difficulty;
     if (!meets(block.work_hash, header.difficulty)) return Fault::no_work;
     if (header.iat <= parent.iat) return Fault::time_not_after_parent;
-    if (header.iat.seconds > now.seconds + params.future_seconds_max)
-        return Fault::time_in_future;
+    if (header.iat.seconds > now.seconds + params.future_seconds_max) return Fault::time_in_future;
     return {};
 }
 
@@ -192,8 +189,7 @@ base::Judged<LinkPtr> judge_block(const LinkPtr& parent, Block block, base::Time
     if (const auto good = judge_header(header_parent(*parent), block.token, parent->params(), now);
         !good && good.fault() < Fault::time_not_after_parent)
         return at(good.error());
-    if (const auto good = judge_signer(*parent, block.token, cache); !good)
-        return at(good.error());
+    if (const auto good = judge_signer(*parent, block.token, cache); !good) return at(good.error());
     if (const auto good = judge_header(header_parent(*parent), block.token, parent->params(), now);
         !good)
         return at(good.error());
@@ -224,8 +220,8 @@ base::Judged<LinkPtr> judge_block(const LinkPtr& parent, Block block, base::Time
     link->history.append(base::view(block.token.id.hash));
     link->entries = parent->entries;
     for (std::size_t i = 0; i < executed->receipts.size(); ++i)
-        link->entries = link->entries.put(executed->receipts[i].id.hash,
-                                          {header.height, static_cast<int>(i)});
+        link->entries =
+            link->entries.put(executed->receipts[i].id.hash, {header.height, static_cast<int>(i)});
     link->receipts = std::move(executed->receipts);
     link->segments = place_in_segments(block, parent.get(), parent->params());
     link->block = std::move(block);

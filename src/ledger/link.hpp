@@ -87,8 +87,7 @@ base::Judged<void> judge_header(const HeaderParent& parent, const BlockToken& bl
 bool may_pass_later(base::Fault fault);
 
 /// The law: (state, block, now) -> the link after it, or the first rule that was broken.
-base::Judged<LinkPtr> judge_block(const LinkPtr& parent, Block block, base::Time now,
-                                  Cache& cache);
+base::Judged<LinkPtr> judge_block(const LinkPtr& parent, Block block, base::Time now, Cache& cache);
 
 /// What executing entries on top of a link gives; refused entries stop it.
 struct Executed {

@@ -29,8 +29,7 @@ struct Registration {
     jose::PublicKey key;
     std::string name;
 };
-base::Judged<Registration> check_wallet_token(const Json& token, const Place& place,
-                                              Cache& cache) {
+base::Judged<Registration> check_wallet_token(const Json& token, const Place& place, Cache& cache) {
     const auto* text = token.string();
     if (text == nullptr) return Refusal{Fault::bad_arguments, "/token"};
     const auto jws = jose::parse_jws(*text, jose::Typ::wallet);
@@ -135,9 +134,8 @@ base::Judged<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std:
 
 base::Judged<Wallet> standing_wallet(const contract::RecordView& view, const Json& id) {
     const auto* text = id.string();
-    const auto wallet_id =
-        text == nullptr ? base::Result<base::WalletId>{Fault::bad_base64url}
-                        : base::id_from_text<base::WalletId>(*text);
+    const auto wallet_id = text == nullptr ? base::Result<base::WalletId>{Fault::bad_base64url}
+                                           : base::id_from_text<base::WalletId>(*text);
     if (!wallet_id) return Refusal{Fault::bad_arguments, "/wallet"};
     auto wallet = find_wallet(view, *wallet_id);
     if (!wallet) return Refusal{Fault::no_such_wallet, *text};

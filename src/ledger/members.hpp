@@ -23,8 +23,7 @@ base::Judged<Wallet> standing_wallet(const contract::RecordView& view, const bas
 /// The actions of chapter 5 on members; each takes the arguments as they stand in the transaction.
 base::Judged<void> register_wallet(const base::Json& arguments, const Place& place,
                                    Overlay& changes, Cache& cache);
-base::Judged<void> revoke_wallet(const base::Json& arguments, const Place& place,
-                                 Overlay& changes);
+base::Judged<void> revoke_wallet(const base::Json& arguments, const Place& place, Overlay& changes);
 base::Judged<void> set_roles(const base::Json& arguments, Overlay& changes);
 base::Judged<void> set_key(const base::Json& arguments, const Place& place, Overlay& changes,
                            Cache& cache);

@@ -13,9 +13,7 @@ using base::Json;
 
 namespace {
 
-base::WalletId id_of(TestNetwork& net, const std::string& who) {
-    return {net.key(who).id().hash};
-}
+base::WalletId id_of(TestNetwork& net, const std::string& who) { return {net.key(who).id().hash}; }
 
 Json on_wallet(TestNetwork& net, const char* action, const std::string& who) {
     return Json::object({{"action", action}, {"wallet", base::text(id_of(net, who))}});
@@ -158,9 +156,8 @@ TEST(Members, other_parameters_come_into_force_when_they_were_announced_to) {
     EXPECT_EQ(founder_fault(net, action(from, params, 0)), Fault::bad_params);
     founder_does(net, action(from, params));
     while (net.chain->tip()->height().value < from - 1) {
-        EXPECT_EQ(net.chain->tip()->params().tx_gas_max, net.chain->tip()->height().value + 1 < from
-                                                             ? 1'000'000
-                                                             : 200'000);
+        EXPECT_EQ(net.chain->tip()->params().tx_gas_max,
+                  net.chain->tip()->height().value + 1 < from ? 1'000'000 : 200'000);
         ASSERT_TRUE(net.mine({}).has_value());
     }
     EXPECT_EQ(net.chain->tip()->params().tx_gas_max, 200'000);

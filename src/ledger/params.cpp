@@ -14,7 +14,7 @@ namespace {
 
 struct Row {
     std::string_view name;
-    std::int64_t Params::* member;
+    std::int64_t Params::*member;
     std::int64_t min;
     std::int64_t max;
 };

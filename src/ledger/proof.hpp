@@ -12,8 +12,8 @@ namespace ledger {
 
 /// The leaf that stands where an absent record's would.
 struct OtherLeaf {
-    base::Hash key{};    // hash of its collection and key
-    base::Hash text{};   // hash of its text
+    base::Hash key{};   // hash of its collection and key
+    base::Hash text{};  // hash of its text
     bool operator==(const OtherLeaf&) const = default;
 };
 

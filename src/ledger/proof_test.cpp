@@ -5,8 +5,8 @@
 
 #include <map>
 #include <random>
-#include <span>
 #include <set>
+#include <span>
 
 namespace ledger {
 
@@ -27,14 +27,14 @@ Hash twin_root(const Twin& leaves, std::size_t depth = 0) {
     if (leaves.empty()) return {};
     if (leaves.size() == 1) {
         const auto& [key, text] = *leaves.begin();
-        return base::sha256_of({std::string_view{"\0", 1}, base::view(key),
-                                base::view(base::sha256(text))});
+        return base::sha256_of(
+            {std::string_view{"\0", 1}, base::view(key), base::view(base::sha256(text))});
     }
     Twin left;
     Twin right;
     for (const auto& leaf : leaves) (bit(leaf.first, depth) ? right : left).insert(leaf);
-    return base::sha256_of({"\x01", base::view(twin_root(left, depth + 1)),
-                            base::view(twin_root(right, depth + 1))});
+    return base::sha256_of(
+        {"\x01", base::view(twin_root(left, depth + 1)), base::view(twin_root(right, depth + 1))});
 }
 
 /// RFC 6962 section 2.1, recursion and all.
@@ -87,8 +87,8 @@ TEST(RecordProof, a_single_leaf_proves_itself_and_the_absence_of_all_others) {
         EXPECT_TRUE(check(absent, state.state_root()).has_value());
     }
     // The leaf of the record itself does not show that it is absent.
-    const RecordProof denial{numbered(1), std::nullopt, OtherLeaf{key_hash(numbered(1)),
-                                                                   base::sha256("1")}, {}};
+    const RecordProof denial{
+        numbered(1), std::nullopt, OtherLeaf{key_hash(numbered(1)), base::sha256("1")}, {}};
     EXPECT_EQ(fault_under(denial, state.state_root()), Fault::bad_proof);
 }
 
@@ -122,8 +122,7 @@ TEST(RecordProof, each_record_and_absence_of_random_sets_holds_under_the_twin_s_
 
 TEST(RecordProof, every_changed_bit_is_refused) {
     State state;
-    for (std::size_t n = 0; n < 40; ++n)
-        state = state.with({{numbered(n), std::to_string(n)}});
+    for (std::size_t n = 0; n < 40; ++n) state = state.with({{numbered(n), std::to_string(n)}});
     const auto root = state.state_root();
     for (std::size_t n = 30; n < 50; ++n) {  // ten that are there, ten that are not
         const auto good = prove_record(state, numbered(n));
@@ -174,10 +173,10 @@ TEST(RecordProof, a_leaf_that_does_not_belong_in_its_place_proves_no_absence) {
         const auto other = key_hash(numbered(n));
         const auto place = key_hash(numbered(0));
         const auto leaf = RecordSum::leaf(other, {numbered(n), "1"});
-        const auto root = bit(place, 0) ? RecordSum::node(beside, leaf)
-                                        : RecordSum::node(leaf, beside);
-        const RecordProof proof{numbered(0), std::nullopt, OtherLeaf{other, base::sha256("1")},
-                                {beside}};
+        const auto root =
+            bit(place, 0) ? RecordSum::node(beside, leaf) : RecordSum::node(leaf, beside);
+        const RecordProof proof{
+            numbered(0), std::nullopt, OtherLeaf{other, base::sha256("1")}, {beside}};
         const bool belongs = bit(place, 0) == bit(other, 0);
         EXPECT_EQ(check(proof, root).has_value(), belongs) << n;
         refused += belongs ? 0 : 1;

@@ -91,8 +91,8 @@ class Reader {
         return read;
     }
     RecordProof record(const Json& payload, const Json& json, bool there) {
-        RecordProof proof{{text(json, "collection"), text(json, "key")}, {}, {},
-                          path(payload, "path")};
+        RecordProof proof{
+            {text(json, "collection"), text(json, "key")}, {}, {}, path(payload, "path")};
         if (!contract::is_name(proof.key.collection)) wrong("collection");
         if (there) proof.text = base::write_json(*json.find("value"));
         const Json* leaf = json.find("leaf");
@@ -169,20 +169,18 @@ base::Judged<CheckedProof> read_proof(const jose::Jws& jws) {
 base::Judged<BlockToken> read_block(std::string_view token, const char* where) {
     auto block = parse_block_token(token);
     if (!block) return Refusal{block.fault(), where};
-    if (!meets(block->work_hash, block->header.difficulty))
-        return Refusal{Fault::no_work, where};
+    if (!meets(block->work_hash, block->header.difficulty)) return Refusal{Fault::no_work, where};
     return block;
 }
 
 base::Judged<void> check_receipt(const ReceiptProof& proof, const Header& header) {
-    if (const auto held = check(proof.in_receipts, proof.line, header.entries_count,
-                                header.receipts_root);
+    if (const auto held =
+            check(proof.in_receipts, proof.line, header.entries_count, header.receipts_root);
         !held)
         return Refusal{held.fault(), "receipt: " + held.error().detail};
     if (proof.entry.empty()) return {};
     const LineProof in_entries{proof.in_receipts.index, proof.entry_path};
-    if (const auto held = check(in_entries, proof.entry, header.entries_count,
-                                header.entries_root);
+    if (const auto held = check(in_entries, proof.entry, header.entries_count, header.entries_root);
         !held)
         return Refusal{held.fault(), "entry: " + held.error().detail};
     const auto line = own_json(proof.line);
@@ -221,8 +219,7 @@ base::Judged<void> check_votes(CheckedProof& read, const ProofTrust& trust,
             return Refusal{Fault::bad_proof, "votes: one voter twice"};
         const auto key = trust.voters.find(vote->jws.kid);
         if (key == trust.voters.end()) continue;
-        if (!verifier.verify(vote->jws, key->second))
-            return Refusal{Fault::bad_signature, "votes"};
+        if (!verifier.verify(vote->jws, key->second)) return Refusal{Fault::bad_signature, "votes"};
         ++read.votes;
     }
     read.final = target && two_thirds(read.votes, trust.voters.size()) &&
@@ -296,8 +293,8 @@ Proof prove_block(const Link& tip, const Link& at) {
         for (const Link* link = source->parent.get(); link != nullptr; link = link->parent.get())
             ids.emplace_back(base::view(link->id().hash));
         std::ranges::reverse(ids);
-        proof.history = Proof::Later{source->block.token.jws.token,
-                                     prove_line(ids, at.height().value).path};
+        proof.history =
+            Proof::Later{source->block.token.jws.token, prove_line(ids, at.height().value).path};
     }
     return proof;
 }
@@ -339,8 +336,8 @@ Proof prove(const Link& tip, const Link& at, int index) {
     auto proof = prove_block(tip, at);
     std::vector<std::string> receipts;
     for (const auto& receipt : at.receipts) receipts.push_back(line(receipt));
-    ReceiptProof what{{}, receipts.at(static_cast<std::size_t>(index)),
-                      prove_line(receipts, index), {}};
+    ReceiptProof what{
+        {}, receipts.at(static_cast<std::size_t>(index)), prove_line(receipts, index), {}};
     const auto& entry = at.block.entries.at(static_cast<std::size_t>(index));
     if (entry.size() <= kEntryInProofMax) {
         what.entry = entry;
@@ -377,8 +374,6 @@ base::Judged<CheckedProof> check_proof(std::string_view token, const ProofTrust&
     return read;
 }
 
-bool is_proof(std::string_view text) {
-    return jose::parse_jws(text, jose::Typ::proof).has_value();
-}
+bool is_proof(std::string_view text) { return jose::parse_jws(text, jose::Typ::proof).has_value(); }
 
 }  // namespace ledger

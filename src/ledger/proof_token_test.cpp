@@ -21,8 +21,7 @@ struct Story {
     ProofTrust trust;
 
     Story() {
-        const auto mined = net.mine({net.tx("bob", 1, {note("Zoë")}),
-                                     net.tx("bob", 2, {note("b")}),
+        const auto mined = net.mine({net.tx("bob", 1, {note("Zoë")}), net.tx("bob", 2, {note("b")}),
                                      net.tx("alice", 1, {note("c")})});
         EXPECT_TRUE(mined.has_value() && (*mined)->receipts.size() == 3);
         for (const std::int64_t height : {4, 8, 12}) {
@@ -121,8 +120,7 @@ TEST(ProofToken, votes_for_something_else_are_refused) {
     const Checkpoint source{{4}, story.at(4).id()};
     const Checkpoint target{{8}, story.at(8).id()};
     const auto vote = story.net.vote("founder", source, target);
-    EXPECT_EQ(with({story.net.vote("founder", {{0}, story.at(0).id()}, target)}),
-              Fault::bad_proof);
+    EXPECT_EQ(with({story.net.vote("founder", {{0}, story.at(0).id()}, target)}), Fault::bad_proof);
     EXPECT_EQ(with({vote, story.net.vote("bob", source, {{12}, story.at(12).id()})}),
               Fault::bad_proof);
     EXPECT_EQ(with({vote, vote}), Fault::bad_proof);

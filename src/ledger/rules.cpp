@@ -44,8 +44,7 @@ base::Judged<Planned> plan(const Json& action, const Wallet& sender, const Place
     if (function == nullptr) return Refusal{Fault::unknown_action, unknown(name, place.before)};
     if (const auto missing = contract::missing_role(*function, sender.roles))
         return Refusal{Fault::missing_role, *missing};
-    if (const auto good = contract::check_arguments(*function, action); !good)
-        return good.error();
+    if (const auto good = contract::check_arguments(*function, action); !good) return good.error();
     return Planned{std::nullopt, std::move(function)};
 }
 
@@ -108,8 +107,8 @@ base::Judged<void> run_actions(const Transaction& tx, const Wallet& sender,
 Json to_json(const Receipt& receipt) {
     Json::Array events;
     for (const auto& event : receipt.events)
-        events.push_back(Json::object(
-            {{"action", event.action}, {"data", event.data}, {"text", event.text}}));
+        events.push_back(
+            Json::object({{"action", event.action}, {"data", event.data}, {"text", event.text}}));
     auto json = Json::object({{"events", std::move(events)},
                               {"gas", receipt.gas},
                               {"id", receipt.id.hex()},
@@ -132,9 +131,8 @@ std::shared_ptr<const contract::Function> find_function(const contract::RecordVi
     const auto known = cache.functions.find(name);
     const bool same_version = known != cache.functions.end() && known->second.current == *current;
     if (!same_version && base::parse_json(*current)->find("retired") != nullptr) return nullptr;
-    const auto version = same_version
-                             ? known->second.function->version
-                             : *base::parse_json(*current)->find("version")->integer();
+    const auto version = same_version ? known->second.function->version
+                                      : *base::parse_json(*current)->find("version")->integer();
     const auto record =
         before.get({"functions", std::string{name} + "@" + std::to_string(version)});
     JOT_ASSERT(record.has_value());
@@ -173,8 +171,7 @@ base::Judged<Receipt> apply_tx(const SignedTx& tx, const Place& place, Overlay& 
     const auto sender = cache.wallets.of_key(place.before, tx->jws.kid);
     if (sender == nullptr || sender->revoked) return Fault::unknown_wallet;
     if (tx->network != place.network) return Fault::wrong_network;
-    if (const auto good = check_envelope(*tx, *sender, place, changes); !good)
-        return good.error();
+    if (const auto good = check_envelope(*tx, *sender, place, changes); !good) return good.error();
     Receipt receipt{tx->id, Status::applied, kTxGas, 0, 0, {}, {}, {}};
     std::vector<Planned> planned;
     for (const Json& action : tx->actions) {

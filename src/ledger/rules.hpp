@@ -27,8 +27,8 @@ struct KnownFunction {
 /// held under the key that `kid` names holds for ever.
 struct Cache {
     jose::Verifier verifier;
-    std::map<base::EntryId, SignedTx> checked;              // of transactions met before
-    std::set<base::EntryId> votes;                          // whose signature held
+    std::map<base::EntryId, SignedTx> checked;                    // of transactions met before
+    std::set<base::EntryId> votes;                                // whose signature held
     std::map<std::string, KnownFunction, std::less<>> functions;  // by name
     KnownWallets wallets;
 };
@@ -49,10 +49,10 @@ struct Receipt {
     base::EntryId id;
     contract::Status status = contract::Status::applied;
     std::int64_t gas = 0;
-    int action = 0;          // of the failing one
-    std::int64_t pc = 0;     // where its program stood
-    std::string message;     // status refused
-    std::string trap;        // status trapped: why, for people; no part of the line
+    int action = 0;       // of the failing one
+    std::int64_t pc = 0;  // where its program stood
+    std::string message;  // status refused
+    std::string trap;     // status trapped: why, for people; no part of the line
     std::vector<contract::Event> events;
 };
 

@@ -13,9 +13,7 @@ using base::Json;
 
 namespace {
 
-Json deny(const std::string& words) {
-    return Json::object({{"action", "deny"}, {"text", words}});
-}
+Json deny(const std::string& words) { return Json::object({{"action", "deny"}, {"text", words}}); }
 
 }  // namespace
 
@@ -105,9 +103,9 @@ TEST(Rules, a_wallet_is_registered_by_a_token_of_its_own_key) {
               Fault::registration_expired);
     EXPECT_EQ(fault(admit(net.wallet_token("bob", true))), Fault::key_used);
     const auto id = net.network();
-    const auto stolen = jose::sign_token(
-        net.signer("bob"), jose::Typ::wallet,
-        wallet_payload("carol", net.key("carol"), &id, {kStart}, {kStart + 100}));
+    const auto stolen =
+        jose::sign_token(net.signer("bob"), jose::Typ::wallet,
+                         wallet_payload("carol", net.key("carol"), &id, {kStart}, {kStart + 100}));
     EXPECT_EQ(fault(admit(stolen)), Fault::no_possession);
     auto unsorted = admit(net.wallet_token("carol", true));
     unsorted.set("roles", Json::Array{"miner", "admin"});
@@ -172,8 +170,8 @@ TEST(Rules, a_function_is_retired_by_an_admin_and_once) {
     EXPECT_EQ((*done)->receipts[0].gas, 100 + 1'000);
     EXPECT_EQ((*done)->receipts[1].status, contract::Status::applied);
     EXPECT_EQ((*done)->state.get({"functions", "note"}), "{\"retired\":3,\"version\":1}");
-    const auto late = execute(net.chain->tip(), net.next_time(),
-                              {net.tx("bob", 2, {note("late")})}, false, net.cache);
+    const auto late = execute(net.chain->tip(), net.next_time(), {net.tx("bob", 2, {note("late")})},
+                              false, net.cache);
     ASSERT_EQ(late.fault(), Fault::unknown_action);
     EXPECT_TRUE(late.error().detail.contains("note was retired in block 3")) << late.error().detail;
     // The number of a version is used up for ever.
@@ -185,8 +183,8 @@ TEST(Rules, a_function_is_retired_by_an_admin_and_once) {
 
 TEST(Rules, what_a_block_registers_counts_from_the_next_one) {
     TestNetwork net;
-    const auto admit = net.tx(
-        "founder", 5, {register_wallet_action(net.wallet_token("carol", true), {})});
+    const auto admit =
+        net.tx("founder", 5, {register_wallet_action(net.wallet_token("carol", true), {})});
     const auto uses = net.tx("carol", 1, {note("early")});
     const auto done = execute(net.chain->tip(), net.next_time(), {admit, uses}, false, net.cache);
     EXPECT_EQ(done.fault(), Fault::unknown_wallet);

@@ -24,10 +24,10 @@ struct Segment {
 
 /// Where a block stands among the segments of its chain: a function of the blocks up to it.
 struct SegmentPlace {
-    std::int64_t number = 0;  // of its segment
-    base::Height first;       // of that segment
-    std::int64_t bytes = 0;   // of that segment up to this block's last newline
-    std::int64_t named = 0;   // segments that blocks up to this one have named
+    std::int64_t number = 0;               // of its segment
+    base::Height first;                    // of that segment
+    std::int64_t bytes = 0;                // of that segment up to this block's last newline
+    std::int64_t named = 0;                // segments that blocks up to this one have named
     std::optional<base::TorrentId> ended;  // the whole, when this block is its last
 };
 

@@ -112,11 +112,11 @@ TEST(Segment, is_named_by_the_first_block_after_it_is_final_and_by_no_other) {
     const auto due = due_segment(*tip(net));
     ASSERT_TRUE(due.has_value());
     EXPECT_EQ(due->last, Height{3});
-    EXPECT_EQ(with_segment(net, std::nullopt), Fault::wrong_segment);              // missing
-    EXPECT_EQ(with_segment(net, {{base::sha256("x")}}), Fault::wrong_segment);      // another hash
+    EXPECT_EQ(with_segment(net, std::nullopt), Fault::wrong_segment);           // missing
+    EXPECT_EQ(with_segment(net, {{base::sha256("x")}}), Fault::wrong_segment);  // another hash
     const auto second = find_segment(*tip(net), 1);
     ASSERT_TRUE(second.has_value());
-    EXPECT_EQ(with_segment(net, second->id), Fault::wrong_segment);                // out of order
+    EXPECT_EQ(with_segment(net, second->id), Fault::wrong_segment);  // out of order
     grow(net);
     EXPECT_EQ(tip(net)->header().segment, due->id);
     EXPECT_EQ(due_segment(*tip(net)), std::nullopt);
@@ -134,8 +134,7 @@ TEST(Segment, several_that_are_due_are_named_one_by_one) {
         const auto due = due_segment(*tip(net));
         ASSERT_TRUE(due.has_value());
         EXPECT_EQ(due->number, number);
-        EXPECT_EQ(with_segment(net, find_segment(*tip(net), number + 1)->id),
-                  Fault::wrong_segment);
+        EXPECT_EQ(with_segment(net, find_segment(*tip(net), number + 1)->id), Fault::wrong_segment);
         ASSERT_TRUE(net.mine({}).has_value());
         EXPECT_EQ(tip(net)->header().segment, due->id);
     }

@@ -86,10 +86,8 @@ Json register_function_action(std::string_view function_token) {
 
 std::string wallet_payload(std::string_view name, const jose::PublicKey& key,
                            const base::NetworkId* network, base::Time iat, base::Time exp) {
-    auto payload = Json::object({{"exp", exp.seconds},
-                                 {"iat", iat.seconds},
-                                 {"jwk", jose::to_jwk(key)},
-                                 {"name", name}});
+    auto payload = Json::object(
+        {{"exp", exp.seconds}, {"iat", iat.seconds}, {"jwk", jose::to_jwk(key)}, {"name", name}});
     if (network != nullptr) payload.set("aud", network->hex());
     return base::write_json(payload);
 }

@@ -19,8 +19,7 @@ base::Result<Checkpoint> parse_checkpoint(const Json& value) {
 }
 
 Json to_json(const Checkpoint& checkpoint) {
-    return Json::object(
-        {{"height", checkpoint.height.value}, {"id", checkpoint.id.hex()}});
+    return Json::object({{"height", checkpoint.height.value}, {"id", checkpoint.id.hex()}});
 }
 
 /// One link of votes spans the other: its source lies lower and its target higher.
@@ -42,17 +41,15 @@ base::Judged<Vote> parse_vote(std::string_view token) {
     const auto source = parse_checkpoint(*payload->find("source"));
     if (!source) return Refusal{source.fault(), "source"};
     const auto target = parse_checkpoint(*payload->find("target"));
-    if (!target || target->height <= source->height)
-        return Refusal{Fault::payload_value, "target"};
-    return Vote{std::string{token}, {base::sha256(token)}, std::move(*jws), *network,
-                *source,            *target};
+    if (!target || target->height <= source->height) return Refusal{Fault::payload_value, "target"};
+    return Vote{
+        std::string{token}, {base::sha256(token)}, std::move(*jws), *network, *source, *target};
 }
 
 std::string vote_payload(const base::NetworkId& network, const Checkpoint& source,
                          const Checkpoint& target) {
-    return base::write_json(Json::object({{"aud", network.hex()},
-                                          {"source", to_json(source)},
-                                          {"target", to_json(target)}}));
+    return base::write_json(Json::object(
+        {{"aud", network.hex()}, {"source", to_json(source)}, {"target", to_json(target)}}));
 }
 
 bool conflict(const Vote& a, const Vote& b) {

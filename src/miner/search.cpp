@@ -70,8 +70,8 @@ void Layout::put_counter(std::array<std::uint8_t, kChunk>& chunk, std::uint64_t 
         digits.at(i) = static_cast<std::uint8_t>(kAlphabet[counter & 63U]);
     std::size_t to = place_;
     for (std::size_t i = 0; i < kDigits; i += 3) {
-        const std::uint32_t group = std::uint32_t{digits[i]} << 16U |
-                                    std::uint32_t{digits[i + 1]} << 8U | digits[i + 2];
+        const std::uint32_t group =
+            std::uint32_t{digits[i]} << 16U | std::uint32_t{digits[i + 1]} << 8U | digits[i + 2];
         for (const unsigned shift : {18U, 12U, 6U, 0U})
             chunk[to++] = static_cast<std::uint8_t>(kAlphabet[(group >> shift) & 63U]);
     }

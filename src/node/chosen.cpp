@@ -40,11 +40,11 @@ std::optional<ledger::Checkpoint> Chosen::read() const {
 }
 
 void Chosen::write(const ledger::Checkpoint& block) const {
-    dir_.write_file(kFile,
-                    base::write_json(Json::object({{"height", block.height.value},
-                                                   {"id", block.id.hex()},
-                                                   {"network", network_.hex()}})),
-                    0600);
+    dir_.write_file(
+        kFile,
+        base::write_json(Json::object(
+            {{"height", block.height.value}, {"id", block.id.hex()}, {"network", network_.hex()}})),
+        0600);
 }
 
 void Chosen::take(const wire::Magnet& link) const {

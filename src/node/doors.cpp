@@ -70,8 +70,12 @@ struct Doors::Impl {
         const std::scoped_lock lock{mutex};
         tracker.allow(std::move(hashes));
         const auto host = request.host.substr(0, request.host.rfind(':'));
-        return {200, "text/plain",
-                tracker.announce({request.query, request.client, host, options.swarm_port,
+        return {200,
+                "text/plain",
+                tracker.announce({request.query,
+                                  request.client,
+                                  host,
+                                  options.swarm_port,
                                   {static_cast<std::int64_t>(std::time(nullptr))}}),
                 {}};
     }

@@ -15,7 +15,7 @@ namespace node {
 struct DoorOptions {
     std::string address;
     int port = 0;
-    int swarm_port = 0;  // what the tracker names to those who ask
+    int swarm_port = 0;     // what the tracker names to those who ask
     std::int64_t rate = 0;  // units per second and address (api/limits.hpp); 0: no limit
 };
 

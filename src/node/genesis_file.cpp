@@ -16,8 +16,8 @@ Beginning read_genesis_file(const std::string& name, const std::string& text, ba
     ledger::Cache cache;
     const auto verified = ledger::verify_file(text, now, cache);
     if (!verified)
-        throw Unfit{name + " is refused: " + std::string{base::rule(verified.fault()).says} +
-                    " (" + verified.error().detail + ", rule " +
+        throw Unfit{name + " is refused: " + std::string{base::rule(verified.fault()).says} + " (" +
+                    verified.error().detail + ", rule " +
                     std::string{base::rule(verified.fault()).number} + ")"};
     Beginning read{verified->tip, {}};
     while (read.genesis->parent != nullptr) {

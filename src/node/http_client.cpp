@@ -36,9 +36,7 @@ struct Address {
     std::string port;
     std::string path;
 
-    [[nodiscard]] std::string origin() const {
-        return (tls ? "https://" : "http://") + host_port;
-    }
+    [[nodiscard]] std::string origin() const { return (tls ? "https://" : "http://") + host_port; }
 };
 
 Address split(const std::string& url) {
@@ -75,8 +73,7 @@ void dial(Socket& socket, const Address& to, int timeout_seconds) {
         }
         ::freeaddrinfo(found);
     }
-    if (socket.fd < 0)
-        throw NoAnswer{"no node answers at " + to.origin() + ": is it running?"};
+    if (socket.fd < 0) throw NoAnswer{"no node answers at " + to.origin() + ": is it running?"};
 }
 
 std::string header_value(std::string_view head, std::string_view name) {
@@ -113,16 +110,16 @@ HttpReply http_request(std::string_view method, const std::string& url, std::str
            "\r\nConnection: close\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n";
     out += body;
     for (std::string_view rest = out; !rest.empty();) {
-        const auto sent = tls ? tls->send(rest)
-                              : ::send(socket.fd, rest.data(), rest.size(), MSG_NOSIGNAL);
+        const auto sent =
+            tls ? tls->send(rest) : ::send(socket.fd, rest.data(), rest.size(), MSG_NOSIGNAL);
         if (sent <= 0) break;  // it may have answered already
         rest.remove_prefix(static_cast<std::size_t>(sent));
     }
     std::string in;
     std::string piece(65'536, '\0');
     for (;;) {
-        const auto got = tls ? tls->receive(piece)
-                             : ::recv(socket.fd, piece.data(), piece.size(), 0);
+        const auto got =
+            tls ? tls->receive(piece) : ::recv(socket.fd, piece.data(), piece.size(), 0);
         if (got < 0) throw NoAnswer{address.origin() + " did not answer in time"};
         if (got == 0) break;
         in.append(piece, 0, static_cast<std::size_t>(got));

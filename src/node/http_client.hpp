@@ -20,7 +20,7 @@ struct HttpReply {
 
 /// One request to `http://HOST:PORT/PATH` or `https://…`; the reply has at most 64 MiB.
 /// Throws NoAnswer, also when the server cannot show that it is HOST.
-HttpReply http_request(std::string_view method, const std::string& url,
-                       std::string_view body = {}, int timeout_seconds = 40);
+HttpReply http_request(std::string_view method, const std::string& url, std::string_view body = {},
+                       int timeout_seconds = 40);
 
 }  // namespace node

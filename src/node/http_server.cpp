@@ -185,8 +185,8 @@ struct HttpServer::Impl {
     }
 
     /// Feeds the parser until its header, or its end; the deadline set before covers all of it.
-    static awaitable<void> parse(beast::tcp_stream& stream, beast::flat_buffer& in,
-                                 Parser& parser, bool header_only, error_code& error) {
+    static awaitable<void> parse(beast::tcp_stream& stream, beast::flat_buffer& in, Parser& parser,
+                                 bool header_only, error_code& error) {
         error = {};
         while (!(header_only ? parser.is_header_done() : parser.is_done())) {
             if (in.size() > 0) {
@@ -312,9 +312,9 @@ struct HttpServer::Impl {
     static awaitable<void> write(beast::tcp_stream& stream, const api::Response& response,
                                  bool keep, bool head, error_code& error) {
         std::string out = "HTTP/1.1 " + std::to_string(response.status) + ' ' +
-                          title(response.status) + "\r\nServer: jotchain\r\nContent-Type: " +
-                          response.type + "\r\nContent-Length: " +
-                          std::to_string(response.body.size()) +
+                          title(response.status) +
+                          "\r\nServer: jotchain\r\nContent-Type: " + response.type +
+                          "\r\nContent-Length: " + std::to_string(response.body.size()) +
                           "\r\nX-Content-Type-Options: nosniff\r\n";
         if (!keep) out += "Connection: close\r\n";
         for (const auto& [name, value] : response.headers) out += name + ": " + value + "\r\n";

@@ -55,7 +55,8 @@ struct Door {
             later = std::thread{[respond] { respond({200, "text/plain", "later", {}}); }};
             return;
         }
-        respond({200, "text/plain",
+        respond({200,
+                 "text/plain",
                  request.method + ' ' + request.path + '?' + request.query + ' ' +
                      std::to_string(request.body.size()) + ' ' + request.client +
                      (request.loopback ? " here" : " there"),

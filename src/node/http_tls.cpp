@@ -25,8 +25,7 @@ TlsClient::TlsClient(int socket, const std::string& host) : impl_{std::make_uniq
     if (ssl == nullptr || SSL_set_fd(ssl, socket) != 1) throw NoAnswer{"TLS cannot start"};
     // An address is compared with the certificate's addresses, a name with its names.
     if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) != 1 &&
-        (SSL_set1_host(ssl, host.c_str()) != 1 ||
-         SSL_set_tlsext_host_name(ssl, host.c_str()) != 1))
+        (SSL_set1_host(ssl, host.c_str()) != 1 || SSL_set_tlsext_host_name(ssl, host.c_str()) != 1))
         throw NoAnswer{"not a host: " + host};
     if (SSL_connect(ssl) == 1) return;
     const auto why = SSL_get_verify_result(ssl);

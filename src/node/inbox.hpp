@@ -25,8 +25,8 @@ struct Asked {
 struct StopAsked {};
 using Letter = std::variant<wire::SwarmEvent, miner::Solution, Asked, StopAsked>;
 
-inline constexpr std::size_t kInboxMax = 20'000;             // letters
-inline constexpr std::size_t kInboxBytesMax = 256 << 20;     // of gossip in them
+inline constexpr std::size_t kInboxMax = 20'000;          // letters
+inline constexpr std::size_t kInboxBytesMax = 256 << 20;  // of gossip in them
 
 /// What other threads have for the loop.  Any thread puts, one takes.
 class Inbox {

@@ -17,8 +17,8 @@ class Journal {
     enum class Style { text, json, silent };
     explicit Journal(Style style, Level most = Level::info) : style_{style}, most_{most} {}
     /// `facts` are shown in JSON only.
-    void say(std::string_view event, std::string_view text,
-             base::Json facts = base::Json::object(), Level level = Level::info) const;
+    void say(std::string_view event, std::string_view text, base::Json facts = base::Json::object(),
+             Level level = Level::info) const;
     [[nodiscard]] bool tells(Level level) const {
         return style_ != Style::silent && level <= most_;
     }

@@ -74,8 +74,7 @@ struct Node::Impl {
     std::vector<wire::SwarmEvent> early;  // came before the engine was there
     bool stopped = false;
 
-    Impl(Options o, std::unique_ptr<jose::Signer> s,
-         std::function<std::string(std::size_t)> random)
+    Impl(Options o, std::unique_ptr<jose::Signer> s, std::function<std::string(std::size_t)> random)
         : options{std::move(o)}, signer{std::move(s)}, random_bytes{std::move(random)} {}
 
     std::string path(const std::string& name) const { return options.home + '/' + name; }
@@ -165,9 +164,9 @@ struct Node::Impl {
     }
     void perform(engine::Send what) { torrents->send(what.peer, std::move(what.bytes)); }
     void perform(const engine::Drop& what) {
-        journal.say("dropped", "a peer is dropped: rule " +
-                                   std::string{base::rule(what.why.fault).number} + " " +
-                                   std::string{base::rule(what.why.fault).name},
+        journal.say("dropped",
+                    "a peer is dropped: rule " + std::string{base::rule(what.why.fault).number} +
+                        " " + std::string{base::rule(what.why.fault).name},
                     Json::object(), Level::warning);
         torrents->drop(what.peer);
     }
@@ -218,8 +217,8 @@ struct Node::Impl {
         auto token = ledger::parse_block_token(jose::sign_input(*signer, input));
         if (!token) throw std::logic_error{"our own block is not well-formed"};
         journal.say("mined",
-                    "Generated Block with Nonce: " + found.nonce + ", Hash: " +
-                        base::hex(found.work_hash),
+                    "Generated Block with Nonce: " + found.nonce +
+                        ", Hash: " + base::hex(found.work_hash),
                     Json::object({{"hash", base::hex(found.work_hash)},
                                   {"height", draft->header.height.value},
                                   {"nonce", found.nonce}}));
@@ -321,8 +320,7 @@ struct Node::Impl {
         // From here on the engine knows everything that was on the disk.
         refresh_vitals();
         doors = std::make_unique<Doors>(
-            DoorOptions{options.api_address, options.api_port, torrents->port(),
-                        options.api_rate},
+            DoorOptions{options.api_address, options.api_port, torrents->port(), options.api_rate},
             inbox, view, vitals);
         refresh_vitals();
         dir.write_file("api.url", api_url() + '\n', 0644);
@@ -368,8 +366,8 @@ struct Node::Impl {
 
 Node::Node(Options options, std::unique_ptr<jose::Signer> miner,
            std::function<std::string(std::size_t)> random_bytes)
-    : impl_{std::make_unique<Impl>(std::move(options), std::move(miner),
-                                   std::move(random_bytes))} {}
+    : impl_{std::make_unique<Impl>(std::move(options), std::move(miner), std::move(random_bytes))} {
+}
 
 Node::~Node() = default;
 

@@ -19,18 +19,18 @@ struct Options {
     std::string listen = "127.0.0.1";  // of the swarm
     int swarm_port = 0;                // 0: the first free one of 6881 to 6891; -1: any
     std::string api_address = "127.0.0.1";
-    int api_port = 0;  // 0: any
+    int api_port = 0;             // 0: any
     std::int64_t api_rate = 200;  // units per second and address (api/limits.hpp); 0: no limit
     std::vector<std::string> announce;  // HOST:PORT under which others reach us; else `listen`
     std::vector<std::string> peers;     // HOST:PORT
     std::vector<std::string> trackers;
-    bool dht = false;   // publish the info-hash to the world
-    bool lsd = false;   // announce it to the local network
-    bool upnp = false;  // ask the router for a port
-    std::int64_t upload_limit = 0;    // KiB per second, 0: none
+    bool dht = false;               // publish the info-hash to the world
+    bool lsd = false;               // announce it to the local network
+    bool upnp = false;              // ask the router for a port
+    std::int64_t upload_limit = 0;  // KiB per second, 0: none
     std::int64_t download_limit = 0;
     bool mine = false;
-    bool alone = false;  // mine without peers too
+    bool alone = false;      // mine without peers too
     bool vote = false;       // open the key to vote with it; one that mines votes too
     bool vote_anew = false;  // a witness that lost votes.json goes on at once
     int mining_threads = 1;

@@ -27,8 +27,7 @@ bool take_number(std::string_view digits, int bits, std::int64_t& cell) {
     const bool negative = digits.starts_with('-');
     if (negative || digits.starts_with('+')) digits.remove_prefix(1);
     std::uint64_t magnitude = 0;
-    const auto read =
-        std::from_chars(digits.data(), digits.data() + digits.size(), magnitude);
+    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), magnitude);
     if (read.ec != std::errc{} || read.ptr != digits.data() + digits.size()) return false;
     const auto half = std::uint64_t{1} << (bits - 1);
     if (magnitude > (negative ? half : half - 1 + half)) return false;
@@ -77,8 +76,7 @@ Cells read_binary(std::string_view bytes, int bits) {
 }  // namespace
 
 Cells read_classic(std::string_view bytes, int bits, Format format) {
-    const bool text =
-        format == Format::text || (format == Format::automatic && is_text(bytes));
+    const bool text = format == Format::text || (format == Format::automatic && is_text(bytes));
     auto cells = text ? read_text(bytes, bits) : read_binary(bytes, bits);
     if (cells && cells->empty()) return std::unexpected{"there is no program in it"};
     return cells;

@@ -14,8 +14,7 @@ constexpr std::size_t kConstantsMax = 4'096;
 
 void put_varint(std::string& out, std::int64_t value) {
     // Zigzag, so that small negative numbers (ports) are short too.
-    auto bits = (static_cast<std::uint64_t>(value) << 1U) ^
-                static_cast<std::uint64_t>(value >> 63);
+    auto bits = (static_cast<std::uint64_t>(value) << 1U) ^ static_cast<std::uint64_t>(value >> 63);
     for (; bits >= 0x80; bits >>= 7U) out += static_cast<char>(0x80U | (bits & 0x7FU));
     out += static_cast<char>(bits);
 }

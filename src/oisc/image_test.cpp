@@ -24,10 +24,15 @@ std::string hex(const Image& image) { return base::hex(encode(image)); }
 
 TEST(Image, is_spelled_as_the_specification_says) {
     EXPECT_EQ(hex({1, 0, 3, true, {3, -4, 100}, {Json{true}}}),
-              "4f49534301"      // OISC, encoding 1
-              "02" "00" "06"    // ports 1, entry 0, code 3
-              "02" "06"         // self-modifying, 3 cells
-              "06" "07" "c801"  // 3, -4, 100
+              "4f49534301"  // OISC, encoding 1
+              "02"
+              "00"
+              "06"  // ports 1, entry 0, code 3
+              "02"
+              "06"  // self-modifying, 3 cells
+              "06"
+              "07"
+              "c801"            // 3, -4, 100
               "5b747275655d");  // [true]
 }
 

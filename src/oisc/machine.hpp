@@ -48,7 +48,7 @@ struct Run {
 template <class Word>
 struct Memory {
     std::vector<Word> cells;
-    std::int64_t code = 0;  // cells [0, code) are read-only
+    std::int64_t code = 0;     // cells [0, code) are read-only
     std::int64_t stored = -1;  // by a port, last
 
     void store(std::int64_t at, Word value) {
@@ -149,8 +149,8 @@ std::optional<Run> walk(Memory<Word>& memory, std::int64_t& pc, std::int64_t& ga
             if (b >= size || b < memory.code) return Run{Halt::trapped, pc, b};
             const auto before = static_cast<Bits>(cell(b));
             const auto operand = static_cast<Bits>(value);
-            cell(b) = static_cast<Word>(
-                static_cast<Bits>(a < 0 ? before + operand : before - operand));
+            cell(b) =
+                static_cast<Word>(static_cast<Bits>(a < 0 ? before + operand : before - operand));
             taken = cell(b) <= 0;  // 7.8
             stored(b);
         }
@@ -159,7 +159,7 @@ std::optional<Run> walk(Memory<Word>& memory, std::int64_t& pc, std::int64_t& ga
             arrived = (taken && next != pc + 3) || a < 0 || b < 0;
         }
         if (!taken) {
-            next = pc + 3;  // 7.10
+            next = pc + 3;                             // 7.10
             if (sets) next = static_cast<Word>(next);  // 7.16
             if (!sets || next >= 0) {
                 pc = next;
@@ -179,8 +179,8 @@ Run run(Memory<Word>& memory, std::int64_t entry, std::int64_t& gas, Ports& port
         const Pace& pace = {}) {
     using Address = std::conditional_t<dialect == Dialect::howerj && sizeof(Word) < 8,
                                        std::make_unsigned_t<Word>, Word>;
-    const auto warm = std::max(
-        pace.plainly + static_cast<std::int64_t>(memory.cells.size() / 8), std::int64_t{0});
+    const auto warm = std::max(pace.plainly + static_cast<std::int64_t>(memory.cells.size() / 8),
+                               std::int64_t{0});
     auto pc = entry;
     Unwatched alone;
     const auto floor = gas > warm ? gas - warm : 0;

@@ -91,9 +91,7 @@ class Builder {
         ground_.mark(at) |= kRelied;
         trace_.relies.push_back(at);
     }
-    [[nodiscard]] bool written(std::int64_t at) const {
-        return (ground_.mark(at) & kWritten) != 0;
-    }
+    [[nodiscard]] bool written(std::int64_t at) const { return (ground_.mark(at) & kWritten) != 0; }
     [[nodiscard]] bool passed(std::int64_t pc) const {
         return std::ranges::find(passed_, pc) != passed_.end();
     }
@@ -262,12 +260,16 @@ class Builder {
             }
         }
         flush();
-        auto& op = emit(far_a ? (far_b ? Make::pass : begin ? Make::load : Make::take)
-                              : Make::give, pc_);
+        auto& op = emit(far_a ? (far_b   ? Make::pass
+                                 : begin ? Make::load
+                                         : Make::take)
+                              : Make::give,
+                        pc_);
         op.k = begin.value_or(0);
         op.a = &ground_.cell(far_a ? pc_ : a);
         op.b = &ground_.cell(far_b ? pc_ + 1 : b);
-        if (!far_b) forget_fact(b);
+        if (!far_b)
+            forget_fact(b);
         else
             for (const auto& known : facts_) ground_.mark(known.cell) |= kKnown;
     }
@@ -292,8 +294,8 @@ class Builder {
             return Go::end;
         }
         const bool often = ground_.mark(pc) >= kTakenOften;
-        const bool fits = stored || (trace_.ops.size() > before &&
-                                     trace_.ops.back().b == &ground_.cell(b));
+        const bool fits =
+            stored || (trace_.ops.size() > before && trace_.ops.back().b == &ground_.cell(b));
         if (!fits || far_c) {
             auto& look = emit(Make::look, pc);
             look.b = &ground_.cell(b);
@@ -301,8 +303,9 @@ class Builder {
         }
         auto& op = trace_.ops.back();
         const bool taken = often && !far_c && ground_.is_code(c);
-        op.kind = static_cast<std::uint8_t>(
-            op.kind + static_cast<int>(far_c ? Test::cell : taken ? Test::gt : Test::le));
+        op.kind = static_cast<std::uint8_t>(op.kind + static_cast<int>(far_c   ? Test::cell
+                                                                       : taken ? Test::gt
+                                                                               : Test::le));
         op.pc = pc;
         op.left = static_cast<std::int16_t>(steps_);
         op.to = taken ? pc + 3 : c;

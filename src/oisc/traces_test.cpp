@@ -70,8 +70,9 @@ class Author {
                 if (at + 3 > code_) return;
                 cells[static_cast<std::size_t>(at)] = a;
                 cells[static_cast<std::size_t>(at + 1)] = b;
-                cells[static_cast<std::size_t>(at + 2)] =
-                    !turns ? at + 3 : below(30) == 0 ? below(size + 2) - 1 : 3 * below(code_ / 3);
+                cells[static_cast<std::size_t>(at + 2)] = !turns           ? at + 3
+                                                          : below(30) == 0 ? below(size + 2) - 1
+                                                                           : 3 * below(code_ / 3);
                 at += 3;
             };
             const auto kind = below(8);
@@ -87,8 +88,8 @@ class Author {
         }
         std::vector<Word> words;
         for (const auto cell : cells)
-            words.push_back(static_cast<Word>(below(200) == 0 ? static_cast<std::int64_t>(random_())
-                                                              : cell));
+            words.push_back(
+                static_cast<Word>(below(200) == 0 ? static_cast<std::int64_t>(random_()) : cell));
         return words;
     }
     [[nodiscard]] std::int64_t code() const { return code_; }
@@ -133,14 +134,13 @@ void compare(std::uint64_t seed, Tally& tally, bool at_end = false) {
     tally.steps += paid - gas;
     ++tally.halts[static_cast<std::size_t>(end.halt)];
     const bool same = end.halt == plainly.halt && end.pc == plainly.pc &&
-                      end.where == plainly.where && gas == twin_gas &&
-                      memory.cells == twin.cells && ours.sum == theirs.sum;
+                      end.where == plainly.where && gas == twin_gas && memory.cells == twin.cells &&
+                      ours.sum == theirs.sum;
     ASSERT_TRUE(same) << "seed " << seed << ", " << sizeof(Word) * 8 << " bits, dialect "
-                      << static_cast<int>(dialect) << ": halt " << static_cast<int>(end.halt)
-                      << '/' << static_cast<int>(plainly.halt) << " pc " << end.pc << '/'
-                      << plainly.pc << " where " << end.where << '/' << plainly.where << " gas "
-                      << gas << '/' << twin_gas << " of " << paid << " ports " << ours.sum << '/'
-                      << theirs.sum;
+                      << static_cast<int>(dialect) << ": halt " << static_cast<int>(end.halt) << '/'
+                      << static_cast<int>(plainly.halt) << " pc " << end.pc << '/' << plainly.pc
+                      << " where " << end.where << '/' << plainly.where << " gas " << gas << '/'
+                      << twin_gas << " of " << paid << " ports " << ours.sum << '/' << theirs.sum;
 }
 
 constexpr std::uint64_t kPrograms = 12'000;  // in each width and dialect

@@ -82,10 +82,9 @@ void VotesForBoth::show(ledger::Block block) {
     const auto* link = node_.view().blocks.find(id.hash);
     if (link == nullptr) return;
     node_.tell(**link);
-    node_.voted(jose::sign_token(
-        node_.signer(), jose::Typ::vote,
-        ledger::vote_payload((*link)->network, ledger::source_of(**link),
-                             {(*link)->height(), (*link)->id()})));
+    node_.voted(jose::sign_token(node_.signer(), jose::Typ::vote,
+                                 ledger::vote_payload((*link)->network, ledger::source_of(**link),
+                                                      {(*link)->height(), (*link)->id()})));
 }
 
 /// Votes have justified something beside the secret branch, or the chain under it is given up.

@@ -19,8 +19,8 @@ ledger::Block seal(const ledger::Draft& draft, jose::Signer& signer) {
     const auto filled = front + std::string((3 - front.size() % 3) % 3, 'A');
     const auto fixed = ledger::draft_head(draft.miner) + base::base64url(filled);
     for (std::int64_t n = 0;; ++n) {
-        const auto input = fixed + base::base64url("AAAAAAA" + std::to_string(100'000'000 + n) +
-                                                   "\"}");
+        const auto input =
+            fixed + base::base64url("AAAAAAA" + std::to_string(100'000'000 + n) + "\"}");
         if (!ledger::meets(base::sha256(input), draft.header.difficulty)) continue;
         auto token = ledger::parse_block_token(jose::sign_input(signer, input));
         JOT_ASSERT(token.has_value());
@@ -46,10 +46,9 @@ void seat(const Cast& cast, std::size_t witnesses, ledger::Chain& chain, ledger:
         if (tip.height().value % params.checkpoint_interval != 0) continue;
         const auto source = ledger::source_of(tip);
         for (std::size_t i = 0; i < witnesses; ++i) {
-            const auto token =
-                jose::sign_token(*cast.keys[i], jose::Typ::vote,
-                                 ledger::vote_payload(made.genesis->network, source,
-                                                      {tip.height(), tip.id()}));
+            const auto token = jose::sign_token(
+                *cast.keys[i], jose::Typ::vote,
+                ledger::vote_payload(made.genesis->network, source, {tip.height(), tip.id()}));
             JOT_ASSERT(chain.add_vote(*ledger::parse_vote(token), cache).has_value());
             made.voted[cast.keys[i]->key().id()] = {source.height, tip.height()};
         }
@@ -64,7 +63,7 @@ Founded found(const Cast& cast, std::int64_t now, const Beginning& beginning) {
     ledger::Cache cache;
     ledger::Params params;
     params.difficulty_min = 54;  // below it rounding holds it down for ever
-    const ledger::Founding founding{"simulated", "node 0", founder.key(), params,
+    const ledger::Founding founding{"simulated",          "node 0", founder.key(), params,
                                     beginning.difficulty, {now - 2}};
     const auto genesis = ledger::judge_genesis(
         seal({{}, founder.key().id(), ledger::found(founding), {}}, founder), cache);
@@ -79,8 +78,8 @@ Founded found(const Cast& cast, std::int64_t now, const Beginning& beginning) {
         for (const Json& action : actions)
             entries.push_back(jose::sign_token(
                 founder, jose::Typ::transaction,
-                ledger::tx_payload({made.genesis->network, ++seq, time, {time.seconds + 600},
-                                    {action}})));
+                ledger::tx_payload(
+                    {made.genesis->network, ++seq, time, {time.seconds + 600}, {action}})));
         auto block = seal(
             ledger::draft_block(chain.tip(), entries, time, founder.key().id(), cache), founder);
         JOT_ASSERT(block.entries.size() == actions.size());
@@ -99,10 +98,10 @@ Founded found(const Cast& cast, std::int64_t now, const Beginning& beginning) {
     std::vector<Json> wallets;
     for (std::size_t i = 1; i < cast.keys.size(); ++i) {
         jose::Signer& signer = *cast.keys[i];
-        const auto token = jose::sign_token(
-            signer, jose::Typ::wallet,
-            ledger::wallet_payload("node " + std::to_string(i), signer.key(), nullptr, {now - 2},
-                                   {now + 600}));
+        const auto token =
+            jose::sign_token(signer, jose::Typ::wallet,
+                             ledger::wallet_payload("node " + std::to_string(i), signer.key(),
+                                                    nullptr, {now - 2}, {now + 600}));
         std::set<std::string> roles{"miner", "registrar"};
         if (i < beginning.witnesses) roles.insert("witness");
         wallets.push_back(ledger::register_wallet_action(token, roles));

@@ -12,9 +12,9 @@
 namespace sim {
 
 inline constexpr std::int64_t kStart = 1'700'000'000;  // the clock at the beginning of every world
-inline constexpr std::size_t kWitnesses = 4;  // the founder and those after it
-inline constexpr std::int64_t kDifficulty = 64;   // of the founding; its search is played,
-                                                  // the nonce is real
+inline constexpr std::size_t kWitnesses = 4;           // the founder and those after it
+inline constexpr std::int64_t kDifficulty = 64;        // of the founding; its search is played,
+                                                       // the nonce is real
 
 /// How a network begins.
 struct Beginning {
@@ -27,7 +27,7 @@ struct Beginning {
 struct Founded {
     ledger::LinkPtr genesis;
     std::vector<ledger::Block> registrations;
-    base::Time start;  // what clocks say when the world begins
+    base::Time start;                                 // what clocks say when the world begins
     std::map<base::KeyId, engine::VoteMemory> voted;  // of those who voted in these blocks
 };
 Founded found(const Cast& cast, std::int64_t now, const Beginning& beginning = {});

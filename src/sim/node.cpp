@@ -65,9 +65,7 @@ void Node::tick() {
     if (up()) step(engine::Ticked{});
 }
 
-base::Time Node::now() const {
-    return {founded_.start.seconds + clock.read(net_.now()) / 1'000};
-}
+base::Time Node::now() const { return {founded_.start.seconds + clock.read(net_.now()) / 1'000}; }
 
 std::optional<base::EntryId> Node::submit(std::vector<base::Json> actions) {
     const auto wallet = ledger::wallet_of_key(view_->tip->state, signer_.key().id());
@@ -76,8 +74,8 @@ std::optional<base::EntryId> Node::submit(std::vector<base::Json> actions) {
                          ? waiting->second
                          : ledger::last_seq(view_->tip->state, wallet->id).seq + 1;
     const auto iat = std::min(now(), view_->tip->header().iat);  // this clock may be ahead
-    const auto payload = ledger::tx_payload({view_->genesis->network, seq, iat,
-                                             {now().seconds + kLifetime}, std::move(actions)});
+    const auto payload = ledger::tx_payload(
+        {view_->genesis->network, seq, iat, {now().seconds + kLifetime}, std::move(actions)});
     auto token = jose::sign_token(signer_, jose::Typ::transaction, payload);
     const base::EntryId id{base::sha256(token)};
     if (!submit_token(std::move(token))) return std::nullopt;
@@ -142,40 +140,39 @@ void Node::step(engine::Event event) {
 
 void Node::perform(engine::Effect effect) {
     const std::string folder = "/" + name_;
-    std::visit(
-        Overloaded{
-            [this](engine::Reply& reply) { answer_ = std::move(reply.answer); },
-            [this](engine::Send& what) { swarm_->send(what.peer, std::move(what.bytes)); },
-            [this](const engine::Drop& what) {
-                dropped_.push_back(std::string{base::rule(what.why.fault).number} + ' ' +
-                                   what.why.detail);
-                swarm_->drop(what.peer);
-            },
-            [&](const engine::Fetch& what) {
-                swarm_->fetch({what.offer.id, what.offer.name, folder, "", engine::kFileBytesMax,
-                              what.from});
-            },
-            [this](const engine::Forget& what) { swarm_->forget(what.id); },
-            [&](engine::Share& what) {
-                const auto torrent = base::torrent_v2(what.name, what.text);
-                net_.write(folder, what.name, std::move(what.text));
-                swarm_->share({what.name, folder, torrent.text});
-            },
-            [this](engine::Mine& what) {
-                draft_ = std::move(what.draft);
-                ++job_;
-                if (on_mine) on_mine(job_, draft_->header.difficulty);
-            },
-            [this](const engine::Rest&) { draft_.reset(); },
-            [this](const engine::Sign& what) {
-                disk.ballot = {what.source, what.target};
-                vote_ = jose::sign_token(signer_, jose::Typ::vote, what.payload);
-            },
-            [this](engine::Persist& what) { disk.log += what.lines; },
-            [this](engine::Show& what) { look(std::move(what.view)); },
-            [](const engine::Say&) {},
-        },
-        effect);
+    std::visit(Overloaded{
+                   [this](engine::Reply& reply) { answer_ = std::move(reply.answer); },
+                   [this](engine::Send& what) { swarm_->send(what.peer, std::move(what.bytes)); },
+                   [this](const engine::Drop& what) {
+                       dropped_.push_back(std::string{base::rule(what.why.fault).number} + ' ' +
+                                          what.why.detail);
+                       swarm_->drop(what.peer);
+                   },
+                   [&](const engine::Fetch& what) {
+                       swarm_->fetch({what.offer.id, what.offer.name, folder, "",
+                                      engine::kFileBytesMax, what.from});
+                   },
+                   [this](const engine::Forget& what) { swarm_->forget(what.id); },
+                   [&](engine::Share& what) {
+                       const auto torrent = base::torrent_v2(what.name, what.text);
+                       net_.write(folder, what.name, std::move(what.text));
+                       swarm_->share({what.name, folder, torrent.text});
+                   },
+                   [this](engine::Mine& what) {
+                       draft_ = std::move(what.draft);
+                       ++job_;
+                       if (on_mine) on_mine(job_, draft_->header.difficulty);
+                   },
+                   [this](const engine::Rest&) { draft_.reset(); },
+                   [this](const engine::Sign& what) {
+                       disk.ballot = {what.source, what.target};
+                       vote_ = jose::sign_token(signer_, jose::Typ::vote, what.payload);
+                   },
+                   [this](engine::Persist& what) { disk.log += what.lines; },
+                   [this](engine::Show& what) { look(std::move(what.view)); },
+                   [](const engine::Say&) {},
+               },
+               effect);
 }
 
 void Node::look(std::shared_ptr<const engine::View> view) {

@@ -16,7 +16,7 @@ namespace sim {
 
 /// A machine's clock: it runs at its own pace, and somebody may set it wrong.
 struct Clock {
-    std::int64_t offset = 0;            // milliseconds before the right time
+    std::int64_t offset = 0;             // milliseconds before the right time
     std::int64_t parts_per_million = 0;  // that it gains
 
     /// Milliseconds since the world began, as this clock has them.
@@ -62,8 +62,8 @@ class Node {
 
     /// A new search begins, older ones end.
     std::function<void(std::uint64_t job, std::int64_t difficulty)> on_mine;
-    std::function<void()> on_step;   // after every event
-    std::function<void()> on_death;  // of crash_at_effect
+    std::function<void()> on_step;                          // after every event
+    std::function<void()> on_death;                         // of crash_at_effect
     std::function<void(const std::string& token)> on_vote;  // it leaves
     /// In place of an honest miner's hands, which seal the draft and tell it.
     std::function<void(ledger::Draft draft)> on_found;

@@ -12,8 +12,8 @@ namespace {
 
 /// Microseconds until this many attempts per second find a block.
 std::int64_t mean_wait(std::int64_t difficulty, std::int64_t attempts) {
-    const auto done = base::uint128{static_cast<std::uint64_t>(difficulty)} *
-                      static_cast<std::uint64_t>(kSecond);
+    const auto done =
+        base::uint128{static_cast<std::uint64_t>(difficulty)} * static_cast<std::uint64_t>(kSecond);
     return static_cast<std::int64_t>(done / static_cast<std::uint64_t>(attempts));
 }
 

@@ -62,8 +62,8 @@ void Play::people() {
         if (!those.empty()) {
             const auto last = static_cast<std::int64_t>(those.size()) - 1;
             const auto who = those[static_cast<std::size_t>(stage_.chance().between(0, last))];
-            const auto id = stage_.node(who).submit(
-                cast_.actions(static_cast<int>(who), ++numbers_[who]));
+            const auto id =
+                stage_.node(who).submit(cast_.actions(static_cast<int>(who), ++numbers_[who]));
             if (id && measuring_) pending_[who].push_back({*id, stage_.now()});
         }
         people();
@@ -99,8 +99,7 @@ void Play::look_for_crimes(Who who) {
         const Json votes{Json::Array{one, two}};
         stage_.later(stage_.chance().between(0, 30) * kSeconds, [this, who, culprit, votes] {
             if (!stage_.node(who).up()) return;
-            const auto wallet =
-                ledger::wallet_of_key(stage_.node(who).view().tip->state, culprit);
+            const auto wallet = ledger::wallet_of_key(stage_.node(who).view().tip->state, culprit);
             if (!wallet || !wallet->has_role("witness")) return;
             // Refused when somebody else's evidence waits already.  When that comes into a block
             // first, ours falls out of the pool with all later numbers of our wallet.
@@ -118,8 +117,7 @@ void Play::part(std::vector<int> groups) {
 }
 
 bool Play::all_honest(const std::function<bool(const engine::View&)>& hold) const {
-    return std::ranges::all_of(honest_up(),
-                               [&](Who who) { return hold(stage_.node(who).view()); });
+    return std::ranges::all_of(honest_up(), [&](Who who) { return hold(stage_.node(who).view()); });
 }
 
 void Play::heal(const std::function<void()>& act) {
@@ -175,8 +173,7 @@ void Play::finish() {
     submitting_ = false;
     if (!stage_.run_to(stage_.now() + kSettleMax, [this] { return settled(); })) {
         std::string heads = "no one head, or something waits or is not final:";
-        for (const auto who : honest_up())
-            heads += ' ' + brief(stage_.node(who).view());
+        for (const auto who : honest_up()) heads += ' ' + brief(stage_.node(who).view());
         stage_.watch().fault(heads);
     }
     judge_the_end();

@@ -14,7 +14,7 @@ class Play;
 /// A story of a few minutes that finality has to survive, told again with each seed.
 struct Scenario {
     std::string name;
-    std::string what;          // for people, one line
+    std::string what;               // for people, one line
     std::vector<std::size_t> cast;  // the key of each node
     Beginning beginning;
     void (*tell)(Play& play);
@@ -23,11 +23,11 @@ const std::vector<Scenario>& scenarios();
 
 /// What was measured in one world, in milliseconds.  It is in order when `faults` is empty.
 struct Figures {
-    std::vector<std::int64_t> to_final;  // a transaction, from submission to final at its node
-    std::vector<std::int64_t> to_heal;   // until all honest nodes have a newer final block
+    std::vector<std::int64_t> to_final;    // a transaction, from submission to final at its node
+    std::vector<std::int64_t> to_heal;     // until all honest nodes have a newer final block
     std::vector<std::int64_t> to_convict;  // from the first node that shows the crime
-    std::int64_t attacks = 0;            // blocks or branches that a cheat has shown
-    std::int64_t deepest = 0;            // blocks that an honest node gave up at once
+    std::int64_t attacks = 0;              // blocks or branches that a cheat has shown
+    std::int64_t deepest = 0;              // blocks that an honest node gave up at once
     std::int64_t height = 0;
     std::int64_t final = 0;
     std::string head;

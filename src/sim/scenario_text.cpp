@@ -61,8 +61,8 @@ std::string told(const Sum& sum) {
                 std::to_string(sum.deepest);
     if (sum.attacks > 0) text += ", attacks " + std::to_string(sum.attacks);
     if (sum.convicted > 0)
-        text += ", " + std::to_string(sum.convicted) + " convicted after " +
-                sum.to_convict.median + " (worst " + sum.to_convict.worst + ')';
+        text += ", " + std::to_string(sum.convicted) + " convicted after " + sum.to_convict.median +
+                " (worst " + sum.to_convict.worst + ')';
     return text;
 }
 

@@ -62,9 +62,8 @@ void named_offline(Play& play) {
     play.pass(3 * kMinutes);
     play.come_back(named);
     play.figures().to_heal.push_back(play.time("the second witness' votes count", [&play] {
-        return play.all_honest([](const engine::View& view) {
-            return view.tip->finality.voters.size() == 2;
-        });
+        return play.all_honest(
+            [](const engine::View& view) { return view.tip->finality.voters.size() == 2; });
     }));
     play.pass(kCalm);
 }
@@ -78,9 +77,8 @@ void votes_twice(Play& play) {
     play.part({0, 0, 1, 0, 1});
     play.pass(kApart);
     play.heal_links();
-    play.time("the role of who voted twice is taken", [&play] {
-        return !play.figures().to_convict.empty();
-    });
+    play.time("the role of who voted twice is taken",
+              [&play] { return !play.figures().to_convict.empty(); });
     play.pass(kCalm);
 }
 
@@ -91,9 +89,8 @@ void votes_for_both(Play& play) {
     VotesForBoth cheat{play.stage().node(liar)};
     play.open();
     play.pass(kApart);
-    play.time("the role of who voted for both is taken", [&play] {
-        return !play.figures().to_convict.empty();
-    });
+    play.time("the role of who voted for both is taken",
+              [&play] { return !play.figures().to_convict.empty(); });
     play.finish();
     play.figures().attacks = cheat.pairs();
 }
@@ -171,23 +168,50 @@ const std::vector<Scenario>& scenarios() {
         {"two_one", "witnesses 2 and 1 apart, healed", {0, 1, 2}, three, two_one},
         {"two_two", "witnesses 2 and 2 apart, healed", {0, 1, 2, 3}, four, two_two},
         {"one_one_one", "witnesses 1, 1 and 1 apart, healed", {0, 1, 2}, three, one_one_one},
-        {"rich_minority", "2 and 1 apart, the 1 mines ten times as fast as the 2, healed",
-         {0, 1, 2}, three, rich_minority},
-        {"witnesses_down", "all 3 witnesses lose their power and come back", {0, 1, 2, 3, 4},
-         three, witnesses_down},
-        {"named_offline", "a second witness is named while it is down, and comes", {0, 1, 2}, one,
+        {"rich_minority",
+         "2 and 1 apart, the 1 mines ten times as fast as the 2, healed",
+         {0, 1, 2},
+         three,
+         rich_minority},
+        {"witnesses_down",
+         "all 3 witnesses lose their power and come back",
+         {0, 1, 2, 3, 4},
+         three,
+         witnesses_down},
+        {"named_offline",
+         "a second witness is named while it is down, and comes",
+         {0, 1, 2},
+         one,
          named_offline},
-        {"votes_twice", "1 of 4 witnesses votes on both sides of a partition; it is convicted",
-         {0, 1, 2, 3, 3}, four, votes_twice},
-        {"votes_for_both", "1 of 4 witnesses mines two blocks a checkpoint and votes for both",
-         {0, 1, 2, 3}, four, votes_for_both},
-        {"from_backup", "1 of 4 witnesses comes back on the other side with older or no memory",
-         {0, 1, 2, 3, 4}, four, from_backup},
-        {"votes_left_out", "a miner with 60 % leaves out all votes", {0, 1, 2, 3}, three,
+        {"votes_twice",
+         "1 of 4 witnesses votes on both sides of a partition; it is convicted",
+         {0, 1, 2, 3, 3},
+         four,
+         votes_twice},
+        {"votes_for_both",
+         "1 of 4 witnesses mines two blocks a checkpoint and votes for both",
+         {0, 1, 2, 3},
+         four,
+         votes_for_both},
+        {"from_backup",
+         "1 of 4 witnesses comes back on the other side with older or no memory",
+         {0, 1, 2, 3, 4},
+         four,
+         from_backup},
+        {"votes_left_out",
+         "a miner with 60 % leaves out all votes",
+         {0, 1, 2, 3},
+         three,
          votes_left_out},
-        {"checkpoints_overridden", "a miner with 60 % mines beside each checkpoint that has votes",
-         {0, 1, 2, 3}, three, checkpoints_overridden},
-        {"rewritten", "a miner with 75 % rewrites as deep as it can", {0, 1, 2, 3}, three,
+        {"checkpoints_overridden",
+         "a miner with 60 % mines beside each checkpoint that has votes",
+         {0, 1, 2, 3},
+         three,
+         checkpoints_overridden},
+        {"rewritten",
+         "a miner with 75 % rewrites as deep as it can",
+         {0, 1, 2, 3},
+         three,
          rewritten},
     };
     return all;

@@ -48,8 +48,7 @@ bool Stage::run_to(std::int64_t end, const std::function<bool()>& done) {
 
 Stage::Who Stage::enter(std::size_t key) {
     const Who who = nodes_.size();
-    nodes_.push_back(
-        std::make_unique<Node>(net_, founded_, *cast_.keys[key], std::to_string(who)));
+    nodes_.push_back(std::make_unique<Node>(net_, founded_, *cast_.keys[key], std::to_string(who)));
     Node& node = *nodes_.back();
     node.on_mine = [this, who](std::uint64_t job, std::int64_t difficulty) {
         search(who, job, difficulty);
@@ -86,11 +85,10 @@ void Stage::tick(Who who) {
 void Stage::search(Who who, std::uint64_t job, std::int64_t difficulty) {
     if (rate_[who] == 0) return;
     const auto interval = founded_.genesis->params().interval_seconds;
-    const auto mean = std::max<std::int64_t>(
-        1, 4 * interval * kWholeRate * difficulty / (difficulty_ * rate_[who]));
-    later(chance_.wait_for_one_in(mean) * kSeconds / 4, [this, who, job] {
-        nodes_[who]->found(job);
-    });
+    const auto mean = std::max<std::int64_t>(1, 4 * interval * kWholeRate * difficulty /
+                                                    (difficulty_ * rate_[who]));
+    later(chance_.wait_for_one_in(mean) * kSeconds / 4,
+          [this, who, job] { nodes_[who]->found(job); });
 }
 
 std::vector<std::int64_t> Stage::fate(Who from, Who to) {
@@ -113,8 +111,7 @@ void Stage::link(Who a, Who b) {
 }
 
 void Stage::unlink(Who a, Who b) {
-    if (nodes_[a]->up() && nodes_[b]->up())
-        net_.disconnect(nodes_[a]->swarm(), nodes_[b]->swarm());
+    if (nodes_[a]->up() && nodes_[b]->up()) net_.disconnect(nodes_[a]->swarm(), nodes_[b]->swarm());
 }
 
 void Stage::part(std::vector<int> groups) {
@@ -127,8 +124,8 @@ void Stage::part(std::vector<int> groups) {
 }
 
 void Stage::change_side(Who who) {
-    const auto other = std::ranges::find_if(
-        group_, [&](const int group) { return group != group_[who]; });
+    const auto other =
+        std::ranges::find_if(group_, [&](const int group) { return group != group_[who]; });
     if (other != group_.end()) group_[who] = *other;
 }
 

@@ -30,8 +30,7 @@ class Stage {
     using Who = std::size_t;
 
     /// Requires: both outlive this.
-    Stage(const Cast& cast, const Founded& founded, const Beginning& beginning,
-          std::uint64_t seed);
+    Stage(const Cast& cast, const Founded& founded, const Beginning& beginning, std::uint64_t seed);
 
     // Time.
     [[nodiscard]] std::int64_t now() const { return net_.now(); }

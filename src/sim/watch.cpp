@@ -13,8 +13,7 @@ namespace {
 constexpr std::size_t kFaultsMax = 8;  // one world's: the first ones tell the most
 
 std::string at(const ledger::Link& link) {
-    return " in block " + std::to_string(link.height().value) + ' ' +
-           link.id().hex().substr(0, 12);
+    return " in block " + std::to_string(link.height().value) + ' ' + link.id().hex().substr(0, 12);
 }
 
 /// A wallet's id is the thumbprint of its first key, and nobody changes keys here.

@@ -26,9 +26,9 @@ constexpr std::int64_t kSubmitSeconds = 600;  // of one node, in the mean
 constexpr std::int64_t kBreakMinutes = 10;    // some link breaks, in the mean
 constexpr std::int64_t kCrashMinutes = 20;    // some node loses its power, in the mean
 constexpr std::int64_t kJumpMinutes = 20;     // some clock is set wrong, in the mean
-constexpr std::int64_t kReplayMinutes = 3;     // somebody submits what was submitted, in the mean
+constexpr std::int64_t kReplayMinutes = 3;    // somebody submits what was submitted, in the mean
 constexpr std::int64_t kClockSkew = 2 * kSeconds;
-constexpr std::int64_t kClockDrift = 100;     // parts per million
+constexpr std::int64_t kClockDrift = 100;  // parts per million
 constexpr std::int64_t kJumpMax = 60 * kSeconds;
 
 class World {
@@ -71,8 +71,7 @@ class World {
             };
             stage_.node(who).on_vote = [this, who](const std::string& token) {
                 stage_.watch().hear_vote(token);
-                if (moves_.contains(who))
-                    stage_.node(who).crash_at_effect(chance_.between(0, 6));
+                if (moves_.contains(who)) stage_.node(who).crash_at_effect(chance_.between(0, 6));
             };
         }
     }
@@ -86,8 +85,7 @@ class World {
         });
     }
     Who somebody() {
-        return static_cast<Who>(
-            chance_.between(0, static_cast<std::int64_t>(stage_.size()) - 1));
+        return static_cast<Who>(chance_.between(0, static_cast<std::int64_t>(stage_.size()) - 1));
     }
 
     std::int64_t wait_for_submit() { return chance_.wait_for_one_in(kSubmitSeconds) * kSeconds; }
@@ -96,8 +94,8 @@ class World {
         if (stage_.now() > end_) return;
         stage_.later(wait_for_submit(), [this, who] { submit(who); });
         if (!stage_.node(who).up()) return;
-        const auto id = stage_.node(who).submit(
-            cast_.actions(static_cast<int>(who), ++numbers_[who]));
+        const auto id =
+            stage_.node(who).submit(cast_.actions(static_cast<int>(who), ++numbers_[who]));
         ++out_.submitted;
         if (id)
             accepted_.push_back(*id);
@@ -173,8 +171,8 @@ class World {
     }
     std::vector<int> sides() {
         const auto all = (std::uint64_t{1} << stage_.size()) - 1;
-        const auto side = static_cast<std::uint64_t>(
-            chance_.between(1, static_cast<std::int64_t>(all) - 1));
+        const auto side =
+            static_cast<std::uint64_t>(chance_.between(1, static_cast<std::int64_t>(all) - 1));
         std::vector<int> groups;
         for (Who i = 0; i < stage_.size(); ++i) groups.push_back((side >> i & 1U) != 0U ? 1 : 0);
         return groups;

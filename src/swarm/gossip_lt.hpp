@@ -32,8 +32,8 @@ struct Hub {
     lt::io_context* context = nullptr;  // the network thread's; for use on that thread
 
     std::map<wire::PeerId, std::weak_ptr<GossipPeer>> links;
-    std::map<std::string, wire::PeerId> by_node;               // node id -> its one link
-    std::map<std::string, Clock::time_point> discouraged;      // node id -> until when
+    std::map<std::string, wire::PeerId> by_node;           // node id -> its one link
+    std::map<std::string, Clock::time_point> discouraged;  // node id -> until when
     std::uint64_t next_peer = 1;
     bool complete = false;  // the genesis file is here
 

@@ -32,11 +32,11 @@ namespace {
 constexpr const char* kExtension = "jc_gossip";
 constexpr int kLocalId = 20;  // under which we receive; libtorrent takes 1, 2, 3, 4, 7, 8
 constexpr int kVersion = 1;
-constexpr int kHandedOverMax = 64 * 1024;        // bytes queued inside libtorrent per link
+constexpr int kHandedOverMax = 64 * 1024;         // bytes queued inside libtorrent per link
 constexpr std::size_t kQueueBytesMax = 16 << 20;  // bytes queued by us per link
 constexpr seconds kSilenceMax{10};
 constexpr seconds kHeartbeat{3};
-constexpr seconds kStallMax{30};         // of a reader that does not read, or half a message
+constexpr seconds kStallMax{30};  // of a reader that does not read, or half a message
 constexpr seconds kDiscourage{600};
 constexpr milliseconds kPumpPause{2};  // until we look whether libtorrent has sent what it had
 constexpr std::size_t kLostMax = 64;
@@ -250,8 +250,8 @@ bool GossipPeer::on_extended(int length, int id, lt::span<char const> body) {
     }
     hub_->count(peer_, length, 0);
     if (length == 0) return true;  // a heartbeat
-    hub_->tell(wire::MessageArrived{
-        peer_, std::string{body.data(), static_cast<std::size_t>(length)}});
+    hub_->tell(
+        wire::MessageArrived{peer_, std::string{body.data(), static_cast<std::size_t>(length)}});
     return true;
 }
 

@@ -116,8 +116,7 @@ void TorrentSwarm::Impl::check_metadata(const lt::torrent_handle& handle) {
     const auto torrent = fetching(handle);
     const auto info = torrent ? handle.torrent_file() : nullptr;
     if (info == nullptr) return;
-    if (auto why = unfit(*info, torrent->name, torrent->bytes_max))
-        fail(handle, std::move(*why));
+    if (auto why = unfit(*info, torrent->name, torrent->bytes_max)) fail(handle, std::move(*why));
 }
 
 void TorrentSwarm::Impl::finish(const lt::torrent_handle& handle) {

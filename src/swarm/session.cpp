@@ -71,8 +71,8 @@ Pack settings(const SwarmOptions& options, int port) {
     s.set_int(Pack::upload_rate_limit, bytes_per_second(options.upload_limit));
     s.set_int(Pack::download_rate_limit, bytes_per_second(options.download_limit));
     s.set_str(Pack::user_agent, "jotchain");
-    s.set_int(Pack::alert_mask, lt::alert_category::status | lt::alert_category::error |
-                                    lt::alert_category::storage);
+    s.set_int(Pack::alert_mask,
+              lt::alert_category::status | lt::alert_category::error | lt::alert_category::storage);
     return s;
 }
 
@@ -82,8 +82,7 @@ std::unique_ptr<lt::session> open_session(const SwarmOptions& options) {
     const int first = options.port == 0 ? kFirstPort : std::max(options.port, 0);
     const int last = options.port == 0 ? kLastPort : first;
     for (int port = first; port <= last; ++port) {
-        auto session =
-            std::make_unique<lt::session>(lt::session_params{settings(options, port)});
+        auto session = std::make_unique<lt::session>(lt::session_params{settings(options, port)});
         if (session->listen_port() == 0) continue;
         if (options.upload_limit > 0 || options.download_limit > 0) limit_all(*session);
         return session;

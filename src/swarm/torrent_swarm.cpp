@@ -88,8 +88,7 @@ void TorrentSwarm::Impl::add(lt::add_torrent_params params, Torrent torrent,
                              const std::string& key) {
     params.save_path = torrent.fetching ? torrent.workplace : torrent.folder;
     params.flags |= lt::torrent_flags::paused;
-    params.trackers.insert(params.trackers.end(), options.trackers.begin(),
-                           options.trackers.end());
+    params.trackers.insert(params.trackers.end(), options.trackers.begin(), options.trackers.end());
     if (is_genesis(torrent)) {
         for (const auto& endpoint : book.endpoints()) params.peers.push_back(endpoint);
     } else {
@@ -140,8 +139,7 @@ void TorrentSwarm::Impl::fetch(wire::Wanted wanted) {
         if (error) return refuse("not a torrent: " + error.message());
         if (info->info_hashes().v2 != params.info_hashes.v2)
             return refuse("the torrent has another hash");
-        if (auto why = unfit(*info, wanted.name, wanted.bytes_max))
-            return refuse(std::move(*why));
+        if (auto why = unfit(*info, wanted.name, wanted.bytes_max)) return refuse(std::move(*why));
         params.ti = info;
     }
     for (const auto& endpoint : link_endpoints(wanted.from)) params.peers.push_back(endpoint);

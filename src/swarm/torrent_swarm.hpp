@@ -17,9 +17,9 @@ struct SwarmOptions {
     std::vector<std::string> trackers;
     std::int64_t upload_limit = 0;    // KiB per second, 0: none
     std::int64_t download_limit = 0;  // KiB per second, 0: none
-    bool dht = false;   // publishes the info-hash to the world
-    bool lsd = false;   // announces it to the local network
-    bool upnp = false;  // asks the router for a port
+    bool dht = false;                 // publishes the info-hash to the world
+    bool lsd = false;                 // announces it to the local network
+    bool upnp = false;                // asks the router for a port
 };
 
 struct PeerStats {

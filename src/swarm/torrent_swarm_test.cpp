@@ -271,8 +271,12 @@ TEST_F(TorrentSwarmTest, another_file_is_fetched_by_its_hash_or_by_its_torrent) 
     ASSERT_TRUE(joiner.wait_for<wire::Fetched>(3));
 
     const auto other = founder.share("other.txt", "other");
-    joiner.swarm->fetch({other, "other.txt", joiner.folder.string(),
-                         base::torrent_v2("other.txt", "other").text, 5, {}});
+    joiner.swarm->fetch({other,
+                         "other.txt",
+                         joiner.folder.string(),
+                         base::torrent_v2("other.txt", "other").text,
+                         5,
+                         {}});
     ASSERT_TRUE(joiner.wait_for<wire::Fetched>(4));
     EXPECT_EQ(joiner.read("other.txt"), "other");
 }
@@ -318,8 +322,8 @@ TEST_F(TorrentSwarmTest, newer_content_of_a_name_replaces_the_older_and_twins_st
     joiner.fetch(older, "chain.txt");
     ASSERT_TRUE(joiner.wait_for<wire::Fetched>(2));
     const auto newer = founder.share("chain.txt", "newer and longer");
-    EXPECT_EQ(names(founder), (std::vector<std::string>{
-                                  "chain.txt/1", "chain.txt/2", std::string{kGenesis} + "/2"}));
+    EXPECT_EQ(names(founder), (std::vector<std::string>{"chain.txt/1", "chain.txt/2",
+                                                        std::string{kGenesis} + "/2"}));
     joiner.fetch(newer, "chain.txt");
     ASSERT_TRUE(joiner.wait_for<wire::Fetched>(3));
     EXPECT_EQ(joiner.read("chain.txt"), "newer and longer");

@@ -93,8 +93,8 @@ std::string read_file(const fs::path& path, std::size_t bytes_max) {
 
 void write_new_file(const fs::path& path, std::string_view text) {
     const fs::path folder = path.has_parent_path() ? path.parent_path() : fs::path{"."};
-    Temporary temporary{folder / ('.' + path.filename().string() + '.' +
-                                  base::hex(random_bytes(8)))};
+    Temporary temporary{folder /
+                        ('.' + path.filename().string() + '.' + base::hex(random_bytes(8)))};
     {
         const File file{temporary.path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, 0600};
         write_all(file, text);

@@ -30,9 +30,8 @@ void check_wishes(const fs::path& path, std::string_view passphrase) {
 
 void write_key_file(const fs::path& path, std::string_view passphrase, std::string_view der) {
     const Secret jwk{jwk_from_private_der(der)};
-    jose::JweChance chance{.salt = random_bytes(16),
-                           .content_key = random_bytes(32),
-                           .iv = random_bytes(12)};
+    jose::JweChance chance{
+        .salt = random_bytes(16), .content_key = random_bytes(32), .iv = random_bytes(12)};
     const std::string jwe = jose::encrypt_with_passphrase(
         jwk.bytes, passphrase, jose::kPbes2IterationsMin, kContentType, chance);
     jose::wipe(chance.content_key);

@@ -21,8 +21,8 @@ inline constexpr int kBitsDefault = 2048;
 /// Makes an RSA key of 2048, 3072 or 4096 bits and writes its file, mode 0600; returns when it is
 /// on the disk.  Throws Error when there is already something of that name (it is never
 /// overwritten), the passphrase is empty or the bits are others.
-std::unique_ptr<jose::Signer> create(const std::filesystem::path& path,
-                                     std::string_view passphrase, int bits = kBitsDefault);
+std::unique_ptr<jose::Signer> create(const std::filesystem::path& path, std::string_view passphrase,
+                                     int bits = kBitsDefault);
 
 /// The same with a key made elsewhere, unencrypted PKCS#1 or PKCS#8 PEM.  `payload_value` when it
 /// is no sound RSA private key, `weak_key` when this profile does not accept it.

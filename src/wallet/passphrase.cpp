@@ -99,9 +99,8 @@ std::string passphrase_from_terminal(std::string_view prompt, const fs::path& pa
     try {
         terminal.emplace(path, O_RDWR | O_NOCTTY);
     } catch (const std::system_error&) {
-        throw Error{
-            "there is no terminal to ask for the passphrase: name a file or set "
-            "JOTCHAIN_PASSPHRASE"};
+        throw Error{"there is no terminal to ask for the passphrase: name a file or set "
+                    "JOTCHAIN_PASSPHRASE"};
     }
     const Silence silence{*terminal};
     write_all(*terminal, prompt);

@@ -88,10 +88,9 @@ bool is_ipv4(std::string_view host) {
 /// written as IPv4.
 bool is_ipv6(std::string_view host) {
     const auto is_group = [](std::string_view group) {
-        return !group.empty() && group.size() <= 4 &&
-               std::ranges::all_of(group, [](char c) {
-                   return std::string_view{"0123456789abcdefABCDEF"}.contains(c);
-               });
+        return !group.empty() && group.size() <= 4 && std::ranges::all_of(group, [](char c) {
+            return std::string_view{"0123456789abcdefABCDEF"}.contains(c);
+        });
     };
     std::size_t groups = 0;
     const auto count = [&](std::string_view side, bool last) {

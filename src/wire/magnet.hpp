@@ -21,10 +21,10 @@ base::Result<FinalBlock> parse_final(std::string_view text);
 
 /// A network as people hand it on.
 struct Magnet {
-    base::TorrentId id;                  // xt=urn:btmh:1220…, of the genesis torrent
-    std::string name;                    // dn
-    std::vector<std::string> peers;      // x.pe, HOST:PORT
-    std::vector<std::string> trackers;   // tr
+    base::TorrentId id;                              // xt=urn:btmh:1220…, of the genesis torrent
+    std::string name;                                // dn
+    std::vector<std::string> peers;                  // x.pe, HOST:PORT
+    std::vector<std::string> trackers;               // tr
     std::optional<FinalBlock> final = std::nullopt;  // x.final, the sender's last final block
     bool operator==(const Magnet&) const = default;
 };

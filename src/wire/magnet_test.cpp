@@ -51,9 +51,8 @@ TEST(Magnet, names_one_final_block_or_none) {
 }
 
 TEST(Magnet, of_others_is_understood) {
-    const auto read =
-        wire::parse_magnet("magnet:?x.final=812." + kHash + "&dn=a+b&&ws=%zz&flag&xt=" +
-                                         "urn%3Abtmh%3A1220" + kHash +
+    const auto read = wire::parse_magnet("magnet:?x.final=812." + kHash +
+                                         "&dn=a+b&&ws=%zz&flag&xt=" + "urn%3Abtmh%3A1220" + kHash +
                                          "&xt=urn:btih:a9993e364706816aba3e25717850c26c9cd0d89d");
     ASSERT_TRUE(read);
     EXPECT_EQ(read->id.hex(), kHash);
@@ -65,10 +64,9 @@ TEST(Magnet, needs_one_good_v2_hash) {
          {std::string{}, std::string{"magnet:"}, std::string{"magnet:?"},
           std::string{"magnet:?dn=a"}, std::string{"http://x/?xt=urn:btmh:1220"} + kHash,
           std::string{"magnet:?xt=urn:btih:a9993e364706816aba3e25717850c26c9cd0d89d"},
-          std::string{"magnet:?xt=urn:btmh:1220"}, kLink + '0',
-          kLink.substr(0, kLink.size() - 1), "magnet:?xt=urn:btmh:1114" + kHash,
-          kLink.substr(0, kLink.size() - 1) + 'G', kLink + "&xt=urn:btmh:1220" + kHash,
-          ' ' + kLink}) {
+          std::string{"magnet:?xt=urn:btmh:1220"}, kLink + '0', kLink.substr(0, kLink.size() - 1),
+          "magnet:?xt=urn:btmh:1114" + kHash, kLink.substr(0, kLink.size() - 1) + 'G',
+          kLink + "&xt=urn:btmh:1220" + kHash, ' ' + kLink}) {
         const auto read = wire::parse_magnet(text);
         ASSERT_FALSE(read) << text;
         EXPECT_EQ(read.fault(), Fault::bad_magnet);
@@ -76,9 +74,8 @@ TEST(Magnet, needs_one_good_v2_hash) {
 }
 
 TEST(Magnet, with_control_characters_or_broken_escapes_is_refused) {
-    for (const std::string name : {"%", "%4", "%zz", "%4g", "%-1", "%00", "%1B[2J",
-                                    "%7f", "\x1b[2J",
-                                   "\n", "%ff", "\xff"})
+    for (const std::string name :
+         {"%", "%4", "%zz", "%4g", "%-1", "%00", "%1B[2J", "%7f", "\x1b[2J", "\n", "%ff", "\xff"})
         EXPECT_FALSE(wire::parse_magnet(kLink + "&dn=" + name)) << name;
 }
 
@@ -103,13 +100,47 @@ TEST(Magnet, knows_a_host_and_port) {
           "[::1]:1", "[1::]:1", "[1:2:3:4:5:6:7:8]:1", "[1:2:3:4:5:6:1.2.3.4]:1",
           "[::ffff:1.2.3.4]:1", "[fe80::a:B]:1", "[1::8]:1"})
         EXPECT_TRUE(wire::is_host_port(good)) << good;
-    for (const std::string bad :
-         {"", ":", "a", "a:", ":1", "a:0", "a:65536", "a:-1", "a:+1", "a:1x", "a:01", "1.2.3:1",
-          "1.2.3.4.5:1", "256.1.1.1:1", "01.2.3.4:1", "1.2.3.4.:1", "-a:1", "a-:1", "a..b:1",
-          ".a:1", "a_b:1", "a b:1", "a/b:1", "[]:1", "[:]:1", "[:::]:1", "[1]:1",
-          "[1:2:3:4:5:6:7]:1", "[1:2:3:4:5:6:7:8:9]:1", "[1::2::3]:1", "[12345::]:1", "[g::]:1",
-          "[::1.2.3]:1", "[::1.2.3.4:5]:1", "[1.2.3.4::]:1", "[1:2:3:4:5:6:7::8]:1", "[::1:1",
-          "::1:1", "[::1]", "[::1]1", "[fe80::1%25eth0]:1"})
+    for (const std::string bad : {"",
+                                  ":",
+                                  "a",
+                                  "a:",
+                                  ":1",
+                                  "a:0",
+                                  "a:65536",
+                                  "a:-1",
+                                  "a:+1",
+                                  "a:1x",
+                                  "a:01",
+                                  "1.2.3:1",
+                                  "1.2.3.4.5:1",
+                                  "256.1.1.1:1",
+                                  "01.2.3.4:1",
+                                  "1.2.3.4.:1",
+                                  "-a:1",
+                                  "a-:1",
+                                  "a..b:1",
+                                  ".a:1",
+                                  "a_b:1",
+                                  "a b:1",
+                                  "a/b:1",
+                                  "[]:1",
+                                  "[:]:1",
+                                  "[:::]:1",
+                                  "[1]:1",
+                                  "[1:2:3:4:5:6:7]:1",
+                                  "[1:2:3:4:5:6:7:8:9]:1",
+                                  "[1::2::3]:1",
+                                  "[12345::]:1",
+                                  "[g::]:1",
+                                  "[::1.2.3]:1",
+                                  "[::1.2.3.4:5]:1",
+                                  "[1.2.3.4::]:1",
+                                  "[1:2:3:4:5:6:7::8]:1",
+                                  "[::1:1",
+                                  "::1:1",
+                                  "[::1]",
+                                  "[::1]1",
+                                  "[fe80::1%25eth0]:1"})
         EXPECT_FALSE(wire::is_host_port(bad)) << bad;
     EXPECT_FALSE(wire::is_host_port(std::string(64, 'a') + ":1"));
     std::string name = "a";

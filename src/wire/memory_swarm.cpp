@@ -15,8 +15,8 @@ constexpr std::int64_t kRefusedMilliseconds = 600'000;  // who was dropped
 }  // namespace
 
 void MemoryNet::connect(MemorySwarm& a, MemorySwarm& b) {
-    const bool linked = std::ranges::any_of(
-        a.links_, [&b](const auto& link) { return link.second.first == &b; });
+    const bool linked =
+        std::ranges::any_of(a.links_, [&b](const auto& link) { return link.second.first == &b; });
     if (linked || a.refuses(b) || b.refuses(a)) return;
     const PeerId at_a{next_link_++};
     const PeerId at_b{next_link_++};

@@ -18,8 +18,8 @@ class MemorySwarm;
 
 /// When the copies of a message arrive, in milliseconds from now; none: it is lost.  Without it a
 /// message arrives at once, once, in order.
-using Weather = std::function<std::vector<std::int64_t>(const std::string& from,
-                                                        const std::string& to)>;
+using Weather =
+    std::function<std::vector<std::int64_t>(const std::string& from, const std::string& to)>;
 
 /// The world of the twin: who is linked to whom, what is on its way, which files exist, and the
 /// time.  Nothing moves until `deliver` is called, so a test or a simulation decides about time and
@@ -42,8 +42,7 @@ class MemoryNet {
     [[nodiscard]] std::optional<std::int64_t> next_due() const;
 
     void write(const std::string& folder, const std::string& name, std::string bytes);
-    [[nodiscard]] const std::string* read(const std::string& folder,
-                                          const std::string& name) const;
+    [[nodiscard]] const std::string* read(const std::string& folder, const std::string& name) const;
 
   private:
     friend class MemorySwarm;

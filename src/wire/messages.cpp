@@ -54,9 +54,7 @@ Bencode::Dict members(const Hello& m) {
 }
 Bencode::Dict members(const Inv& m) { return {{"t", "inv"}, {"ids", ids(m.ids)}}; }
 Bencode::Dict members(const Get& m) { return {{"t", "get"}, {"ids", ids(m.ids)}}; }
-Bencode::Dict members(const Entries& m) {
-    return {{"t", "entries"}, {"tokens", texts(m.tokens)}};
-}
+Bencode::Dict members(const Entries& m) { return {{"t", "entries"}, {"tokens", texts(m.tokens)}}; }
 Bencode::Dict members(const Head& m) {
     return {{"t", "head"}, {"entries", ids(m.entries)}, {"token", m.token}};
 }
@@ -148,8 +146,10 @@ std::vector<FileOffer> read_files(Reader& reader) {
     if (list == nullptr) return files;
     for (const auto& item : *list) {
         Reader file{item};
-        files.push_back({file.bytes("name", kNameBytesMax), file.id<base::TorrentId>("id"),
-                         {file.whole("first")}, {file.whole("last")}});
+        files.push_back({file.bytes("name", kNameBytesMax),
+                         file.id<base::TorrentId>("id"),
+                         {file.whole("first")},
+                         {file.whole("last")}});
         const auto& name = files.back().name;
         if (file.spoilt() || files.back().last < files.back().first || name.empty() ||
             name.starts_with('.') || name.find_first_of("/\\") != std::string::npos)
@@ -160,8 +160,12 @@ std::vector<FileOffer> read_files(Reader& reader) {
 
 std::optional<Message> read(std::string_view kind, Reader& r) {
     if (kind == "hello")
-        return Hello{r.id<base::NetworkId>("network"), {r.whole("height")}, r.work("work"),
-                     r.id<base::BlockId>("head"), {r.whole("justified")}, {r.whole("final")},
+        return Hello{r.id<base::NetworkId>("network"),
+                     {r.whole("height")},
+                     r.work("work"),
+                     r.id<base::BlockId>("head"),
+                     {r.whole("justified")},
+                     {r.whole("final")},
                      read_files(r)};
     if (kind == "inv") return Inv{r.ids<base::EntryId>("ids", kIdsMax)};
     if (kind == "get") return Get{r.ids<base::EntryId>("ids", kIdsMax)};

@@ -14,11 +14,11 @@
 namespace wire {
 
 // Bounds of lists in messages; what does not fit is asked for again from where it ended.
-inline constexpr std::size_t kFilesMax = 16;      // offered in one hello
-inline constexpr std::size_t kIdsMax = 4'096;     // in inv, get, head
+inline constexpr std::size_t kFilesMax = 16;   // offered in one hello
+inline constexpr std::size_t kIdsMax = 4'096;  // in inv, get, head
 inline constexpr std::size_t kLocatorMax = 64;
-inline constexpr std::size_t kHeadersMax = 256;   // tokens in one answer
-inline constexpr std::size_t kBlocksMax = 32;     // asked for at once
+inline constexpr std::size_t kHeadersMax = 256;  // tokens in one answer
+inline constexpr std::size_t kBlocksMax = 32;    // asked for at once
 inline constexpr std::size_t kLinesBytesMax = kMessageBytesMax - 16 * 1024;
 
 /// A file of blocks that the sender seeds: a hint, no more.

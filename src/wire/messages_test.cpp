@@ -19,7 +19,12 @@ std::vector<AnyId> ids(std::size_t count) {
 }
 
 std::vector<Message> examples() {
-    return {Hello{{base::sha256("n")}, {7}, base::uint128{1} << 100U, {base::sha256("h")}, {4}, {2},
+    return {Hello{{base::sha256("n")},
+                  {7},
+                  base::uint128{1} << 100U,
+                  {base::sha256("h")},
+                  {4},
+                  {2},
                   {{"blocks.txt", {base::sha256("t")}, {0}, {7}}}},
             Inv{ids<base::EntryId>(3)},
             Get{ids<base::EntryId>(2)},

@@ -31,11 +31,11 @@ struct Content {
 /// A file to fetch: by `.torrent` text when there is one, else by v2 info-hash alone.
 struct Wanted {
     base::TorrentId id;
-    std::string name;     // the file must have this name, else FetchFailed
-    std::string folder;   // where to put it
-    std::string torrent;  // may be empty
+    std::string name;           // the file must have this name, else FetchFailed
+    std::string folder;         // where to put it
+    std::string torrent;        // may be empty
     std::size_t bytes_max = 0;  // a larger one is refused before it is fetched
-    PeerId from;          // fetched from this peer first; 0: from whomever
+    PeerId from;                // fetched from this peer first; 0: from whomever
 };
 
 struct PeerUp {

@@ -65,9 +65,8 @@ contract::Function as_registered(const lang::Compiled& action) {
     payload.set("iat", 0);
     auto function = contract::parse_function(payload, contract::Limits{});
     if (!function)
-        throw NotRegistrable{action.name + ": " +
-                             std::string{base::rule(function.fault()).says} + ": " +
-                             function.error().detail};
+        throw NotRegistrable{action.name + ": " + std::string{base::rule(function.fault()).says} +
+                             ": " + function.error().detail};
     return std::move(*function);
 }
 
@@ -84,8 +83,8 @@ Called call(const contract::Function& function, const Json& action, const Caller
         called.refusal = good.error().detail;
         return called;
     }
-    const contract::Call made{&action,     caller.id,        caller.roles, moment.height,
-                              moment.time, function.gas_max};
+    const contract::Call made{&action,       caller.id,   caller.roles,
+                              moment.height, moment.time, function.gas_max};
     called.outcome = engine ? contract::call(function, made, before, engine)
                             : contract::call(function, made, before);
     switch (called.outcome.status) {

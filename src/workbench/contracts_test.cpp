@@ -40,7 +40,7 @@ contract::Function by_hand(const lang::Compiled& action) {
     auto function = as_registered(action);
     function.image = assembly->image;
     function.cells = 200;
-    function.collections = {"course_writers", "courses",  "nfts", "proposals",
+    function.collections = {"course_writers",  "courses",  "nfts", "proposals",
                             "student_writers", "students", "votes"};
     return function;
 }
@@ -76,22 +76,21 @@ TEST(Contracts, their_tests_reach_every_instruction) {
 }
 
 TEST(Contracts, what_no_test_reaches_is_told_by_its_line) {
-    const auto contract = lang::compile(
-        "function big(n: int): bool {\n"
-        "    return n > 10;\n"
-        "}\n"
-        "action a(n: int) {\n"
-        "    if (big(n)) {\n"
-        "        emit(\"big\", n);\n"
-        "    }\n"
-        "    require(n > 0, \"small\");\n"
-        "    emit(\"a\", n);\n"
-        "}\n"
-        "action b() {\n"
-        "    emit(\"b\", 1);\n"
-        "}\n"
-        "test \"t\" { a(3) by \"x\"; }\n"
-        "test \"t\" { a(4) by \"x\"; }\n");
+    const auto contract = lang::compile("function big(n: int): bool {\n"
+                                        "    return n > 10;\n"
+                                        "}\n"
+                                        "action a(n: int) {\n"
+                                        "    if (big(n)) {\n"
+                                        "        emit(\"big\", n);\n"
+                                        "    }\n"
+                                        "    require(n > 0, \"small\");\n"
+                                        "    emit(\"a\", n);\n"
+                                        "}\n"
+                                        "action b() {\n"
+                                        "    emit(\"b\", 1);\n"
+                                        "}\n"
+                                        "test \"t\" { a(3) by \"x\"; }\n"
+                                        "test \"t\" { a(4) by \"x\"; }\n");
     ASSERT_TRUE(contract.has_value());
     const auto calls = measure(*contract, run_tests(*contract));
     ASSERT_EQ(calls.size(), 2U);

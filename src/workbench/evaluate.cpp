@@ -44,10 +44,10 @@ class Evaluator {
     }
 
     std::expected<RecordKey, Diagnostic> key(const Expr& expr) const {
-        const bool named = expr.kind == Expr::Kind::index &&
-                           expr.parts[0].kind == Expr::Kind::name &&
-                           std::ranges::find(file_.collections, expr.parts[0].text,
-                                             &lang::Collection::name) != file_.collections.end();
+        const bool named =
+            expr.kind == Expr::Kind::index && expr.parts[0].kind == Expr::Kind::name &&
+            std::ranges::find(file_.collections, expr.parts[0].text, &lang::Collection::name) !=
+                file_.collections.end();
         if (!named) return fault(expr, "a test knows records alone: COLLECTION[KEY]");
         const auto text = value(expr.parts[1]);
         if (!text) return std::unexpected{text.error()};
@@ -91,8 +91,8 @@ class Evaluator {
         if (!place) return std::unexpected{place.error()};
         const auto text = records_.get(*place);
         if (!text)
-            return fault(expr, "there is no record " + place->collection + "[\"" + place->key +
-                                   "\"]");
+            return fault(expr,
+                         "there is no record " + place->collection + "[\"" + place->key + "\"]");
         if (!copies(text->size())) return fault(expr, "this value is too large");
         return *base::parse_json(*text);
     }

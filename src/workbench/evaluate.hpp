@@ -9,8 +9,7 @@ namespace workbench {
 
 /// The value of an expression in a test: literals, constants of the file, `wallet("alice")`,
 /// records and their members, `exists`, comparisons, `&&`, `||`, `!`, `+` and `-`.
-std::expected<base::Json, lang::Diagnostic> evaluate(const lang::Expr& expr,
-                                                     const lang::File& file,
+std::expected<base::Json, lang::Diagnostic> evaluate(const lang::Expr& expr, const lang::File& file,
                                                      const Records& records);
 
 /// The record that COLLECTION[KEY] names.

@@ -64,8 +64,7 @@ class Draw {
         auto object = Json::object();
         const auto& required = *schema.find("required")->array();
         for (const auto& property : *schema.find("properties")->members()) {
-            const bool needed =
-                std::ranges::find(required, Json{property.name}) != required.end();
+            const bool needed = std::ranges::find(required, Json{property.name}) != required.end();
             if (needed || one_in(2)) object.set(property.name, value(property.value));
         }
         return object;
@@ -110,8 +109,7 @@ class Draw {
 };
 
 bool stops(const Called& called) {
-    return called.outcome.status == Status::trapped ||
-           called.outcome.status == Status::out_of_gas;
+    return called.outcome.status == Status::trapped || called.outcome.status == Status::out_of_gas;
 }
 
 /// Simpler values in place of one, the simplest first.

@@ -32,7 +32,6 @@ void each_drawn(const lang::Contract& contract, std::int64_t cases, std::uint64_
                 const std::function<bool(const Drawn&)>& visit);
 
 /// The first drawn call that stops, made smaller while it still stops in the same place.
-std::optional<Stopped> fuzz(const lang::Contract& contract, std::int64_t cases,
-                            std::uint64_t seed);
+std::optional<Stopped> fuzz(const lang::Contract& contract, std::int64_t cases, std::uint64_t seed);
 
 }  // namespace workbench

@@ -80,15 +80,15 @@ TEST(Language, expressions_have_their_values) {
 
 TEST(Language, arithmetic_that_does_not_fit_stops_the_call) {
     const std::string most = "9_223_372_036_854_775_807";
-    for (const auto& [expression, words] : std::vector<Computed>{
-             {most + " + c[\"k\"]", "the number does not fit 64 bits"},
-             {"0 - " + most + " - c[\"k\"]", "the number does not fit 64 bits"},
-             {most + " * c[\"k\"]", "the number does not fit 64 bits"},
-             {"1 / (c[\"k\"] - 7)", "division by zero"},
-             {"1 % (c[\"k\"] - 7)", "division by zero"},
-             {most, "53 bits"},
-             {"[1][c[\"k\"]]", "not"},
-             {"r[\"none\"].n", "not"}}) {
+    for (const auto& [expression, words] :
+         std::vector<Computed>{{most + " + c[\"k\"]", "the number does not fit 64 bits"},
+                               {"0 - " + most + " - c[\"k\"]", "the number does not fit 64 bits"},
+                               {most + " * c[\"k\"]", "the number does not fit 64 bits"},
+                               {"1 / (c[\"k\"] - 7)", "division by zero"},
+                               {"1 % (c[\"k\"] - 7)", "division by zero"},
+                               {most, "53 bits"},
+                               {"[1][c[\"k\"]]", "not"},
+                               {"r[\"none\"].n", "not"}}) {
         const auto source = computes(expression, "") + "\"?\"; }";
         const auto contract = lang::compile(source);
         ASSERT_TRUE(contract.has_value()) << expression;
@@ -99,14 +99,13 @@ TEST(Language, arithmetic_that_does_not_fit_stops_the_call) {
 }
 
 TEST(Language, order_is_right_over_all_64_bits) {
-    expect_holds(
-        "function less(a: int, b: int): bool { return a < b; }\n"
-        "action a(x: int, y: int) {\n"
-        "    let most = 9_223_372_036_854_775_807;\n"
-        "    require(less(-most, most) && !less(most, -most), \"wrapped\");\n"
-        "    require(-most < x && x < most && y > -most, \"range\");\n"
-        "}\n"
-        "test \"t\" { a(-9007199254740991, 9007199254740991) by \"x\"; }");
+    expect_holds("function less(a: int, b: int): bool { return a < b; }\n"
+                 "action a(x: int, y: int) {\n"
+                 "    let most = 9_223_372_036_854_775_807;\n"
+                 "    require(less(-most, most) && !less(most, -most), \"wrapped\");\n"
+                 "    require(-most < x && x < most && y > -most, \"range\");\n"
+                 "}\n"
+                 "test \"t\" { a(-9007199254740991, 9007199254740991) by \"x\"; }");
 }
 
 TEST(Language, loops_branches_and_functions) {
@@ -264,24 +263,23 @@ test "well" { a(1) by "x"; expect event "said"; }
                                      tested.failure->message + " | " + tested.failure->hint
                                : "ok") +
                "\n";
-    EXPECT_EQ(all,
-              "value: 3 this does not hold | left: 1   right: 2\n"
-              "words: 4 this call did not fail | \n"
-              "bounds: 5 this call failed: /n: maximum is 9 | \n"
-              "event: 6 the last call did not say this | it said said: 1\n"
-              "record: 7 there is no record c[\"k\"] | \n"
-              "well: ok\n");
+    EXPECT_EQ(all, "value: 3 this does not hold | left: 1   right: 2\n"
+                   "words: 4 this call did not fail | \n"
+                   "bounds: 5 this call failed: /n: maximum is 9 | \n"
+                   "event: 6 the last call did not say this | it said said: 1\n"
+                   "record: 7 there is no record c[\"k\"] | \n"
+                   "well: ok\n");
 }
 
 TEST(Language, a_test_that_gives_what_no_record_can_be_fails_there) {
-    for (const auto& [value, words] : std::vector<Computed>{
-             {"9_007_199_254_740_991 + 1", "at most 53 bits"},
-             {"9_223_372_036_854_775_807", "at most 53 bits"},
-             {"-9_007_199_254_740_991 - 1", "at most 53 bits"},
-             {"{ \"ä\": 1 }", "no record is like this"}}) {
+    for (const auto& [value, words] :
+         std::vector<Computed>{{"9_007_199_254_740_991 + 1", "at most 53 bits"},
+                               {"9_223_372_036_854_775_807", "at most 53 bits"},
+                               {"-9_007_199_254_740_991 - 1", "at most 53 bits"},
+                               {"{ \"ä\": 1 }", "no record is like this"}}) {
         const auto contract = lang::compile("collection c: value; action a() { }\ntest \"t\" { "
-                                            "given c[\"k\"] = " + value +
-                                            "; expect c[\"k\"] == 1; }");
+                                            "given c[\"k\"] = " +
+                                            value + "; expect c[\"k\"] == 1; }");
         ASSERT_TRUE(contract.has_value()) << value;
         const auto tested = run_tests(*contract).at(0);
         ASSERT_TRUE(tested.failure.has_value()) << value;

@@ -20,10 +20,10 @@ std::vector<Measured> measure(const lang::Contract& contract, const std::vector<
             auto seen = trace(action, {}, functions.at(action.name), made.action, made.caller, {},
                               made.before, Detail::nothing);
             const auto number = ++numbers[tested.name];
-            calls.push_back({base::quote_json(tested.name) + ' ' + std::to_string(number) + ' ' +
-                                 action.name,
-                             action.name, seen.called.refusal.empty(), seen.called.outcome.gas,
-                             seen.instructions, std::move(seen.reached)});
+            calls.push_back(
+                {base::quote_json(tested.name) + ' ' + std::to_string(number) + ' ' + action.name,
+                 action.name, seen.called.refusal.empty(), seen.called.outcome.gas,
+                 seen.instructions, std::move(seen.reached)});
         }
     }
     return calls;

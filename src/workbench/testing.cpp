@@ -68,8 +68,7 @@ class Run {
 
     Failure call(const Step& step) {
         const auto& expr = step.parts[0];
-        const auto action =
-            std::ranges::find(contract_.actions, expr.text, &lang::Compiled::name);
+        const auto action = std::ranges::find(contract_.actions, expr.text, &lang::Compiled::name);
         auto json = Json::object({{"action", expr.text}});
         for (std::size_t i = 0; i < expr.parts.size(); ++i) {
             const auto argument = evaluate(expr.parts[i], contract_.file, records_);
@@ -88,8 +87,7 @@ class Run {
 
     static Failure surprise(const Step& step, const Called& called) {
         if (!step.refusal) return Diagnostic{step.place, "this call failed: " + called.refusal, ""};
-        if (called.refusal.empty())
-            return Diagnostic{step.place, "this call did not fail", ""};
+        if (called.refusal.empty()) return Diagnostic{step.place, "this call did not fail", ""};
         return Diagnostic{step.place, "this call failed otherwise: " + called.refusal, ""};
     }
 
@@ -134,8 +132,7 @@ std::vector<Tested> run_tests(const lang::Contract& contract) {
         functions.emplace(action.name, as_registered(action));
     std::vector<Tested> results;
     results.reserve(contract.tests.size());
-    for (const auto& test : contract.tests)
-        results.push_back(Run{contract, functions, test}.run());
+    for (const auto& test : contract.tests) results.push_back(Run{contract, functions, test}.run());
     return results;
 }
 

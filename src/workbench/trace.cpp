@@ -111,8 +111,8 @@ class Stepper {
             return row != nullptr ? std::string{row->name} : std::to_string(operand);
         };
         say(fmt::format("{:>6}  A={:<7} B={:<7} C={:<6} {} {}{}", pc, named(a), named(b),
-                        memory_->cells[static_cast<std::size_t>(pc) + 2],
-                        b < 0 ? "sends" : "makes", result, taken ? ", branches" : ""));
+                        memory_->cells[static_cast<std::size_t>(pc) + 2], b < 0 ? "sends" : "makes",
+                        result, taken ? ", branches" : ""));
     }
 
     [[nodiscard]] std::vector<Word> values() const {

@@ -50,15 +50,12 @@ class Twins {
     void compare(const base::Json& json, const Caller& caller, const Records& before,
                  const Called& plain, std::optional<std::int64_t> gas = {}) {
         const auto& name = *json.find("action")->string();
-        const auto& action =
-            *std::ranges::find(contract_.actions, name, &lang::Compiled::name);
+        const auto& action = *std::ranges::find(contract_.actions, name, &lang::Compiled::name);
         auto function = functions_.at(name);
         function.gas_max = gas.value_or(function.gas_max);
         ++ended[plain.outcome.status];
-        for (const auto detail :
-             {Detail::nothing, Detail::statements, Detail::instructions}) {
-            const auto seen =
-                trace(action, source_, function, json, caller, {}, before, detail);
+        for (const auto detail : {Detail::nothing, Detail::statements, Detail::instructions}) {
+            const auto seen = trace(action, source_, function, json, caller, {}, before, detail);
             expect_equal(seen.called, plain, base::write_json(json));
             EXPECT_EQ(detail == Detail::nothing || seen.reached.empty(), seen.lines.empty());
         }
@@ -168,8 +165,7 @@ TEST(Trace, does_what_the_law_does_in_programs_that_are_not_compiled) {
              {"start: -99 Z\n.data\nZ: .word 0", trapped},
              {"start: X STK\n Z Z start\n.data\nZ: .word 0", trapped},
              {"start: Z Z start\n.data\nZ: .word 0", out_of_gas},
-             {".selfmodifying\nstart: one start+2\n Z Z -1\none: .word 1\nZ: .word 0",
-              applied},
+             {".selfmodifying\nstart: one start+2\n Z Z -1\none: .word 1\nZ: .word 0", applied},
              {"start: one n start\n Z Z -1\none: .word 1\n.data\nn: .word 40\nZ: .word 0", applied},
          }) {
         const auto assembly = lang::assemble(text);
@@ -185,9 +181,8 @@ TEST(Trace, does_what_the_law_does_in_programs_that_are_not_compiled) {
         const auto plain = call(function, json, {}, {}, Records{});
         EXPECT_EQ(plain.outcome.status, status) << text << ": " << plain.refusal;
         for (const auto detail : {Detail::nothing, Detail::instructions})
-            expect_equal(
-                trace(action, text, function, json, {}, {}, Records{}, detail).called, plain,
-                text);
+            expect_equal(trace(action, text, function, json, {}, {}, Records{}, detail).called,
+                         plain, text);
     }
 }
 

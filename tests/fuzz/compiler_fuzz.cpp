@@ -68,9 +68,8 @@ void runs(const lang::Contract& contract, std::string_view source) {
         const auto action = std::ranges::find(contract.actions, *json.find("action")->string(),
                                               &lang::Compiled::name);
         LAW(action != contract.actions.end());
-        const auto seen =
-            workbench::trace(*action, source, functions.at(action->name), json, caller, {}, before,
-                             workbench::Detail::statements);
+        const auto seen = workbench::trace(*action, source, functions.at(action->name), json,
+                                           caller, {}, before, workbench::Detail::statements);
         same(called, seen.called);
     };
     for (const auto& tested : workbench::run_tests(contract))

@@ -10,10 +10,10 @@
 #define LAW(condition) JOT_ASSERT(condition)
 
 /// `fuzz(std::string_view input)` states the laws of one door.
-#define FUZZ(input)                                                                      \
-    static void fuzz(std::string_view input);                                            \
-    extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {  \
-        fuzz({reinterpret_cast<const char*>(data), size});                               \
-        return 0;                                                                        \
-    }                                                                                    \
+#define FUZZ(input)                                                                     \
+    static void fuzz(std::string_view input);                                           \
+    extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) { \
+        fuzz({reinterpret_cast<const char*>(data), size});                              \
+        return 0;                                                                       \
+    }                                                                                   \
     static void fuzz(std::string_view input)

@@ -120,8 +120,8 @@ void raw(Door& door, std::string_view input) {
     const auto cut = input.size() / 2;
     const auto split = answer(door.server.port(), input.substr(0, cut), input.substr(cut));
     // What is wrong before its header has ended may be refused when it has, which is never.
-    LAW(split == whole || (!input.ends_with("\r\n\r\n") &&
-                           (whole.starts_with(split) || split.starts_with(whole))));
+    LAW(split == whole ||
+        (!input.ends_with("\r\n\r\n") && (whole.starts_with(split) || split.starts_with(whole))));
     LAW(door.take().size() == seen.size());
 }
 

@@ -48,9 +48,7 @@ struct NaiveMachine {
     std::int64_t gas;
     Numbers ports{};
 
-    [[nodiscard]] bool inside(std::int64_t at) const {
-        return at >= 0 && at < std::ssize(cells);
-    }
+    [[nodiscard]] bool inside(std::int64_t at) const { return at >= 0 && at < std::ssize(cells); }
     std::int64_t& at(std::int64_t address) { return cells.at(static_cast<std::size_t>(address)); }
 
     oisc::Run run(std::int64_t pc) {

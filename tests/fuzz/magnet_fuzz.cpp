@@ -34,10 +34,9 @@ void host_port(std::string_view text) {
     else if (host.find_first_not_of("0123456789.") == std::string_view::npos)
         LAW(good == (good_port && is_address(AF_INET, host)));
     else if (good)
-        LAW(good_port && host.size() <= 253 &&
-            std::ranges::all_of(host, [](char c) {
-                return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
-                       (c >= 'A' && c <= 'Z') || c == '-' || c == '.';
+        LAW(good_port && host.size() <= 253 && std::ranges::all_of(host, [](char c) {
+                return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                       c == '-' || c == '.';
             }));
 }
 

@@ -107,10 +107,9 @@ struct Bounds {
     bool operator()(const Hello& m) const {
         return m.files.size() <= 16 && m.height.value >= 0 &&
                std::ranges::all_of(m.files, [](const FileOffer& file) {
-                   return !file.name.empty() && file.name.size() <= 255 &&
-                          file.name[0] != '.' && !file.name.contains('/') &&
-                          !file.name.contains('\\') && file.first <= file.last &&
-                          file.first.value >= 0;
+                   return !file.name.empty() && file.name.size() <= 255 && file.name[0] != '.' &&
+                          !file.name.contains('/') && !file.name.contains('\\') &&
+                          file.first <= file.last && file.first.value >= 0;
                });
     }
     bool operator()(const Inv& m) const { return m.ids.size() <= 4'096; }

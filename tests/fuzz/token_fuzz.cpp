@@ -60,8 +60,7 @@ void check(const std::string& token) {
     const auto jws = jose::parse_jws(token);
     if (!jws) return;
     LAW(jws->token == token);
-    LAW(jws->signing_input() ==
-        base::base64url(jws->header) + '.' + base::base64url(jws->payload));
+    LAW(jws->signing_input() == base::base64url(jws->header) + '.' + base::base64url(jws->payload));
     LAW(std::string{jws->signing_input()} + '.' + base::base64url(jws->signature) == token);
     LAW(naive_header(jws->header));
     LAW(jws->header.contains("\"kid\":\"" + base::text(jws->kid) + '"'));
@@ -83,8 +82,8 @@ FUZZ(input) {
     const auto second = std::min(rest.find('\n'), rest.size());
     const auto payload = rest.substr(0, second);
     const auto signature = rest.substr(std::min(second + 1, rest.size()));
-    const auto token = base::base64url(header) + '.' + base::base64url(payload) + '.' +
-                       base::base64url(signature);
+    const auto token =
+        base::base64url(header) + '.' + base::base64url(payload) + '.' + base::base64url(signature);
     const bool fits = token.size() <= jose::kTokenBytesMax && !payload.empty() &&
                       !signature.empty() && naive_header(header);
     LAW(jose::parse_jws(token).has_value() == fits);

@@ -13,8 +13,8 @@
 namespace {
 
 bool leaves_its_folder(std::string_view name) {
-    return name.empty() || name.size() > 255 || name == "." || name == ".." ||
-           name.contains('/') || name.contains('\\') || name.contains('\0');
+    return name.empty() || name.size() > 255 || name == "." || name == ".." || name.contains('/') ||
+           name.contains('\\') || name.contains('\0');
 }
 
 void read(std::string_view text) {

@@ -5,7 +5,8 @@
 // instance that it is asked about, which changes no verdict about this instance: the type that the
 // instance has, its further members as properties, its items' type.  What cannot be completed is
 // left out: other keywords, a keyword beside a type of which it does not speak, null, items of
-// several types; numbers that are no integers, but for bounds, which are asked about in tenths.  How many cases of each keyword remain is demanded below.
+// several types; numbers that are no integers, but for bounds, which are asked about in tenths. How
+// many cases of each keyword remain is demanded below.
 #include <gtest/gtest.h>
 
 #include <cmath>
@@ -23,12 +24,21 @@ using nlohmann::json;
 const std::filesystem::path kSuite{"/usr/share/json-schema-test-suite/tests/draft7"};
 
 /// Of which type a keyword speaks; of all when empty.
-const std::map<std::string, std::string> kKeywords{
-    {"additionalProperties", "object"}, {"const", ""},           {"description", ""},
-    {"enum", ""},                       {"items", "array"},      {"maxItems", "array"},
-    {"maxLength", "string"},            {"maximum", "integer"},  {"minItems", "array"},
-    {"minLength", "string"},            {"minimum", "integer"},  {"properties", "object"},
-    {"required", "object"},             {"title", ""},           {"type", ""}};
+const std::map<std::string, std::string> kKeywords{{"additionalProperties", "object"},
+                                                   {"const", ""},
+                                                   {"description", ""},
+                                                   {"enum", ""},
+                                                   {"items", "array"},
+                                                   {"maxItems", "array"},
+                                                   {"maxLength", "string"},
+                                                   {"maximum", "integer"},
+                                                   {"minItems", "array"},
+                                                   {"minLength", "string"},
+                                                   {"minimum", "integer"},
+                                                   {"properties", "object"},
+                                                   {"required", "object"},
+                                                   {"title", ""},
+                                                   {"type", ""}};
 
 std::optional<std::string> type_of(const json& value) {
     if (value.is_array()) return "array";
@@ -53,8 +63,8 @@ std::optional<json> complete_object(json schema, const json& value) {
         if (!properties.contains(name)) properties[name.get<std::string>()] = kAnything;
     if (value.is_object())
         for (const auto& [name, member] : value.items()) {
-            const bool declared = schema.contains("properties") &&
-                                  schema["properties"].contains(name);
+            const bool declared =
+                schema.contains("properties") && schema["properties"].contains(name);
             if (!declared && more == json(false)) {
                 properties.erase(name);
                 continue;
@@ -81,7 +91,8 @@ std::optional<json> complete_array(json schema, const json& value) {
     return schema;
 }
 
-/// The schema in the subset's terms, with the same verdict on this value; nothing: not of the subset.
+/// The schema in the subset's terms, with the same verdict on this value; nothing: not of the
+/// subset.
 std::optional<json> complete(json schema, const json& value) {
     if (schema == json(true)) schema = json::object();
     if (!schema.is_object()) return std::nullopt;
@@ -143,11 +154,19 @@ TEST(JsonSchemaSuite, agrees_on_every_case_of_the_subset) {
     std::map<std::string, Cases> cases;
     for (const auto& file : std::filesystem::directory_iterator{kSuite})
         if (file.path().extension() == ".json") cases[file.path().stem()] = agree(file.path());
-    const std::map<std::string, Cases> least{
-        {"additionalProperties", {4, 2}}, {"const", {4, 7}}, {"enum", {4, 4}}, {"items", {3, 1}},
-        {"maxItems", {2, 1}}, {"maxLength", {3, 1}}, {"maximum", {2, 1}}, {"minItems", {2, 1}},
-        {"minLength", {2, 2}}, {"minimum", {2, 1}}, {"properties", {4, 2}}, {"required", {3, 1}},
-        {"type", {6, 26}}};
+    const std::map<std::string, Cases> least{{"additionalProperties", {4, 2}},
+                                             {"const", {4, 7}},
+                                             {"enum", {4, 4}},
+                                             {"items", {3, 1}},
+                                             {"maxItems", {2, 1}},
+                                             {"maxLength", {3, 1}},
+                                             {"maximum", {2, 1}},
+                                             {"minItems", {2, 1}},
+                                             {"minLength", {2, 2}},
+                                             {"minimum", {2, 1}},
+                                             {"properties", {4, 2}},
+                                             {"required", {3, 1}},
+                                             {"type", {6, 26}}};
     for (const auto& [keyword, count] : least) {
         EXPECT_GE(cases[keyword].valid, count.valid) << keyword;
         EXPECT_GE(cases[keyword].invalid, count.invalid) << keyword;

@@ -88,8 +88,8 @@ void add_blocks(Book& book) {
               changed([](auto& h) { h.nonce = "AAAAAAAAAAA+"; }), "3.02"},
              {"block: difficulty 0", changed([](auto& h) { h.difficulty = 0; }), "3.02"},
              {"block: height below 0", changed([](auto& h) { h.height = {-1}; }), "3.02"},
-             {"block: network above height 0",
-              changed([](auto& h) { h.network = Json::object(); }), "3.02"},
+             {"block: network above height 0", changed([](auto& h) { h.network = Json::object(); }),
+              "3.02"},
              {"block: a blank", replaced("{", "{ "), "3.02"},
              {"block: a blank behind", text + ' ', "3.02"},
              {"block: no height", replaced(R"({"height":1,)", "{"), "3.02"},
@@ -103,15 +103,16 @@ void add_blocks(Book& book) {
              {"block: no iat", replaced(R"("iat":)" + std::to_string(kStart) + ',', ""), "3.02"},
              {"block: a hash in capitals",
               replaced(R"("prev_hash":")" + prev, R"("prev_hash":")" + capitals), "3.02"},
-             {"block: difficulty 2^53", replaced(R"("difficulty":256)",
-                                                 R"("difficulty":9007199254740992)"), "1.05"},
+             {"block: difficulty 2^53",
+              replaced(R"("difficulty":256)", R"("difficulty":9007199254740992)"), "1.05"},
              {"block: nonce twice", replaced(R"("nonce")", R"("nonce":"AAAAAAAAAAAA","nonce")"),
               "1.08"},
              {"block: no object", "[]", "3.02"}})
         add_token(book, name, rule, {"block+jwt", sign(Typ::block, payload)});
     add_token(book, "block: another order of the header", "3.02",
               {"block+jwt", sign_under(R"({"typ":"block+jwt","alg":"RS256","kid":")" +
-                                           wallet_id("founder") + "\"}", text)});
+                                           wallet_id("founder") + "\"}",
+                                       text)});
     add_token(book, "block: over 16,384 bytes", "2.01",
               {"block+jwt", sign(Typ::block, text + std::string(12'000, ' '))});
     add_token(book, "block: a changed letter of the signature", "3.11",

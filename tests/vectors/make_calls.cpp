@@ -33,8 +33,7 @@ Json outcome_json(const Outcome& outcome, const contract::Records& before) {
     }
     Json::Array events;
     for (const auto& event : outcome.events)
-        events.push_back(
-            Json::object({{"action", 0}, {"data", event.data}, {"text", event.text}}));
+        events.push_back(Json::object({{"action", 0}, {"data", event.data}, {"text", event.text}}));
     auto json = Json::object({{"events", Json(std::move(events))},
                               {"gas", outcome.gas},
                               {"records", records_json(after)},
@@ -64,11 +63,9 @@ Outcome add_call(Book& book, const std::string& name, const Json& payload,
     const auto action = Json::object({{"action", "f"}, {"id", "S1"}});
     const base::WalletId caller{key("alice").id().hash};
     const auto before = records ? contract::before() : contract::Records{};
-    const auto outcome =
-        contract::call(*function,
-                       {&action, caller, kRoles, {kHeight}, {kStart},
-                        std::min(gas, function->gas_max)},
-                       before);
+    const auto outcome = contract::call(
+        *function, {&action, caller, kRoles, {kHeight}, {kStart}, std::min(gas, function->gas_max)},
+        before);
     if (shown(outcome) != expected)
         book.complain(name + ": expected " + expected + ", it gives " + shown(outcome) + ' ' +
                       outcome.trap);
@@ -147,7 +144,11 @@ std::vector<Program> programs() {
         {"writes its code", {3, 2, 0, 0}, 3, "trap"},
         {"writes its code, self-modifying", {6, 2, -1, 7, kFail, 0, 1, 1}, 6, "-", 0, true},
         {"changes what it branches to",
-         {9, 5, 3, 11, 11, -5, 10, kFail, 0, -4, 1, 0}, 9, "-", 0, true},
+         {9, 5, 3, 11, 11, -5, 10, kFail, 0, -4, 1, 0},
+         9,
+         "-",
+         0,
+         true},
         {"no code is protected", {6, 2, -1, 7, kFail, 0, 1, 1}, 0, "-"},
         {"memory is zero beyond the image", {9, 7, -1, 6, kFail, 0, 1}, 6, "-", 0, false, 10},
         {"the last cell of its memory", {10, 9, -1, 6, kFail, 0, 1}, 6, "trap", 0, false, 10},

@@ -45,10 +45,10 @@ void add_plain(Book& book) {
         functions.push_back(net.tx("founder", {register_function(house_function(name))}));
     net.mine(functions);
     // At height 2 wallet tokens may come without aud.
-    net.mine({net.tx("founder", {ledger::register_wallet_action(net.wallet_token("alice", false),
-                                                                {"miner"})}),
-              net.tx("founder", {ledger::register_wallet_action(net.wallet_token("bob", false),
-                                                                {})})});
+    net.mine(
+        {net.tx("founder",
+                {ledger::register_wallet_action(net.wallet_token("alice", false), {"miner"})}),
+         net.tx("founder", {ledger::register_wallet_action(net.wallet_token("bob", false), {})})});
     net.mine({net.tx("founder",
                      {call("register_student", "student",
                            R"({"department":"Computer Science","id":"S001","name":"Zo\u00eb"})")})},
@@ -57,11 +57,11 @@ void add_plain(Book& book) {
                                       R"({"department":"CS","id":"C001","name":"Ledgers"})")}),
               net.tx("alice", {call("vote_proposal", "proposal",
                                     R"({"description":"Funding","id":"P001"})")})});
-    net.mine({net.tx("bob", {call("vote_proposal", "proposal",
-                                  R"({"description":"Funding","id":"P001"})"),
-                             call("generate_nft", "nft",
-                                  R"({"id":"N1","metadata":{"artist":"A","creation_date":"2024",)"
-                                  R"("description":"D"},"name":"Rare"})")}),
+    net.mine({net.tx("bob",
+                     {call("vote_proposal", "proposal", R"({"description":"Funding","id":"P001"})"),
+                      call("generate_nft", "nft",
+                           R"({"id":"N1","metadata":{"artist":"A","creation_date":"2024",)"
+                           R"("description":"D"},"name":"Rare"})")}),
               // One wallet, one vote: refused by the contract.
               net.tx("alice", {call("vote_proposal", "proposal",
                                     R"({"description":"Funding","id":"P001"})")})},
@@ -138,8 +138,7 @@ void add_witnesses(Book& book) {
         most = std::max(most, witnesses_at(net, height));
     book.require(most == 4 && witnesses_at(net, net.height()) == 2,
                  "four witnesses came and two went");
-    book.require(net.tip()->finality.final.value > 24,
-                 "final blocks with several witnesses");
+    book.require(net.tip()->finality.final.value > 24, "final blocks with several witnesses");
     add_good(book, "witnesses come and go", net);
 }
 
@@ -167,10 +166,9 @@ void add_segments(Book& book) {
 
 void add_receipts(Book& book) {
     Network net;
-    net.mine({net.tx("founder", {register_function(note_payload()),
-                                 register_function(note_payload(1, true))}),
-              net.tx("founder", {register_function(burner(5'000)),
-                                 register_function(trapper())})});
+    net.mine({net.tx("founder",
+                     {register_function(note_payload()), register_function(note_payload(1, true))}),
+              net.tx("founder", {register_function(burner(5'000)), register_function(trapper())})});
     const auto bare = [](const char* name) { return Json::object({{"action", name}}); };
     const auto deny = [](const char* text) {
         return Json::object({{"action", "deny"}, {"text", text}});
@@ -204,8 +202,8 @@ void add_spacing(Book& book) {
     for (const char* who : {"founder", "alice", "bob", "founder", "alice"}) net.mine({}, who);
     add_good(book, "miners take turns", net);
     add_refused(book, "miner spacing", "3.10", net, net.block({}, {.who = "founder"}), {8});
-    add_refused(book, "miner spacing: twice in a row", "3.10", net,
-                net.block({}, {.who = "alice"}), {8});
+    add_refused(book, "miner spacing: twice in a row", "3.10", net, net.block({}, {.who = "alice"}),
+                {8});
 }
 
 void add_difficulty(Book& book) {

@@ -51,8 +51,8 @@ void add_gas(Book& book) {
     add_good(book, "a block's gas to the last", exact);
     auto over = net;
     const auto first = over.tx("founder", {burn});
-    add_refused(book, "block gas", "3.15", net,
-                net.block({first, over.tx("founder", {more})}), {2, 1});
+    add_refused(book, "block gas", "3.15", net, net.block({first, over.tx("founder", {more})}),
+                {2, 1});
 }
 
 void add_law_gas(Book& book) {
@@ -106,8 +106,7 @@ void add_registrations_at_edges(Book& book) {
     };
     refused("a wallet token from later", "5.07", wallet("alice", at + 1, at + 2));
     refused("a wallet token of before", "5.07", wallet("alice", at - 9, at - 1));
-    refused("a wallet token of over 90 days", "5.07",
-            wallet("alice", at - 1, at + 90 * kDay));
+    refused("a wallet token of over 90 days", "5.07", wallet("alice", at - 1, at + 90 * kDay));
     auto function = note_payload();
     function.set("cells", 101);
     refused("cells over cells_max", "5.13", register_function(function));
@@ -122,9 +121,9 @@ void add_registrations_at_edges(Book& book) {
     refused("seventeen roles", "5.05", set_roles("founder", many));
     sixteen.front() = "admin";
     sixteen.at(1) = "miner";
-    net.mine({net.tx("founder", {register_function(function), wallet("alice", at, at),
-                                 wallet("bob", at - 90 * kDay, at),
-                                 wallet("carol", at, at + 90 * kDay)}),
+    net.mine({net.tx("founder",
+                     {register_function(function), wallet("alice", at, at),
+                      wallet("bob", at - 90 * kDay, at), wallet("carol", at, at + 90 * kDay)}),
               net.tx("founder", {net.admit("heidi", {"miner"}), set_roles("founder", sixteen),
                                  set_params(1 + 64, to_json(params), 1'000'000)})});
     net.mine({net.tx("heidi", {note("with 3,072 bits")})}, "heidi");

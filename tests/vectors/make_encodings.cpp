@@ -88,8 +88,14 @@ std::vector<Text> bad_texts() {
         {"unknown escape", R"("\x41")", "1.04", ""},
         {"three hex digits", R"("\u123")", "1.04", ""},
         {"no hex digit", R"("\u12G4")", "1.04", ""},
-        {"byte order mark", "\xEF\xBB\xBF" "1", "1.04", ""},
-        {"no-break space", "\xC2\xA0" "1", "1.04", ""},
+        {"byte order mark",
+         "\xEF\xBB\xBF"
+         "1",
+         "1.04", ""},
+        {"no-break space",
+         "\xC2\xA0"
+         "1",
+         "1.04", ""},
         {"comment", "1 // one", "1.04", ""},
         {"fraction", "1.5", "1.05", ""},
         {"fraction of zero", "1.0", "1.05", ""},
@@ -103,11 +109,13 @@ std::vector<Text> bad_texts() {
         {"a thousand digits", std::string(1'000, '9'), "1.05", ""},
         {"depth 33", nested(33, "1"), "1.06", ""},
         {"depth 33, empty", nested(34, ""), "1.06", ""},
-        {"depth 33 of objects", [] {
+        {"depth 33 of objects",
+         [] {
              std::string text = "1";
              for (int i = 0; i < 33; ++i) text = R"({"a":)" + text + '}';
              return text;
-         }(), "1.06", ""},
+         }(),
+         "1.06", ""},
         {"a name beyond ASCII", "{\"\xC3\xA9\":1}", "1.07", ""},
         {"a name beyond ASCII, escaped", R"({"\u00e9":1})", "1.07", ""},
         {"a member twice", R"({"a":1,"b":2,"a":1})", "1.08", ""},
@@ -123,21 +131,21 @@ void add_base64url(Book& book) {
         Rule rule;
         std::string bytes;
     };
-    for (const auto& [name, text, rule, bytes] : std::vector<Case>{
-             {"base64url: nothing", "", kGood, ""},
-             {"base64url: one byte", "Zg", kGood, "f"},
-             {"base64url: two bytes", "Zm8", kGood, "fo"},
-             {"base64url: three bytes", "Zm9v", kGood, "foo"},
-             {"base64url: its own letters", "-_-_", kGood, "\xFB\xFF\xBF"},
-             {"base64url: padding", "Zg==", "1.02", ""},
-             {"base64url: blank", "Zm9v Zm9v", "1.02", ""},
-             {"base64url: line end", "Zm9v\n", "1.02", ""},
-             {"base64url: letters of base64", "+/+/", "1.02", ""},
-             {"base64url: spare bits of one byte", "Zh", "1.02", ""},
-             {"base64url: spare bits of two bytes", "Zm9", "1.02", ""},
-             {"base64url: one letter", "Z", "1.02", ""},
-             {"base64url: five letters", "Zm9vZ", "1.02", ""},
-             {"base64url: beyond ASCII", "Zm9\xC3\xA9", "1.02", ""}}) {
+    for (const auto& [name, text, rule, bytes] :
+         std::vector<Case>{{"base64url: nothing", "", kGood, ""},
+                           {"base64url: one byte", "Zg", kGood, "f"},
+                           {"base64url: two bytes", "Zm8", kGood, "fo"},
+                           {"base64url: three bytes", "Zm9v", kGood, "foo"},
+                           {"base64url: its own letters", "-_-_", kGood, "\xFB\xFF\xBF"},
+                           {"base64url: padding", "Zg==", "1.02", ""},
+                           {"base64url: blank", "Zm9v Zm9v", "1.02", ""},
+                           {"base64url: line end", "Zm9v\n", "1.02", ""},
+                           {"base64url: letters of base64", "+/+/", "1.02", ""},
+                           {"base64url: spare bits of one byte", "Zh", "1.02", ""},
+                           {"base64url: spare bits of two bytes", "Zm9", "1.02", ""},
+                           {"base64url: one letter", "Z", "1.02", ""},
+                           {"base64url: five letters", "Zm9vZ", "1.02", ""},
+                           {"base64url: beyond ASCII", "Zm9\xC3\xA9", "1.02", ""}}) {
         const auto read = base::base64url_decode(text);
         book.expect(name, rule, verdict(read));
         auto vector = Json::object({{"base64url", text}});
@@ -202,16 +210,21 @@ void add_records(Book& book) {
               {{"votes", "P1/Zo\xC3\xAB", json(R"({"b":[1,{}],"a":"\u00eb\n"})")}}},
              {"two places that share 12 bits", {{"notes", zero, 1}, {"notes", near, 2}}},
              {"every collection of the law",
-              {{"epochs", "k", 1}, {"finality", "k", 2}, {"functions", "k", 3}, {"keys", "k", 4},
-               {"params", "k", 5}, {"roles", "k", 6}, {"seqs", "k", 7}, {"wallets", "k", 8}}},
+              {{"epochs", "k", 1},
+               {"finality", "k", 2},
+               {"functions", "k", 3},
+               {"keys", "k", 4},
+               {"params", "k", 5},
+               {"roles", "k", 6},
+               {"seqs", "k", 7},
+               {"wallets", "k", 8}}},
              {"forty records", many}}) {
         ledger::RecordDiff diff;
         Json::Array shown;
         for (const auto& record : records) {
             diff[{record.collection, record.key}] = base::write_json(record.value);
-            shown.push_back(Json::object({{"collection", record.collection},
-                                          {"key", record.key},
-                                          {"value", record.value}}));
+            shown.push_back(Json::object(
+                {{"collection", record.collection}, {"key", record.key}, {"value", record.value}}));
         }
         const auto state = ledger::State{}.with(diff);
         book.add("trees.json", name, kGood,

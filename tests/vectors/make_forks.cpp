@@ -87,16 +87,19 @@ void add_votes(Book& book) {
     add_fork(book, {"a vote in a block outweighs work", heavy.text() + above(voted, 1)}, voted);
     auto beside = light;
     for (int i = 0; i < 2; ++i) beside.mine({}, "founder", 6);
-    add_fork(book, {"a vote in a block counts for its brothers",
-                    heavy.text() + above(voted, 1) + above(beside, 2)}, beside);
+    add_fork(book,
+             {"a vote in a block counts for its brothers",
+              heavy.text() + above(voted, 1) + above(beside, 2)},
+             beside);
     // Two checkpoints, each with all votes: the founder cheats.
     const auto higher = heavy.vote("founder", heavy.checkpoint(0), heavy.checkpoint(4));
     add_fork(book, {"the higher checkpoint", light.text() + above(heavy, 1), {waiting, higher}},
              heavy);
     auto longer = voted;
     longer.mine_to(7);
-    add_fork(book, {"the higher checkpoint against work", longer.text() + above(heavy, 1),
-                    {higher}}, heavy);
+    add_fork(book,
+             {"the higher checkpoint against work", longer.text() + above(heavy, 1), {higher}},
+             heavy);
     auto done = voted;
     done.vote_on({"founder"});
     auto early = net;

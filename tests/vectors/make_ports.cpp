@@ -19,14 +19,13 @@ Moves times(int n, const Move& move) { return Moves(static_cast<std::size_t>(n),
 PortCases at_limits() {
     // X holds a value 24 deep: lists within each other.
     Moves deep{{LIST, PTR}};
-    for (int i = 0; i < 24; ++i)
-        deep = deep + Moves{{LIST, X}, {PTR, PUSH}, {R, PTR}};
+    for (int i = 0; i < 24; ++i) deep = deep + Moves{{LIST, X}, {PTR, PUSH}, {R, PTR}};
     return {
         {"the longest key",
          put_at("notes", Json{kLongestKey}) + Moves{{Json{kLongestKey}, HAS}} + kShowNumber, "1"},
         {"the longest words", {{Json{kLongestMessage}, FAIL}}, "refused: " + kLongestMessage},
-        {"a key beyond ASCII", put_at("notes", "Zo\xC3\xAB/1") + Moves{{"Zo\xC3\xAB/1", HAS}} +
-                                   kShowNumber, "1"},
+        {"a key beyond ASCII",
+         put_at("notes", "Zo\xC3\xAB/1") + Moves{{"Zo\xC3\xAB/1", HAS}} + kShowNumber, "1"},
         {"depth 24", deep + Moves{{"notes", X}, {"k", Y}, {R, PUT}, {"t", X}, {1, EMIT}},
          "\"notes\""},
         {"depth 25", deep + Moves{{LIST, X}, {PTR, PUSH}}, "trap"},
@@ -37,7 +36,8 @@ PortCases at_limits() {
         {"pushes words for ever", {{1, STK}, {0, JMP}}, "trap"},
         {"makes numbers for ever", {{7, MKINT}, {0, JMP}}, "trap"},
         {"doubles a string for ever",
-         {{"0123456789abcdef", PTR}, {PTR, X}, {PTR, CAT}, {R, PTR}, {3, JMP}}, "trap"},
+         {{"0123456789abcdef", PTR}, {PTR, X}, {PTR, CAT}, {R, PTR}, {3, JMP}},
+         "trap"},
         {"writes for ever", {{"notes", X}, {"k", Y}, {"v", PUT}, {6, JMP}}, "out of gas"},
         {"a refusal drops what was done",
          put_at("notes", "k") + Moves{{"t", X}, {"d", EMIT}, {"no", FAIL}}, "refused: no"},

@@ -28,8 +28,8 @@ Network story() {
 using Names = std::vector<const char*>;
 struct ProofVector {
     std::string token;
-    bool final = false;           // of a good one
-    const char* place = nullptr;  // of one refused by 2.13
+    bool final = false;                   // of a good one
+    const char* place = nullptr;          // of one refused by 2.13
     std::optional<Names> witnesses = {};  // the founder, where it matters
     const char* iss = nullptr;
     const char* miner = nullptr;
@@ -125,8 +125,7 @@ void add_good_proofs(Book& book, const Network& net) {
     const ledger::RecordKey own{"wallets", wallet_id("alice")};
     add(book, "the wallet of its signer", kGood, {token(prove(tip, tip, own))});
     add(book, "absent from an empty tree", kGood, {token(prove(tip, net.at(0), kNote)), true});
-    add(book, "absent, another leaf", kGood,
-        {token(prove(tip, tip, {"notes", "other"}))});
+    add(book, "absent, another leaf", kGood, {token(prove(tip, tip, {"notes", "other"}))});
     // The first key whose place in the tree of the law is empty.
     for (int n = 0;; ++n) {
         const auto proof = prove(tip, tip, {"wallets", std::to_string(n)});
@@ -141,10 +140,8 @@ void add_good_proofs(Book& book, const Network& net) {
     bare.set("receipt", receipt);
     add(book, "a receipt without its entry", kGood, {signed_by("alice", bare), true});
     add(book, "the receipt of a vote", kGood, {token(prove(tip, net.at(5), 0)), true});
-    add(book, "by a network without witnesses", kGood,
-        {token(record), false, nullptr, Names{}});
-    add(book, "another interval", kGood,
-        {token(record), false, nullptr, {}, nullptr, nullptr, 5});
+    add(book, "by a network without witnesses", kGood, {token(record), false, nullptr, Names{}});
+    add(book, "another interval", kGood, {token(record), false, nullptr, {}, nullptr, nullptr, 5});
     add(book, "one vote of three", kGood,
         {token(record), false, nullptr, Names{"founder", "alice", "bob"}});
     auto two = record;
@@ -172,15 +169,15 @@ void add_refused_records(Book& book, const Network& net) {
     both.set("absent", *absent.find("absent"));
     const auto other = net.at(1).block.token.jws.token;
     for (const auto& [name, rule, pieces, place] : std::vector<Refused>{
-             {"a changed hash of its path", "2.13",
-              set(law, {"path"}, touched(*law.find("path"))), "path"},
+             {"a changed hash of its path", "2.13", set(law, {"path"}, touched(*law.find("path"))),
+              "path"},
              {"another value", "2.13", set(record, {"record", "value"}, "x"), "path"},
              {"another key", "2.13", set(record, {"record", "key"}, "j"), "path"},
              {"a hash too many", "2.13", set(record, {"path"}, hashes(1)), "path"},
              {"in the other tree", "2.13", set(record, {"record", "collection"}, "seqs"), "path"},
              {"another block", "2.13", set(record, {"block"}, other), "path"},
-             {"block 0 of another network", "2.13",
-              set(genesis, {"network"}, net.at(1).id().hex()), "network"},
+             {"block 0 of another network", "2.13", set(genesis, {"network"}, net.at(1).id().hex()),
+              "network"},
              {"absent, but there", "2.13", set(absent, {"absent", "key"}, "k"), "absent"},
              {"absent, its own leaf", "2.13",
               set(absent, {"absent", "leaf", "key_hash"}, base::hex(own)), "absent"},
@@ -199,8 +196,7 @@ void add_refused_records(Book& book, const Network& net) {
              {"a hash in capitals", "2.06", set(record, {"path"}, hashes(1, 'A'))},
              {"network too short", "2.06", set(record, {"network"}, "00")},
              {"a block that is no token", "2.02", set(record, {"block"}, "x")},
-             {"a block that is a vote", "2.04",
-              set(record, {"block"}, net.vote("founder", 4))}})
+             {"a block that is a vote", "2.04", set(record, {"block"}, net.vote("founder", 4))}})
         add(book, name, rule, {signed_by("alice", pieces), false, place});
 }
 
@@ -213,8 +209,7 @@ void add_refused_receipts(Book& book, const Network& net) {
              {"an index beyond the list", "2.13", set(receipt, {"receipt", "index"}, 3), "path"},
              {"another gas", "2.13", set(receipt, {"receipt", "line", "gas"}, 1), "path"},
              {"another entry", "2.13",
-              set(receipt, {"receipt", "entry"}, *other.find("receipt")->find("entry")),
-              "receipt"},
+              set(receipt, {"receipt", "entry"}, *other.find("receipt")->find("entry")), "receipt"},
              {"a changed hash of the entry's path", "2.13",
               set(receipt, {"receipt", "entry_path"},
                   touched(*receipt.find("receipt")->find("entry_path"))),
@@ -236,8 +231,9 @@ void add_refused_receipts(Book& book, const Network& net) {
         {{"block", text.substr(0, text.find('\n'))},
          {"network", net.id().hex()},
          {"path", json("[]")},
-         {"receipt", Json::object({{"entry", entry}, {"entry_path", json("[]")}, {"index", 0},
-                                   {"line", line}})}});
+         {"receipt",
+          Json::object(
+              {{"entry", entry}, {"entry_path", json("[]")}, {"index", 0}, {"line", line}})}});
     add(book, "the receipt of another entry", "2.13",
         {signed_by("alice", pieces), false, "receipt"});
 }
@@ -287,8 +283,8 @@ void add_refused_ways(Book& book, const Network& net) {
 void add_refused_tokens(Book& book, const Network& net) {
     const auto pieces = to_json(prove(*net.tip(), *net.tip(), kNote));
     const auto token = signed_by("alice", pieces);
-    const auto own = signed_by(
-        "alice", to_json(prove(*net.tip(), *net.tip(), {"wallets", wallet_id("alice")})));
+    const auto own =
+        signed_by("alice", to_json(prove(*net.tip(), *net.tip(), {"wallets", wallet_id("alice")})));
     const auto payload = json(ledger::proof_payload(pieces, key("alice").id(), {kStart}));
     const auto resigned = [&](const char* member, Json value) {
         return sign(Typ::proof, base::write_json(set(payload, {member}, value)), "alice");
@@ -300,8 +296,7 @@ void add_refused_tokens(Book& book, const Network& net) {
     add(book, "no iss", "2.05",
         {sign(Typ::proof, base::write_json(without(payload, "iss")), "alice")});
     add(book, "a changed signature that nobody can check", kGood, {bent(token)});
-    add(book, "a changed signature", "2.09",
-        {bent(token), false, nullptr, {}, "alice"});
+    add(book, "a changed signature", "2.09", {bent(token), false, nullptr, {}, "alice"});
     add(book, "a changed signature beside its own wallet", "2.09", {bent(own)});
     const auto block = [&](const std::string& text) {
         return signed_by("alice", set(pieces, {"block"}, text));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Blocks that break a rule of chapter 3, each behind as few good ones as it needs.
-#include "ledger/genesis.hpp"
 #include "functions.hpp"
+#include "ledger/genesis.hpp"
 #include "network.hpp"
 
 namespace vectors {
@@ -49,8 +49,10 @@ void add_genesis(Book& book) {
              {"genesis: law 2", "3.03", network_with("law", 2)},
              {"genesis: no name", "3.03", network_with("name", "")},
              {"genesis: a weak key", "2.07", founder(weak, "founder")},
-             {"genesis: a key over key_bits_max", "2.07",
-              founder(jose::to_jwk(key("heidi")), "heidi"), {.who = "heidi"}},
+             {"genesis: a key over key_bits_max",
+              "2.07",
+              founder(jose::to_jwk(key("heidi")), "heidi"),
+              {.who = "heidi"}},
              {"genesis: another miner than its founder", "3.03", none, {.who = "alice"}},
              {"genesis: a parameter is missing", "3.03", param("gap_max", Json{})},
              {"genesis: gap_max 1,001", "3.03", param("gap_max", 1'001)},
@@ -101,8 +103,10 @@ void add_links(Book& book) {
              {"order: work before the miner", "3.08", {}, {.who = "alice", .work = false}},
              {"order: the miner before the time", "3.09", {}, {.who = "alice", .after = 0}},
              {"order: signature before the time", "3.11", {}, {.after = 0, .signed_by = "alice"}},
-             {"order: time before the roots", "3.12",
-              [&](Header& h) { h.entries_root = other; }, {.after = 0}},
+             {"order: time before the roots",
+              "3.12",
+              [&](Header& h) { h.entries_root = other; },
+              {.after = 0}},
              {"order: receipts before state", "3.16",
               [&](Header& h) { h.state_root = h.receipts_root = other; }},
              {"order: history before segment", "3.19",
@@ -129,8 +133,8 @@ void add_shapes(Book& book) {
         return Bend{.change = [=](Header& h) { h.entries_count = count; }};
     };
     add_refused(book, "16,385 entries", "3.01", net, net.block({}, counts(16'385)), {1});
-    add_refused(book, "an entry that is not counted", "3.14", net,
-                net.block({entry}, counts(0)), {1});
+    add_refused(book, "an entry that is not counted", "3.14", net, net.block({entry}, counts(0)),
+                {1});
     add_refused(book, "a line behind the entries", "2.04", net, empty + entry + '\n', {2});
     // Of a network by this founder, but not of this one.
     const Network other{{}, kStart + 1};

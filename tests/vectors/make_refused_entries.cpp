@@ -28,8 +28,7 @@ void add_envelopes(Book& book) {
     add("an entry of no wallet", "4.01", net.tx("alice", good));
     add("for another network", "4.02",
         net.tx("founder", changed(good, [](auto& i) { i.network = {base::sha256("x")}; })));
-    add("a number left out", "4.06",
-        net.tx("founder", changed(good, [](auto& i) { i.seq = 2; })));
+    add("a number left out", "4.06", net.tx("founder", changed(good, [](auto& i) { i.seq = 2; })));
     add("order: the wallet before the network", "4.01",
         net.tx("alice", changed(good, [](auto& i) { i.network = {base::sha256("x")}; })));
     add("order: lifetime before the number", "4.03",
@@ -54,8 +53,8 @@ void add_former(Book& book) {
     net.mine({net.tx("founder", {net.admit("alice", {}), net.admit("bob", {}),
                                  register_function(note_payload())})});
     const auto carol = Json::object({{"token", net.wallet_token("carol")}});
-    net.mine({net.tx("founder", {on_wallet("revoke_wallet", "alice"),
-                                 on_wallet("set_key", "bob", carol)})});
+    net.mine({net.tx("founder",
+                     {on_wallet("revoke_wallet", "alice"), on_wallet("set_key", "bob", carol)})});
     add_refused_entry(book, "an entry of a revoked wallet", "4.01", net,
                       net.try_tx("alice", {note("x")}));
     add_refused_entry(book, "an entry by a key that was given up", "4.01", net,
@@ -68,8 +67,7 @@ void add_former(Book& book) {
     by_founder("a key for a revoked wallet", "5.14",
                on_wallet("set_key", "alice", Json::object({{"token", net.wallet_token("dave")}})));
     by_founder("a key that was given up", "5.06", net.admit("bob", {}));
-    by_founder("the key of another wallet", "5.06",
-               on_wallet("set_key", "bob", carol));
+    by_founder("the key of another wallet", "5.06", on_wallet("set_key", "bob", carol));
     by_founder("a wallet token without aud at height 3", "5.08",
                ledger::register_wallet_action(net.wallet_token("dave", false), {}));
     by_founder("a function by a key that was given up", "2.08",
@@ -115,10 +113,11 @@ void add_calls_of(Book& book) {
                       net.try_tx("founder", {register_function(note_payload(2))}));
     auto later = net;
     const auto registered = later.tx("founder", {register_function(note_payload(1, true))});
-    add_refused(book, "a function that this block registers", "5.01", net,
-                net.block({registered, net.try_tx("alice", {Json::object({{"action", "deny"},
-                                                                         {"text", "x"}})})}),
-                {2, 1});
+    add_refused(
+        book, "a function that this block registers", "5.01", net,
+        net.block(
+            {registered, net.try_tx("alice", {Json::object({{"action", "deny"}, {"text", "x"}})})}),
+        {2, 1});
     const auto retire = Json::object({{"action", "retire_function"}, {"name", "note"}});
     net.mine({net.tx("founder", {retire})});
     add("a function that was retired", "5.01", "alice", {note("x")});

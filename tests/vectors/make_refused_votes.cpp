@@ -11,8 +11,8 @@ void add_alone(Book& book) {
     params.checkpoint_interval = 2;
     Network net{params};
     net.mine({net.tx("founder", {net.admit("alice", {"miner"}), net.admit("bob", {"witness"})})});
-    net.mine({net.tx("founder", {net.admit("carol", {"witness"}),
-                                 on_wallet("revoke_wallet", "bob")})});
+    net.mine(
+        {net.tx("founder", {net.admit("carol", {"witness"}), on_wallet("revoke_wallet", "bob")})});
     net.mine();
     const auto zero = net.checkpoint(0);
     const auto two = net.checkpoint(2);
@@ -44,14 +44,12 @@ void add_alone(Book& book) {
              {"vote with its source above", "2.06", net.vote("founder", two, zero)},
              {"order: target before network", "6.01",
               other.vote("founder", zero, {{2}, other_block})},
-             {"order: source before witness", "6.02",
-              net.vote("alice", {{0}, other_block}, two)},
+             {"order: source before witness", "6.02", net.vote("alice", {{0}, other_block}, two)},
              {"order: witness before signature", "6.03", bent(net.vote("alice", zero, two))}})
         add_refused_entry(book, name, rule, net, vote);
     add_refused(book, "vote twice in a block", "6.04", net, net.block({good, good}), {4, 1});
     // The same vote, spelled otherwise.
-    const auto respelled = sign(jose::Typ::vote,
-                                ledger::vote_payload(net.id(), zero, two) + ' ');
+    const auto respelled = sign(jose::Typ::vote, ledger::vote_payload(net.id(), zero, two) + ' ');
     add_refused(book, "vote spelled otherwise", "6.04", net, net.block({good, respelled}), {4, 1});
     net.mine({good});
     add_refused_entry(book, "vote once more", "6.04", net, good);

@@ -19,8 +19,8 @@ constexpr const char* kRocaModulus =
     "XYB_LYGE_s3THyYxGdFUbQ";
 
 std::string wallet_text(const std::string& who, const char* member = nullptr, Json value = {}) {
-    auto payload = json(ledger::wallet_payload(who, key(who), nullptr, {kStart},
-                                               {kStart + 30 * kDay}));
+    auto payload =
+        json(ledger::wallet_payload(who, key(who), nullptr, {kStart}, {kStart + 30 * kDay}));
     if (member != nullptr) payload.set(member, std::move(value));
     return base::write_json(payload);
 }

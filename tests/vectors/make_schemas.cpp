@@ -22,31 +22,44 @@ struct Good {
 
 std::vector<Good> good_schemas() {
     return {
-        {"string", R"({"type":"string"})",
+        {"string",
+         R"({"type":"string"})",
          {{R"("")", nullptr}, {R"("a")", nullptr}, {"1", ""}, {"null", ""}, {"[]", ""}}},
-        {"integer", R"({"type":"integer"})",
+        {"integer",
+         R"({"type":"integer"})",
          {{"0", nullptr}, {"-9007199254740991", nullptr}, {R"("1")", ""}, {"true", ""}}},
-        {"boolean", R"({"type":"boolean"})",
+        {"boolean",
+         R"({"type":"boolean"})",
          {{"true", nullptr}, {"false", nullptr}, {"0", ""}, {R"("true")", ""}, {"null", ""}}},
-        {"minLength, maxLength: code points", R"({"type":"string","minLength":2,"maxLength":3})",
-         {{R"("ab")", nullptr}, {"\"\xE5\xAD\xA6\xE5\xAD\xA6\xE5\xAD\xA6\"", nullptr},
+        {"minLength, maxLength: code points",
+         R"({"type":"string","minLength":2,"maxLength":3})",
+         {{R"("ab")", nullptr},
+          {"\"\xE5\xAD\xA6\xE5\xAD\xA6\xE5\xAD\xA6\"", nullptr},
           {"\"\xF0\x9F\x98\x80\xF0\x9F\x98\x80\xF0\x9F\x98\x80\"", nullptr},
-          {R"("a\u0301x")", nullptr}, {R"("a")", ""}, {R"("abcd")", ""}}},
-        {"minimum, maximum", R"({"type":"integer","minimum":-1,"maximum":5})",
+          {R"("a\u0301x")", nullptr},
+          {R"("a")", ""},
+          {R"("abcd")", ""}}},
+        {"minimum, maximum",
+         R"({"type":"integer","minimum":-1,"maximum":5})",
          {{"-1", nullptr}, {"5", nullptr}, {"-2", ""}, {"6", ""}}},
-        {"a minimum above the maximum", R"({"type":"integer","minimum":5,"maximum":1})",
+        {"a minimum above the maximum",
+         R"({"type":"integer","minimum":5,"maximum":1})",
          {{"3", ""}, {"5", ""}, {"1", ""}}},
-        {"enum", R"({"type":"string","enum":["a","b",1]})",
+        {"enum",
+         R"({"type":"string","enum":["a","b",1]})",
          {{R"("a")", nullptr}, {R"("b")", nullptr}, {R"("c")", ""}, {"1", ""}}},
         {"enum of objects",
          R"({"type":"array","items":{"type":"integer"},"enum":[[1,2],[]]})",
          {{"[1,2]", nullptr}, {"[]", nullptr}, {"[2,1]", ""}}},
         {"const", R"({"type":"integer","const":1})", {{"1", nullptr}, {"2", ""}, {"true", ""}}},
-        {"const of another type matches nothing", R"({"type":"integer","const":"1"})",
+        {"const of another type matches nothing",
+         R"({"type":"integer","const":"1"})",
          {{"1", ""}, {R"("1")", ""}}},
-        {"title, description", R"({"type":"boolean","title":"t","description":"d"})",
+        {"title, description",
+         R"({"type":"boolean","title":"t","description":"d"})",
          {{"true", nullptr}, {R"("t")", ""}}},
-        {"array", R"({"type":"array","items":{"type":"integer"}})",
+        {"array",
+         R"({"type":"array","items":{"type":"integer"}})",
          {{"[]", nullptr}, {"[1,2]", nullptr}, {R"([1,"2",3])", "/1"}, {"{}", ""}}},
         {"minItems, maxItems",
          R"({"type":"array","items":{"type":"boolean"},"minItems":1,"maxItems":2})",
@@ -54,7 +67,8 @@ std::vector<Good> good_schemas() {
         {"array of arrays",
          R"({"type":"array","items":{"type":"array","items":{"type":"string","maxLength":1}}})",
          {{R"([["a"],[]])", nullptr}, {R"([["a"],["b","cd"]])", "/1/1"}, {R"([[],"a"])", "/1"}}},
-        {"empty object", R"({"type":"object","additionalProperties":false})",
+        {"empty object",
+         R"({"type":"object","additionalProperties":false})",
          {{"{}", nullptr}, {R"({"a":1})", "/a"}, {"[]", ""}}},
         {"properties, none required",
          R"({"type":"object","additionalProperties":false,"properties":{"a":{"type":"integer"}}})",
@@ -67,13 +81,17 @@ std::vector<Good> good_schemas() {
          R"({"type":"object","additionalProperties":false,"properties":{"inner":)"
          R"({"type":"object","additionalProperties":false,"required":["x"],"properties":)"
          R"({"x":{"type":"boolean"}}}}})",
-         {{R"({"inner":{"x":true}})", nullptr}, {R"({"inner":{}})", "/inner/x"},
-          {R"({"inner":{"x":true,"y":1}})", "/inner/y"}, {R"({"inner":{"x":1}})", "/inner/x"}}},
+         {{R"({"inner":{"x":true}})", nullptr},
+          {R"({"inner":{}})", "/inner/x"},
+          {R"({"inner":{"x":true,"y":1}})", "/inner/y"},
+          {R"({"inner":{"x":1}})", "/inner/x"}}},
         {"names with ~ and /",
          R"({"type":"object","additionalProperties":false,"properties":)"
          R"({"a~b":{"type":"boolean"},"c/d":{"type":"boolean"}}})",
-         {{R"({"a~b":true,"c/d":false})", nullptr}, {R"({"a~b":0})", "/a~0b"},
-          {R"({"c/d":0})", "/c~1d"}, {R"({"~1":0})", "/~01"}}},
+         {{R"({"a~b":true,"c/d":false})", nullptr},
+          {R"({"a~b":0})", "/a~0b"},
+          {R"({"c/d":0})", "/c~1d"},
+          {R"({"~1":0})", "/~01"}}},
     };
 }
 
@@ -131,11 +149,9 @@ std::vector<Bad> bad_schemas() {
         {"minimum with string", R"({"type":"string","minimum":1})"},
         {"maximum with boolean", R"({"type":"boolean","maximum":1})"},
         {"minItems with string", R"({"type":"string","minItems":1})"},
-        {"maxItems with object",
-         R"({"type":"object","additionalProperties":false,"maxItems":1})"},
+        {"maxItems with object", R"({"type":"object","additionalProperties":false,"maxItems":1})"},
         {"items with string", R"({"type":"string","items":{"type":"string"}})"},
-        {"properties with array",
-         R"({"type":"array","items":{"type":"string"},"properties":{}})"},
+        {"properties with array", R"({"type":"array","items":{"type":"string"},"properties":{}})"},
         {"required with integer", R"({"type":"integer","required":[]})"},
         {"additionalProperties with string", R"({"type":"string","additionalProperties":false})"},
         {"a bad property",
@@ -161,8 +177,8 @@ void add_good_schema(Book& book, const Good& good) {
         if (judged.has_value() != matches ||
             (!matches && pointer_of(judged.error().detail) != pointer))
             book.complain(std::string{good.name} + ": " + text + " is judged otherwise");
-        values.push_back(Json::object(
-            {{"pointer", matches ? Json{} : Json{pointer}}, {"value", json(text)}}));
+        values.push_back(
+            Json::object({{"pointer", matches ? Json{} : Json{pointer}}, {"value", json(text)}}));
     }
     book.add("schemas.json", good.name, kGood,
              Json::object({{"schema", json(good.schema)}, {"values", Json(std::move(values))}}));
@@ -173,8 +189,8 @@ void add_good_schema(Book& book, const Good& good) {
 void add_schemas(Book& book) {
     for (const auto& good : good_schemas()) add_good_schema(book, good);
     const auto most = enum_of(64);
-    add_good_schema(book, {"enum of 64", most.c_str(), {{"0", nullptr}, {"63", nullptr},
-                                                       {"64", ""}}});
+    add_good_schema(book,
+                    {"enum of 64", most.c_str(), {{"0", nullptr}, {"63", nullptr}, {"64", ""}}});
     for (const auto& [name, text] : bad_schemas()) {
         book.expect(name, "5.11", verdict(contract::Schema::parse(json(text))));
         book.add("schemas.json", name, "5.11", Json::object({{"schema", json(text)}}));
@@ -207,8 +223,9 @@ void add_good_images(Book& book) {
     auto& one = cases.emplace_back("one cell", small()).image;
     one.cells = {0};
     auto& values = cases.emplace_back("every size of number", small()).image;
-    values.cells = {0,  -1,  1,     -64,   63,   64,         -65,   8'191, 8'192, -8'192,
-                    -8'193, 1 << 20, kMax, kMin, kMax - 1, kMin + 1, 1LL << 62, -(1LL << 55)};
+    values.cells = {0,    -1,    1,        -64,      63,        64,
+                    -65,  8'191, 8'192,    -8'192,   -8'193,    1 << 20,
+                    kMax, kMin,  kMax - 1, kMin + 1, 1LL << 62, -(1LL << 55)};
     auto& all = cases.emplace_back("every field", small()).image;
     all.entry = 2;
     all.code = 3;

@@ -216,10 +216,11 @@ void add_signatures(Book& book) {
     add("signature: a changed letter", bent(token));
     auto other = tx_json();
     other.set("seq", 2);
-    add("signature: of another payload",
-        sign(Typ::transaction, base::write_json(other)).substr(0, input.size()).substr(
-            0, input.find('.') + 1) + base::base64url(base::write_json(other)) + '.' +
-            base::base64url(signature));
+    add("signature: of another payload", sign(Typ::transaction, base::write_json(other))
+                                                 .substr(0, input.size())
+                                                 .substr(0, input.find('.') + 1) +
+                                             base::base64url(base::write_json(other)) + '.' +
+                                             base::base64url(signature));
     add("signature: by another key",
         sign_under(jose::protected_header(Typ::transaction, key("founder").id()), tx_text(),
                    "alice"));
@@ -235,16 +236,13 @@ void add_signatures(Book& book) {
         const auto dot = next.rfind('.') + 1;
         const auto above = sum(*base::base64url_decode(next.substr(dot)), modulus);
         if (above.empty()) continue;
-        add("signature: its number plus the modulus",
-            next.substr(0, dot) + base::base64url(above));
+        add("signature: its number plus the modulus", next.substr(0, dot) + base::base64url(above));
         break;
     }
 }
 
 void add_payloads(Book& book) {
-    const auto action = [](const std::string& name) {
-        return Json::object({{"action", name}});
-    };
+    const auto action = [](const std::string& name) { return Json::object({{"action", name}}); };
     const auto repeated = [](const char* part, int n) {
         std::string text;
         for (int i = 0; i < n; ++i) text += part;
@@ -269,7 +267,8 @@ void add_payloads(Book& book) {
              {"blanks and another order",
               " {\"seq\" : 1,\n\"exp\":" + std::to_string(kStart + 600) + ",\"aud\":\"" + hex +
                   "\",\"iat\":" + std::to_string(kStart) +
-                  R"(,"actions":[{"t\u0065xt":"\u00EB","action":"note"}]} )", kGood},
+                  R"(,"actions":[{"t\u0065xt":"\u00EB","action":"note"}]} )",
+              kGood},
              {"64 actions", with_actions(Json::Array(64, action("note"))), kGood},
              {"an action of 64 bytes",
               with_actions(Json::Array(1, action(repeated("\xC3\xAB", 32)))), kGood},

@@ -80,10 +80,10 @@ int run(const std::vector<std::string>& words) {
         return 2;
     }
     Book book;
-    for (auto* add : {add_encodings, add_trees, add_tokens, add_block_tokens, add_registrations,
-                      add_schemas, add_images, add_calls, add_chains, add_refused_blocks,
-                      add_refused_entries, add_refused_actions, add_refused_votes, add_forks,
-                      add_proofs})
+    for (auto* add :
+         {add_encodings, add_trees, add_tokens, add_block_tokens, add_registrations, add_schemas,
+          add_images, add_calls, add_chains, add_refused_blocks, add_refused_entries,
+          add_refused_actions, add_refused_votes, add_forks, add_proofs})
         add(book);
     check_rules(book);
     for (const auto& complaint : book.complaints()) std::cerr << complaint << '\n';
@@ -106,8 +106,7 @@ void Book::add(const std::string& file, const std::string& name, Rule rule, Json
 
 std::string Book::chain_file(const std::string& name, const std::string& text) {
     std::string file;
-    for (const char c : name)
-        file += (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ? c : '_';
+    for (const char c : name) file += (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ? c : '_';
     return chain_files_.emplace(text, file + ".txt").first->second;
 }
 

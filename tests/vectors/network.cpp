@@ -96,9 +96,9 @@ std::string Network::block(const std::vector<std::string>& entries, const Bend& 
     header.history_root = tip_->history.root();
     if (const auto due = ledger::due_segment(*tip_)) header.segment = due->id;
     if (bend.change) bend.change(header);
-    auto text = seal(header, bend.who, bend.signed_by.empty() ? bend.who : bend.signed_by,
-                     bend.work) +
-                '\n';
+    auto text =
+        seal(header, bend.who, bend.signed_by.empty() ? bend.who : bend.signed_by, bend.work) +
+        '\n';
     for (const auto& entry : entries) text += entry + '\n';
     return text;
 }
@@ -121,7 +121,10 @@ void Network::mine_to(std::int64_t wanted) {
 Intent Network::intent(const std::string& who, std::vector<Json> actions) const {
     const auto last = seqs_.find(who);
     const auto iat = tip_->header().iat;
-    return {id(), last == seqs_.end() ? 1 : last->second + 1, iat, {iat.seconds + kTxSeconds},
+    return {id(),
+            last == seqs_.end() ? 1 : last->second + 1,
+            iat,
+            {iat.seconds + kTxSeconds},
             std::move(actions)};
 }
 
@@ -139,8 +142,8 @@ std::string Network::wallet_token(const std::string& who, bool named) const {
     const auto network = id();
     const auto start = at(0).header().iat;
     return jose::sign_token(signer(who), jose::Typ::wallet,
-                            ledger::wallet_payload(who, key(who), named ? &network : nullptr,
-                                                   start, {start.seconds + 30 * kDay}));
+                            ledger::wallet_payload(who, key(who), named ? &network : nullptr, start,
+                                                   {start.seconds + 30 * kDay}));
 }
 
 Json Network::admit(const std::string& who, const std::set<std::string>& roles) const {
@@ -209,10 +212,9 @@ Seen judge_file(std::string_view text, std::optional<std::int64_t> now) {
     for (; !text.empty(); ++seen.height) {
         auto block = ledger::take_block(text);
         if (!block) return refuse(block.error(), false), seen;
-        auto link = seen.tip == nullptr
-                        ? ledger::judge_genesis(*block, fresh)
-                        : ledger::judge_block(seen.tip, std::move(*block), {now.value_or(kNever)},
-                                              fresh);
+        auto link = seen.tip == nullptr ? ledger::judge_genesis(*block, fresh)
+                                        : ledger::judge_block(seen.tip, std::move(*block),
+                                                              {now.value_or(kNever)}, fresh);
         if (!link) return refuse(link.error(), true), seen;
         seen.tip = *link;
     }
@@ -261,8 +263,8 @@ void add_refused_genesis(Book& book, const std::string& name, Rule rule,
                          const std::function<void(Header&)>& change, const Network::Bend& bend) {
     auto header = founding({}, kStart);
     change(header);
-    const auto token = seal(header, bend.who, bend.signed_by.empty() ? bend.who : bend.signed_by,
-                            bend.work);
+    const auto token =
+        seal(header, bend.who, bend.signed_by.empty() ? bend.who : bend.signed_by, bend.work);
     const auto text = token + '\n';
     book.expect(name, rule, judge_file(text).rule);
     book.add("chains.json", name, rule,

@@ -40,7 +40,7 @@ class Network {
         std::string who = "founder";  // the miner
         std::int64_t after = 5;       // seconds
         std::function<void(ledger::Header&)> change = {};
-        std::string signed_by = {};   // another key than the miner's
+        std::string signed_by = {};  // another key than the miner's
         bool work = true;
     };
     /// The lines of a next block.  Entries that are refused stand in it all the same; the roots of

@@ -52,8 +52,8 @@ class Book {
 
   private:
     std::map<std::string, std::vector<std::string>> vectors_;  // lines, by file
-    std::map<std::string, std::string> chain_files_;  // names, by text
-    std::set<std::string> names_;                     // FILE: NAME
+    std::map<std::string, std::string> chain_files_;           // names, by text
+    std::set<std::string> names_;                              // FILE: NAME
     std::set<std::string> rules_;
     std::vector<std::string> complaints_;
 };
