@@ -3,246 +3,56 @@ project(jotchain VERSION 0.1.0 LANGUAGES CXX)
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+set(CMAKE_CXX_FLAGS_RELEASE "-O1 -DNDEBUG")  # see HOT in cmake/modules.cmake
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 option(JOT_TESTS "build the tests" ON)
+option(JOT_FUZZ "build the fuzz targets; use the preset `fuzz`" OFF)
+option(JOT_BENCH "build the benchmarks; needs libbenchmark-dev" OFF)
+
 find_program(CCACHE ccache)
-if(CCACHE)  # the same cache serves every checkout, precompiled headers included
+if(CCACHE)  # all checkouts share one cache, also for precompiled headers
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
+
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror -ffile-prefix-map=${CMAKE_SOURCE_DIR}=.)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # the -Wno: false alarms of g++ 12's optimiser inside libstdc++
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    # The -Wno options switch off false alarms of g++ 12's optimiser inside libstdc++.
     add_compile_options(-fpch-preprocess -Wno-restrict -Wno-free-nonheap-object -Wno-array-bounds
         -Wno-stringop-overflow -Wno-stringop-overread -Wno-maybe-uninitialized)
+    if(CMAKE_UNITY_BUILD)  # g++ takes the sources that a unity file includes for headers
+        add_compile_options(-Wno-subobject-linkage)
+    endif()
 else()  # Boost 1.74 asks clang for coroutines by the name that they had before C++20
     add_compile_definitions(BOOST_ASIO_HAS_CO_AWAIT BOOST_ASIO_HAS_STD_COROUTINE)
 endif()
-if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")  # a fence orders nothing for tsan, which g++ warns of
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")  # tsan does not support fences, and g++ warns of them
     add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)
-    # Boost frees the frames of its coroutines by the operator delete that belongs to their new; with
-    # tsan's calls between them g++ 12 no longer sees the pair.
-    set_source_files_properties(src/node/http_server.cpp PROPERTIES
-        COMPILE_OPTIONS -Wno-mismatched-new-delete)
 endif()
-add_link_options(-fuse-ld=lld)
+# Do not link with lld: version 14 drops functions that the unwinder needs, so that an exception aborts the
+# program (tests/functional/program_unwinds.py).
 
 find_package(OpenSSL REQUIRED)
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 find_package(fmt REQUIRED)
 pkg_check_modules(libtorrent REQUIRED IMPORTED_TARGET libtorrent-rasterbar)
-
 if(JOT_TESTS)
     find_package(GTest REQUIRED)
     enable_testing()
     include(GoogleTest)
-    file(WRITE ${CMAKE_BINARY_DIR}/gtest_pch.cpp "")
-    add_library(gtest_pch OBJECT ${CMAKE_BINARY_DIR}/gtest_pch.cpp)
-    target_link_libraries(gtest_pch PRIVATE GTest::gtest_main GTest::gmock)
-    target_precompile_headers(gtest_pch PRIVATE <gtest/gtest.h> <gmock/gmock.h>)
 endif()
 
-# jot_test(name LABEL sources… USES room… LINKS library…)
-function(jot_test name label)
-    cmake_parse_arguments(TEST "" "" "SOURCES;USES;LINKS" ${ARGN})
-    add_executable(${name} ${TEST_SOURCES})
-    target_link_libraries(${name} PRIVATE ${TEST_USES} ${TEST_LINKS} GTest::gtest_main GTest::gmock)
-    target_compile_definitions(${name} PRIVATE JOT_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-    target_precompile_headers(${name} REUSE_FROM gtest_pch)
-    gtest_discover_tests(${name} TEST_PREFIX ${name}/ PROPERTIES LABELS ${label} DISCOVERY_MODE PRE_TEST)
-endfunction()
-
-# jot_room(name [PURE] USES room… LINKS library…): src/name/*.cpp is the library, *_test.cpp its test.
-function(jot_room name)
-    cmake_parse_arguments(ROOM "PURE" "" "USES;LINKS" ${ARGN})
-    file(GLOB sources CONFIGURE_DEPENDS src/${name}/*.cpp)
-    set(tests ${sources})
-    list(FILTER sources EXCLUDE REGEX "_test\\.cpp$")
-    list(FILTER tests INCLUDE REGEX "_test\\.cpp$")
-    if(NOT sources)  # a room of headers alone
-        add_library(${name} INTERFACE)
-        target_include_directories(${name} INTERFACE src)
-        target_link_libraries(${name} INTERFACE ${ROOM_USES})
-        return()
-    endif()
-    add_library(${name} STATIC ${sources})
-    target_include_directories(${name} PUBLIC src)
-    target_link_libraries(${name} PUBLIC ${ROOM_USES} PRIVATE ${ROOM_LINKS} fmt::fmt)
-    if(tests AND JOT_TESTS)
-        jot_test(${name}_test unit SOURCES ${tests} USES ${name})
-    endif()
-endfunction()
-
-jot_room(base     PURE                                         LINKS OpenSSL::Crypto)
-jot_room(jose     PURE USES base                               LINKS OpenSSL::Crypto)
-jot_room(oisc     PURE USES base)
-jot_room(wire     PURE USES base)
-jot_room(contract PURE USES base oisc)
-jot_room(ledger   PURE USES base jose contract)
-jot_room(lang     PURE USES base oisc contract)
-jot_room(workbench PURE USES base oisc contract lang)
-jot_room(engine   PURE USES base jose contract ledger wire)
-jot_room(api      PURE USES base jose contract ledger engine lang)
-jot_room(sim      PURE USES base jose ledger wire engine)
-jot_room(store    USES base contract ledger)
-jot_room(swarm    USES base wire                               LINKS PkgConfig::libtorrent Threads::Threads)
-jot_room(miner    USES base ledger                             LINKS Threads::Threads)
-jot_room(wallet   USES base jose                               LINKS OpenSSL::Crypto)
-jot_room(node     USES base jose ledger wire engine api store swarm miner
-                  LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
-target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
-# The page for people is part of the program: page.cpp tells the assembler to include these files.
-set_source_files_properties(src/node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${CMAKE_SOURCE_DIR}/web"
-    OBJECT_DEPENDS "${CMAKE_SOURCE_DIR}/web/index.html;${CMAKE_SOURCE_DIR}/web/page.css;${CMAKE_SOURCE_DIR}/web/page.js")
-
-include(programs/jotc.cmake)
-include(programs/programs.cmake)
+include(cmake/modules.cmake)
+add_subdirectory(src)
+add_subdirectory(programs)
 include(packaging/package.cmake)
-
 if(JOT_TESTS)
-    add_test(NAME tidy COMMAND ${CMAKE_SOURCE_DIR}/scripts/tidy.py ${CMAKE_SOURCE_DIR})
-    add_test(NAME tidy_catches COMMAND ${CMAKE_SOURCE_DIR}/scripts/tidy.py --self-test)
-    add_test(NAME faults_tested COMMAND ${CMAKE_SOURCE_DIR}/scripts/faults_tested.py ${CMAKE_SOURCE_DIR})
-    set_tests_properties(tidy tidy_catches faults_tested PROPERTIES LABELS unit)
-    # Functional tests: real processes on loopback, each in its own folder.
-    file(GLOB functional CONFIGURE_DEPENDS tests/functional/*_*.py)
-    foreach(script ${functional})
-        get_filename_component(name ${script} NAME_WE)
-        add_test(NAME ${name} COMMAND /usr/bin/python3 ${script} $<TARGET_FILE:jotchain>)
-        set_tests_properties(${name} PROPERTIES LABELS functional TIMEOUT 300)
-    endforeach()
-    # Strangers' libraries and clients against real nodes; 77: what the test needs is not there.
-    file(GLOB foreign CONFIGURE_DEPENDS tests/foreign/*_*.py)
-    foreach(script ${foreign})
-        get_filename_component(name ${script} NAME_WE)
-        add_test(NAME ${name} COMMAND /usr/bin/python3 ${script} $<TARGET_FILE:jotchain>)
-        set_tests_properties(${name} PROPERTIES LABELS foreign TIMEOUT 300 SKIP_RETURN_CODE 77)
-    endforeach()
+    add_subdirectory(tests)
 endif()
-if(JOT_TESTS)
-    jot_test(torrent_twin_test unit SOURCES tests/rooms/torrent_twin_test.cpp USES base LINKS PkgConfig::libtorrent)
-    jot_test(oisc_programs_test unit SOURCES tests/oisc/programs_test.cpp USES lang oisc)
-    jot_test(swarm_contract_test unit SOURCES tests/rooms/swarm_contract_test.cpp USES swarm wire)
-    jot_test(json_schema_suite_test unit SOURCES tests/rooms/json_schema_suite_test.cpp USES contract)
-    # 200 worlds in four rows, so that two cores share them.  The second client judges the chains of
-    # the first two rows.
-    set(worlds ${CMAKE_BINARY_DIR}/worlds)
-    foreach(first 1 51 101 151)
-        set(write)
-        if(first LESS 100)
-            set(write --write ${worlds})
-        endif()
-        add_test(NAME sim_worlds_${first} COMMAND jotchain-sim --seed ${first} --seeds 50 --nodes 5 --hours 2
-            --partitions 2 --deep-at-least 50 ${write})
-        set_tests_properties(sim_worlds_${first} PROPERTIES LABELS unit TIMEOUT 900)
-    endforeach()
-    set_tests_properties(sim_worlds_1 sim_worlds_51 PROPERTIES FIXTURES_SETUP worlds)
-    add_test(NAME second_worlds COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/tests/second_client/judge_worlds.py
-        $<TARGET_FILE:jotchain> ${worlds})
-    set_tests_properties(second_worlds PROPERTIES LABELS unit TIMEOUT 600 FIXTURES_REQUIRED worlds)
-endif()
-if(JOT_TESTS)
-    # The page in a real browser, against real nodes.
-    file(GLOB in_browser CONFIGURE_DEPENDS tests/browser/page_*.py)
-    foreach(script ${in_browser})
-        get_filename_component(name ${script} NAME_WE)
-        add_test(NAME ${name} COMMAND /usr/bin/python3 ${script} $<TARGET_FILE:jotchain>)
-        set_tests_properties(${name} PROPERTIES LABELS browser TIMEOUT 300)
-    endforeach()
-endif()
-
-if(JOT_TESTS)
-    add_test(NAME prototype_tested COMMAND ${CMAKE_SOURCE_DIR}/scripts/prototype_tested.py
-        ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
-    add_test(NAME prototype_tested_catches
-        COMMAND ${CMAKE_SOURCE_DIR}/scripts/prototype_tested.py --self-test)
-    set_tests_properties(prototype_tested prototype_tested_catches PROPERTIES LABELS unit)
-endif()
-
-if(JOT_TESTS)
-    # What calls of the house's contracts cost; --write beside the source takes a change over.
-    foreach(contract campus nfts proposals)
-        add_test(NAME contract_gas_${contract}
-            COMMAND jotchain contract gas
-                ${CMAKE_SOURCE_DIR}/contracts/${contract}.jot --check)
-        set_tests_properties(contract_gas_${contract} PROPERTIES LABELS unit)
-    endforeach()
-endif()
-
-option(JOT_FUZZ "build the fuzz targets: clang and the flags of the preset `fuzz`" OFF)
 if(JOT_FUZZ)
-    add_custom_target(fuzz)
-    # jot_fuzz(name USES room… SOURCES more…): tests/fuzz/name_fuzz.cpp
-    function(jot_fuzz name)
-        cmake_parse_arguments(FUZZ "" "" "USES;SOURCES" ${ARGN})
-        add_executable(${name}_fuzz tests/fuzz/${name}_fuzz.cpp ${FUZZ_SOURCES})
-        target_link_libraries(${name}_fuzz PRIVATE ${FUZZ_USES} Threads::Threads)
-        target_link_options(${name}_fuzz PRIVATE -fsanitize=fuzzer)
-        target_compile_definitions(${name}_fuzz PRIVATE JOT_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-        add_dependencies(fuzz ${name}_fuzz)
-    endfunction()
-    jot_fuzz(assembler USES lang)
-    jot_fuzz(base64url USES base)
-    jot_fuzz(block     USES ledger)
-    jot_fuzz(compiler  USES workbench)
-    # Two files and not their rooms, which bring libtorrent and half the house.
-    jot_fuzz(http      USES base SOURCES src/node/http_server.cpp src/api/request.cpp)
-    jot_fuzz(image     USES lang contract)
-    jot_fuzz(json      USES base)
-    jot_fuzz(magnet    USES wire)
-    jot_fuzz(message   USES wire)
-    jot_fuzz(token     USES jose)
-    jot_fuzz(torrent   USES base)
+    add_subdirectory(tests/fuzz)
 endif()
-
-option(JOT_BENCH "build the benchmarks: libbenchmark-dev" OFF)
 if(JOT_BENCH)
-    find_package(benchmark REQUIRED)
-    add_library(bench_chain STATIC bench/chain.cpp)
-    target_include_directories(bench_chain PUBLIC ${CMAKE_SOURCE_DIR})
-    target_compile_definitions(bench_chain PRIVATE JOT_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-    target_link_libraries(bench_chain PUBLIC sim PRIVATE jot_contracts)
-    add_executable(jotchain-bench bench/bench.cpp bench/oisc_bench.cpp bench/state_bench.cpp)
-    target_compile_definitions(jotchain-bench PRIVATE JOT_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-    target_link_libraries(jotchain-bench PRIVATE bench_chain miner benchmark::benchmark OpenSSL::Crypto)
-    add_executable(jotchain-bench-chain bench/write_chain.cpp)
-    target_link_libraries(jotchain-bench-chain PRIVATE bench_chain)
-    add_executable(jotchain-bench-ports bench/ports.cpp)
-    target_link_libraries(jotchain-bench-ports PRIVATE ledger)
-    add_executable(jotchain-bench-difficulty bench/difficulty/main.cpp bench/difficulty/picture.cpp
-        bench/difficulty/study.cpp)
-    target_include_directories(jotchain-bench-difficulty PRIVATE ${CMAKE_SOURCE_DIR})
-    target_link_libraries(jotchain-bench-difficulty PRIVATE sim fmt::fmt)
-endif()
-if(JOT_TESTS)
-    # The .deb on a bare Debian 12; its first run fetches that, and builds Release unless it is built.
-    add_test(NAME package_installs COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/tests/package/package_installs.py)
-    set_tests_properties(package_installs PROPERTIES LABELS package TIMEOUT 1500 SKIP_RETURN_CODE 77)
-endif()
-if(JOT_TESTS)
-    # The law of difficulty by its second author: the committed vectors are what SPEC's text gives.
-    add_test(NAME difficulty_oracle COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/tests/vectors/difficulty_oracle.py
-        --check ${CMAKE_SOURCE_DIR}/tests/vectors/difficulty.txt)
-    set_tests_properties(difficulty_oracle PROPERTIES LABELS unit)
-endif()
-
-if(JOT_TESTS)
-    # What any client must accept and refuse; the committed files are what this code gives.
-    file(GLOB vector_sources CONFIGURE_DEPENDS tests/vectors/*.cpp)
-    add_executable(jotchain_vectors ${vector_sources})
-    target_link_libraries(jotchain_vectors PRIVATE ledger lang jot_contracts)
-    target_compile_definitions(jotchain_vectors PRIVATE JOT_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-    add_test(NAME vectors COMMAND jotchain_vectors --check ${CMAKE_SOURCE_DIR}/tests/vectors)
-    set_tests_properties(vectors PROPERTIES LABELS unit)
-endif()
-if(JOT_TESTS)
-    # docs/FINALITY.md tells them with 200 seeds each.
-    add_test(NAME sim_scenarios COMMAND jotchain-sim --scenario all --seeds 6)
-    set_tests_properties(sim_scenarios PROPERTIES LABELS unit TIMEOUT 600)
-endif()
-if(JOT_TESTS)
-    # The second client, written from SPEC alone, finds of every vector what the program finds.
-    add_test(NAME second_vectors COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/tests/second_client/verify.py
-        --vectors ${CMAKE_SOURCE_DIR}/tests/vectors)
-    set_tests_properties(second_vectors PROPERTIES LABELS unit)
+    add_subdirectory(bench)
 endif()

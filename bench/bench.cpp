@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// jotchain-bench: what the ledger does, each beside the limit that it could reach at best.  Only
-// ratios within one run mean something; scripts/bench prints them.
-#define OPENSSL_SUPPRESS_DEPRECATED  // SHA256_Transform: OpenSSL's compression alone
+// jotchain-bench measures the operations of the ledger.  Next to each, it measures the least work
+// that the operation cannot do without.  scripts/bench prints the ratios.  Only these are
+// comparable between machines.
+#define OPENSSL_SUPPRESS_DEPRECATED  // for SHA256_Transform
 #include <benchmark/benchmark.h>
 #include <openssl/bn.h>
 #include <openssl/core_names.h>
@@ -15,7 +16,7 @@
 #include "base/base64url.hpp"
 #include "bench/chain.hpp"
 #include "contract/contract.hpp"
-#include "ledger/rules.hpp"
+#include "ledger/functions.hpp"
 #include "miner/search.hpp"
 #include "oisc/machine.hpp"
 
@@ -26,11 +27,11 @@ using benchmark::DoNotOptimize;
 using benchmark::State;
 
 bench::Network& network() {
-    static bench::Network made;
-    return made;
+    static bench::Network network;
+    return network;
 }
 
-/// A token of wallet 1 whose number is used up.
+/// A transaction of wallet 1 that is already in the chain.
 const std::string& sample_token() {
     static const std::string token = [] {
         const auto entries = network().transactions(1);
@@ -55,19 +56,19 @@ EVP_PKEY* evp_key(const jose::PublicKey& key) {
     OSSL_PARAM_BLD_push_BN(build, OSSL_PKEY_PARAM_RSA_N, n);
     OSSL_PARAM_BLD_push_BN(build, OSSL_PKEY_PARAM_RSA_E, e);
     OSSL_PARAM* params = OSSL_PARAM_BLD_to_param(build);
-    EVP_PKEY* made = nullptr;
+    EVP_PKEY* result = nullptr;
     EVP_PKEY_CTX* context = EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr);
     JOT_ASSERT(EVP_PKEY_fromdata_init(context) == 1 &&
-               EVP_PKEY_fromdata(context, &made, EVP_PKEY_PUBLIC_KEY, params) == 1);
+               EVP_PKEY_fromdata(context, &result, EVP_PKEY_PUBLIC_KEY, params) == 1);
     EVP_PKEY_CTX_free(context);
     OSSL_PARAM_free(params);
     OSSL_PARAM_BLD_free(build);
     BN_free(n);
     BN_free(e);
-    return made;
+    return result;
 }
 
-// One token, checked: text in, verdict out.
+// Parsing a token and verifying its signature.
 
 void token_check(State& state) {
     const auto& token = sample_token();
@@ -81,7 +82,7 @@ void token_check(State& state) {
 }
 BENCHMARK(token_check);
 
-/// The least that a caller of OpenSSL does for it: EVP on a parsed key, nothing decoded.
+/// Only the verification by OpenSSL, with a key and a signature that are already decoded.
 void token_check_evp(State& state) {
     const auto jws = *jose::parse_jws(sample_token());
     EVP_PKEY* key = evp_key(network().signer(1).key());
@@ -100,15 +101,15 @@ void token_check_evp(State& state) {
 }
 BENCHMARK(token_check_evp);
 
-// Proof of work: attempts per second of one core.
+// Proof of work: attempts per second on one core.
 
 void work_search(State& state) {
     const std::string head(400, 'a');
     const std::string front(300, 'b');
-    const miner::Layout layout{{1, head + ".", front, std::int64_t{1} << 53U}};
+    const miner::NonceSearch search{{1, head + ".", front, std::int64_t{1} << 53U}};
     constexpr std::uint64_t kAttempts = 10'000;
     std::uint64_t from = 0;
-    for (auto _ : state) DoNotOptimize(layout.search(from += kAttempts, kAttempts));
+    for (auto _ : state) DoNotOptimize(search.run(from += kAttempts, kAttempts));
     rate(state, static_cast<double>(kAttempts));
 }
 BENCHMARK(work_search);
@@ -127,7 +128,7 @@ void work_openssl_compression(State& state) {
 }
 BENCHMARK(work_openssl_compression);
 
-// The machine: instructions per second.
+// The contract machine: instructions per second.
 
 struct NoPorts {
     static oisc::PortAnswer in(std::int64_t, std::int64_t&, std::int64_t&) {
@@ -138,7 +139,7 @@ struct NoPorts {
     }
 };
 
-/// Counts down: two subtractions and a jump each time round.
+/// A program that counts down to 0.
 oisc::Memory<std::int64_t> countdown(std::int64_t rounds) {
     //                       0          3           6              9: one, zero, n, total
     return {{9, 11, -1, 9, 12, 6, 10, 10, 0, 1, 0, rounds, 0}, 9};
@@ -158,7 +159,7 @@ void machine_steps(State& state) {
 }
 BENCHMARK(machine_steps);
 
-/// The same program on the barest loop that can run it: no gas, no bounds, no ports.
+/// The same program in a loop that checks neither gas nor addresses and has no ports.
 void machine_steps_bare(State& state) {
     std::int64_t steps = 0;
     for (auto _ : state) {
@@ -176,82 +177,83 @@ void machine_steps_bare(State& state) {
 }
 BENCHMARK(machine_steps_bare);
 
-// A block of transactions.
+// Validating a block.
 
 constexpr std::int64_t kEntries = 100;
 
-/// Judging a block whose tokens nobody has seen: the whole law.
+/// A block whose transactions this node has not seen before.
 void apply_block(State& state) {
     const auto entries = network().transactions(kEntries);
     const auto block = network().block(entries);
     for (auto _ : state) {
-        ledger::Cache cache;
-        JOT_ASSERT(
-            ledger::judge_block(network().tip(), block, network().time(), cache).has_value());
+        ledger::ValidationCache cache;
+        JOT_ASSERT(chain::validate_block(network().tip(), block, network().next_time(), cache)
+                       .has_value());
     }
     rate(state, static_cast<double>(kEntries));
-    network().add(block);  // so that the numbers of the wallets go on
+    network().add(block);  // the next transactions continue with the next `seq`
 }
 BENCHMARK(apply_block)->Unit(benchmark::kMillisecond);
 
-/// Judging a block whose transactions came by gossip before: signatures are remembered.
+/// A block whose transactions arrived before.  Their signatures are in the cache.
 void apply_block_seen(State& state) {
     const auto entries = network().transactions(kEntries);
     const auto block = network().block(entries);
-    ledger::Cache cache;
+    ledger::ValidationCache cache;
     for (auto _ : state)
-        JOT_ASSERT(
-            ledger::judge_block(network().tip(), block, network().time(), cache).has_value());
+        JOT_ASSERT(chain::validate_block(network().tip(), block, network().next_time(), cache)
+                       .has_value());
     rate(state, static_cast<double>(kEntries));
     network().add(block);
 }
 BENCHMARK(apply_block_seen)->Unit(benchmark::kMillisecond);
 
-// One contract call: arguments, program, record, event.
+// A contract call that checks its arguments, writes a record and emits an event.
 
 void contract_call(State& state) {
     const auto proposal = base::Json::object({{"description", "Increase funding"}, {"id", "P"}});
     const auto action = base::Json::object({{"action", "vote_proposal"}, {"proposal", proposal}});
-    ledger::Cache cache;
+    ledger::ValidationCache cache;
     const auto& before = network().tip()->state;
     const auto function = ledger::find_function(before, "vote_proposal", cache);
     const base::WalletId caller{network().signer(1).key().id().hash};
     for (auto _ : state) {
         JOT_ASSERT(contract::check_arguments(*function, action).has_value());
         const auto outcome = contract::call(
-            *function, {&action, caller, {}, {9}, network().time(), 100'000}, before);
+            *function, {&action, caller, {}, {9}, network().next_time(), 100'000}, before);
         JOT_ASSERT(outcome.status == contract::Status::applied);
     }
     rate(state);
 }
 BENCHMARK(contract_call);
 
-// Loading: a program as large as a function may be, that ends at once, beside copying its cells.
+// Loading the largest possible program, which ends at once.
 
-contract::Function largest() {
+contract::Function largest_function() {
     contract::Function function;
     function.cells = contract::Limits{}.cells_max;
     function.image.cells.resize(static_cast<std::size_t>(function.cells), 7);
-    function.image.cells[2] = -1;  // cell 7 minus itself is 0: done
+    function.image.cells[2] = -1;  // the first instruction ends the program
     function.image.code = 3;
     return function;
 }
 
 void image_load(State& state) {
-    const auto function = largest();
+    const auto function = largest_function();
     const auto action = base::Json::object({{"action", "nothing"}});
     const auto& before = network().tip()->state;
     for (auto _ : state) {
-        const auto outcome =
-            contract::call(function, {&action, {}, {}, {9}, network().time(), 100'000}, before);
+        const auto outcome = contract::call(
+            function, {&action, {}, {}, {9}, network().next_time(), 100'000}, before);
         JOT_ASSERT(outcome.status == contract::Status::applied);
     }
     rate(state);
 }
 BENCHMARK(image_load);
 
+/// Only copies the cells of the program.
 void image_copy(State& state) {
-    const auto function = largest();
+    const auto function = largest_function();
     for (auto _ : state) {
         auto cells = function.image.cells;
         DoNotOptimize(cells.data());

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "bench/chain.hpp"
 
-#include "../tests/keys/test_keys.hpp"
 #include "base/assert.hpp"
 #include "contracts.hpp"
-#include "ledger/tx.hpp"
-#include "sim/founding.hpp"
+#include "testnet/testnet.hpp"
+#include "tests/keys/test_keys.hpp"
 
 namespace bench {
 
@@ -13,7 +12,7 @@ using base::Json;
 
 namespace {
 
-Json use_case(std::int64_t number) {
+Json action(std::int64_t number) {
     const auto tag = std::to_string(number);
     const auto item = [](std::string id, const char* name) {
         return Json::object(
@@ -41,42 +40,48 @@ Json use_case(std::int64_t number) {
 }  // namespace
 
 Network::Network() {
-    sim::Cast cast;
     for (const char* name : {"founder", "alice", "bob", "carol", "dave"})
-        cast.keys.push_back(test_keys::signer(name));
-    cast.functions = programs::contract_payloads();
-    auto founded = sim::found(cast, sim::kStart);
-    keys_ = std::move(cast.keys);
+        keys_.push_back(test_keys::signer(name));
     seqs_.resize(keys_.size());
-    chain_ = std::make_unique<ledger::Chain>(founded.genesis);
-    for (auto& registrations : founded.registrations) add(std::move(registrations));
+    std::vector<Json> functions;
+    for (const auto& payload : programs::contract_payloads()) {
+        functions.push_back(*base::parse_json(payload));
+        functions.back().set("iat", testnet::kStart);
+    }
+    std::vector<testnet::Wallet> wallets;
+    for (std::size_t i = 1; i < keys_.size(); ++i)
+        wallets.push_back({keys_[i].get(), "wallet " + std::to_string(i), {"miner", "registrar"}});
+    ledger::Params params;
+    params.interval_seconds = 1;  // the interval of these blocks, so the difficulty stays low
+    params.difficulty_min = 64;
+    chain_ = testnet::create_network(
+        {"benchmark", "founder", signer(0).key(), params, 64, {testnet::kStart}}, signer(0),
+        functions, wallets, cache_);
 }
 
-base::Time Network::time() const { return {tip()->header().iat.seconds + 1}; }
+base::Time Network::next_time() const { return {tip()->header().iat.seconds + 1}; }
 
 std::vector<std::string> Network::transactions(std::int64_t count) {
+    const auto iat = next_time();
+    const base::Time exp{iat.seconds + testnet::kTxSeconds};
     std::vector<std::string> tokens;
-    for (std::int64_t i = 0; i < count; ++i, ++made_) {
+    for (std::int64_t i = 0; i < count; ++i) {
         const auto wallet = 1 + static_cast<std::size_t>(i) % (keys_.size() - 1);
-        const ledger::Intent intent{genesis()->network,
-                                    ++seqs_[wallet],
-                                    time(),
-                                    {time().seconds + 600},
-                                    std::vector<Json>(1, use_case(made_))};
         tokens.push_back(
-            jose::sign_token(signer(wallet), jose::Typ::transaction, ledger::tx_payload(intent)));
+            testnet::sign_tx(signer(wallet), {tip()->network, ++seqs_[wallet], iat, exp,
+                                              std::vector<Json>(1, action(transactions_++))}));
     }
     return tokens;
 }
 
-ledger::Block Network::block(const std::vector<std::string>& entries) {
+chain::Block Network::block(const std::vector<std::string>& entries) {
     auto& miner = signer(1);
-    const auto draft = ledger::draft_block(tip(), entries, time(), miner.key().id(), cache_);
+    const auto draft = chain::draft_block(tip(), entries, next_time(), miner.key().id(), cache_);
     JOT_ASSERT(draft.entries.size() == entries.size());
-    return sim::seal(draft, miner);
+    return testnet::make_block(draft, miner);
 }
 
-void Network::add(ledger::Block block) {
+void Network::add(chain::Block block) {
     const base::Time now = block.token.header.iat;
     JOT_ASSERT(chain_->add(std::move(block), now, cache_).has_value());
 }

@@ -5,34 +5,33 @@
 #include <string>
 #include <vector>
 
+#include "chain/chain.hpp"
 #include "jose/jws.hpp"
-#include "ledger/chain.hpp"
-#include "ledger/compose.hpp"
 
 namespace bench {
 
-/// A network of the tests' keys with the four contracts, for benchmarks: everything is signed and
-/// judged as on a live one, at the simulation's difficulty.
+/// A network in memory with the built-in contracts and the keys of tests/keys.  Its difficulty is
+/// low, so that mining takes next to no time.  Wallet 0 is the founder, wallets 1 to 4 are miners.
 class Network {
   public:
     Network();
 
-    /// `count` signed transactions on the tip, the four use cases in turn, from four wallets.
+    /// Returns signed transactions for the next block.  They call the four built-in actions in
+    /// turn, and wallets 1 to 4 sign them in turn.
     std::vector<std::string> transactions(std::int64_t count);
-    /// A signed block of them on the tip, not yet added.
-    ledger::Block block(const std::vector<std::string>& entries);
-    void add(ledger::Block block);
-    [[nodiscard]] const ledger::LinkPtr& tip() const { return chain_->tip(); }
-    [[nodiscard]] const ledger::LinkPtr& genesis() const { return chain_->genesis(); }
-    [[nodiscard]] base::Time time() const;  // of the next block
+    /// Mines a block with these entries on the tip, without adding it.
+    chain::Block block(const std::vector<std::string>& entries);
+    void add(chain::Block block);
+    [[nodiscard]] const chain::ValidBlockPtr& tip() const { return chain_->tip(); }
+    [[nodiscard]] base::Time next_time() const;  // of the next block
     jose::Signer& signer(std::size_t wallet) { return *keys_.at(wallet); }
 
   private:
     std::vector<std::unique_ptr<jose::Signer>> keys_;
     std::vector<std::int64_t> seqs_;
-    std::int64_t made_ = 0;
-    ledger::Cache cache_;
-    std::unique_ptr<ledger::Chain> chain_;
+    std::int64_t transactions_ = 0;
+    ledger::ValidationCache cache_;
+    std::unique_ptr<chain::Chain> chain_;
 };
 
 }  // namespace bench

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The machine on programs of tests/oisc beside its plain twin: loading, running, output.
+// Runs programs of tests/oisc on the machine and, for comparison, on the plain interpreter of
+// tests/oisc/plain_interpreter.hpp.  This includes loading and output.
 #include <benchmark/benchmark.h>
 
 #include <fstream>
@@ -9,7 +10,7 @@
 
 #include "base/assert.hpp"
 #include "oisc/classic.hpp"
-#include "tests/oisc/plain.hpp"
+#include "tests/oisc/plain_interpreter.hpp"
 #include "tests/oisc/terminal.hpp"
 
 namespace {
@@ -23,12 +24,13 @@ std::vector<std::int64_t> image(const std::string& name) {
     return oisc::read_classic(text, 64, oisc::Format::text).value();
 }
 
-/// The last cell of the sieve is its limit.
+/// Finds the prime numbers up to this limit.
 std::vector<std::int64_t> sieve(std::int64_t limit) {
     auto cells = image("sieve");
     cells.back() = limit;
     return cells;
 }
+/// Runs the sieve on an interpreter that is itself a program of the machine.
 std::vector<std::int64_t> self_sieve() {
     auto cells = image("self");
     const auto guest = sieve(2'000);
@@ -36,19 +38,19 @@ std::vector<std::int64_t> self_sieve() {
     return cells;
 }
 
-using Machine = oisc::Run(oisc::Memory<std::int64_t>&, std::int64_t&, oisc::Terminal&);
+using Interpreter = oisc::RunResult(oisc::Memory<std::int64_t>&, std::int64_t&, oisc::Terminal&);
 
-// Each compiled by itself, or one's code disturbs the other's.
-[[gnu::noinline]] oisc::Run product(oisc::Memory<std::int64_t>& memory, std::int64_t& gas,
-                                    oisc::Terminal& terminal) {
+// Not inlined, because the code of one changes how fast the other one is.
+[[gnu::noinline]] oisc::RunResult machine(oisc::Memory<std::int64_t>& memory, std::int64_t& gas,
+                                          oisc::Terminal& terminal) {
     return oisc::run<Dialect::esolang>(memory, 0, gas, terminal);
 }
-[[gnu::noinline]] oisc::Run twin(oisc::Memory<std::int64_t>& memory, std::int64_t& gas,
-                                 oisc::Terminal& terminal) {
-    return oisc::plain<Dialect::esolang>(memory, 0, gas, terminal);
+[[gnu::noinline]] oisc::RunResult plain_interpreter(oisc::Memory<std::int64_t>& memory,
+                                                    std::int64_t& gas, oisc::Terminal& terminal) {
+    return oisc::run_plain<Dialect::esolang>(memory, 0, gas, terminal);
 }
 
-void run(State& state, const std::vector<std::int64_t>& cells, Machine& machine) {
+void run(State& state, const std::vector<std::int64_t>& cells, Interpreter& interpreter) {
     constexpr auto kGas = std::numeric_limits<std::int64_t>::max();
     double steps = 0;
     for (auto _ : state) {
@@ -56,17 +58,17 @@ void run(State& state, const std::vector<std::int64_t>& cells, Machine& machine)
         memory.cells.resize(65'536);
         oisc::Terminal terminal;
         auto gas = kGas;
-        const auto end = machine(memory, gas, terminal);
+        const auto end = interpreter(memory, gas, terminal);
         JOT_ASSERT(end.halt == oisc::Halt::done && terminal.output.ends_with('\n'));
         steps += static_cast<double>(kGas - gas);
     }
     state.counters["rate"] = benchmark::Counter(steps, benchmark::Counter::kIsRate);
 }
 
-void oisc_sieve(State& state) { run(state, sieve(60'000), product); }
-void oisc_sieve_plain(State& state) { run(state, sieve(60'000), twin); }
-void oisc_self(State& state) { run(state, self_sieve(), product); }
-void oisc_self_plain(State& state) { run(state, self_sieve(), twin); }
+void oisc_sieve(State& state) { run(state, sieve(60'000), machine); }
+void oisc_sieve_plain(State& state) { run(state, sieve(60'000), plain_interpreter); }
+void oisc_self(State& state) { run(state, self_sieve(), machine); }
+void oisc_self_plain(State& state) { run(state, self_sieve(), plain_interpreter); }
 BENCHMARK(oisc_sieve);
 BENCHMARK(oisc_sieve_plain);
 BENCHMARK(oisc_self);

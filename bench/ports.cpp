@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// jotchain-bench-ports: nanoseconds per gas of each port at several sizes, beside the machine's own
-// instruction.  The rule that the prices follow: no port costs a peer more than three times as much
-// per gas.  What a call leaves behind (a state with its roots, the text of a receipt) counts with
-// the port that caused it.  Exit code 1 when a port breaks the rule.
+// jotchain-bench-ports measures how long each port takes per gas, with values of several sizes and
+// shapes.  Prices follow one rule: per gas, no port may take a node more than three times as long
+// as the instruction of the machine.  The measurement includes what the call leaves behind: a new
+// state with its hashes, and the JSON of events.  The exit code is 1 if a port breaks the rule.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <functional>
 #include <iterator>
+#include <set>
 
 #include "base/assert.hpp"
 #include "contract/moves_fixture.hpp"
@@ -20,16 +21,26 @@ using namespace contract;
 using base::Json;
 using enum contract::Port;
 
-constexpr double kRule = 3;
+constexpr double kMaxRatio = 3;
 constexpr std::int64_t kGas = 1'000'000'000;
 constexpr int kRecords = 20'000;
-constexpr std::int64_t kMadePerCall = 800'000;  // bytes, below what a call may make
+constexpr std::int64_t kMadePerCall = 800'000;  // bytes; a call can make values of 1 MiB
 
-// What is asked about.
+const std::string kWallet(43, 'w');
+
+/// At least as large as any record that the protocol allows for a wallet.
+std::string wallet_record() {
+    const Json::Array roles(16, Json{std::string(64, 'r')});
+    const auto jwk = Json::object({{"e", "AQAB"}, {"kty", "RSA"}, {"n", std::string(683, 'n')}});
+    return base::write_json(
+        Json::object({{"jwk", jwk}, {"name", std::string(256, 'n')}, {"roles", roles}}));
+}
+
+// Values
 
 struct Shape {
     const char* name;
-    std::function<Json(std::size_t)> make;  // of about so many bytes of size
+    std::function<Json(std::size_t)> make;  // a value of approximately this size in bytes
 };
 
 Json list(std::size_t bytes, const Json& item) {
@@ -41,34 +52,35 @@ Json members(std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) all.push_back({"m" + std::to_string(100'000 + i), 1});
     return *Json::object_of(std::move(all));
 }
-Json chain(int depth) {
+Json nested_arrays(int depth) {
     Json value{Json::Array()};
     for (int i = 0; i < depth; ++i) value = Json{Json::Array(1, value)};
     return value;
 }
 
 const Shape kText{"text", [](std::size_t n) { return Json{std::string(n, 'a')}; }};
-const Shape kWide{"wide", [](std::size_t n) {
-                      std::string text;
-                      while (text.size() + 3 <= n) text += "学";
-                      return Json{text};
-                  }};
+const Shape kWideText{"wide text", [](std::size_t n) {
+                          std::string text;
+                          while (text.size() + 3 <= n) text += "学";
+                          return Json{text};
+                      }};
 const Shape kEscapes{"escapes", [](std::size_t n) { return Json{std::string(n, '\x01')}; }};
-const Shape kOnes{"[1,1,…]", [](std::size_t n) { return list(n, Json{1}); }};
-const Shape kArrays{"[[],[],…]", [](std::size_t n) { return list(n, chain(0)); }};
-const Shape kChains{"[[[[…]]]]", [](std::size_t n) { return list(n, chain(20)); }};
+const Shape kNumbers{"[1,1,…]", [](std::size_t n) { return list(n, Json{1}); }};
+const Shape kArrays{"[[],[],…]", [](std::size_t n) { return list(n, nested_arrays(0)); }};
+const Shape kNested{"[[[[…]]]]", [](std::size_t n) { return list(n, nested_arrays(20)); }};
 const Shape kObjects{"[{},{},…]", [](std::size_t n) { return list(n, Json::object({{"a", 1}})); }};
 constexpr std::size_t kMemberSize = 31;
 const Shape kMembers{"{m:1,…}", [](std::size_t n) { return members(n / kMemberSize); }};
 
-// How a port is asked: what comes first, and what is repeated.
+// Programs
 
+/// A program that executes `setup` once and then `repeated(0)`, `repeated(1)` and so on.
 struct Case {
     Port port;
     const char* shape;
     std::size_t size;
-    Json value;  // record things/big
-    Moves first;
+    Json value;  // of the record "big" in the collection "things"
+    Moves setup;
     std::function<Moves(int)> repeated;
     int times;
 };
@@ -84,8 +96,8 @@ std::string key(int i) { return "k" + std::to_string(i * 7 % kRecords); }
 
 std::vector<Case> small_cases() {
     std::vector<Case> cases;
-    const auto add = [&](Port port, const Moves& first, std::function<Moves(int)> repeated) {
-        cases.push_back({port, "", 0, Json{1}, first, std::move(repeated), 1'000});
+    const auto add = [&](Port port, const Moves& setup, std::function<Moves(int)> repeated) {
+        cases.push_back({port, "", 0, Json{1}, setup, std::move(repeated), 1'000});
     };
     for (const Port port : {ADD, SUB, MUL, DIV, MOD, LT, EQ, AND, OR, XOR, SHL, SHR})
         add(port, {{7, X}, {5, Y}}, always({{Y, port}}));
@@ -100,6 +112,7 @@ std::vector<Case> small_cases() {
     add(INT, {{5, MKINT}, {R, Y}}, always({{Y, INT}}));
     add(BOOL, {{5, MKBOOL}, {R, Y}}, always({{Y, BOOL}}));
     add(ROLE, {{Json{std::string(64, 'r')}, Y}}, always({{Y, ROLE}}));
+    add(WALLET, {{Json{kWallet}, Y}}, always({{Y, WALLET}}));
     add(HAS, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, HAS}}; });
     add(GET, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, GET}}; });
     add(DEL, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, DEL}}; });
@@ -107,115 +120,111 @@ std::vector<Case> small_cases() {
         return Moves{{Json{key(i)}, Y}, {PTR, PUT}};
     });
     add(EMIT, {{"t", X}, {"v", Y}}, always({{Y, EMIT}}));
-    cases.back().times = 60;
+    cases.back().times = 60;  // a call can emit 64 events
     return cases;
 }
 
 std::vector<Case> sized_cases(std::size_t size) {
     std::vector<Case> cases;
-    const auto add = [&](Port port, const Shape& shape, const Moves& first,
-                         std::function<Moves(int)> repeated, int most = 1'000) {
+    const auto add = [&](Port port, const Shape& shape, const Moves& setup,
+                         std::function<Moves(int)> repeated, int times = 1'000) {
         auto value = shape.make(size);
-        const auto made = std::max(size_of(value), port == TEXT ? text_length(value) : 0) + 200;
-        const bool makes = port == GET || port == TEXT || port == PUSH || port == SET ||
-                           port == CAT || port == SLICE || port == SHA256;
-        const auto fits = makes ? static_cast<int>(kMadePerCall / made) - 2 : most;
-        cases.push_back({port, shape.name, size, std::move(value), first, std::move(repeated),
-                         std::clamp(fits, 1, most)});
+        const bool makes_value = port == GET || port == TEXT || port == PUSH || port == SET ||
+                                 port == CAT || port == SLICE || port == SHA256;
+        if (makes_value) {
+            const auto made = std::max(size_of(value), port == TEXT ? text_length(value) : 0) + 200;
+            times = std::clamp(static_cast<int>(kMadePerCall / made) - 2, 1, times);
+        }
+        cases.push_back(
+            {port, shape.name, size, std::move(value), setup, std::move(repeated), times});
     };
-    const auto join = [](const Moves& a, const Moves& b) { return a + b; };
-    const Shape all[] = {kText, kWide, kEscapes, kOnes, kArrays, kChains, kObjects, kMembers};
-    for (const Shape& shape : all) {
+    for (const Shape& shape :
+         {kText, kWideText, kEscapes, kNumbers, kArrays, kNested, kObjects, kMembers}) {
         add(GET, shape, {{"things", X}, {"big", Y}}, always({{Y, GET}}));
         add(HAS, shape, {{"things", X}, {"big", Y}}, always({{Y, HAS}}));
-        add(
-            PUT, shape, join(kBigToPtr, {{"things", X}}),
-            [](int i) {
-                return Moves{{Json{key(i)}, Y}, {PTR, PUT}};
-            },
-            100);
-        add(SAME, shape, join(kBigToY, kBigToX), always({{Y, SAME}}));
+        const auto put = [](int i) { return Moves{{Json{key(i)}, Y}, {PTR, PUT}}; };
+        add(PUT, shape, kBigToPtr + Moves{{"things", X}}, put, 100);
+        add(SAME, shape, kBigToY + kBigToX, always({{Y, SAME}}));
         add(LEN, shape, kBigToY, always({{Y, LEN}}));
         add(TEXT, shape, kBigToY, always({{Y, TEXT}}));
-        add(EMIT, shape, join(kBigToY, {{"t", X}}), always({{Y, EMIT}}), 60);
-        add(PUSH, shape, join(kBigToY, {{LIST, X}}), always({{Y, PUSH}}));
-        add(SET, shape, join(kBigToPtr, {{NEW, X}, {"m", Y}}), always({{PTR, SET}}));
+        add(EMIT, shape, kBigToY + Moves{{"t", X}}, always({{Y, EMIT}}), 60);
+        add(PUSH, shape, kBigToY + Moves{{LIST, X}}, always({{Y, PUSH}}));
+        add(SET, shape, kBigToPtr + Moves{{NEW, X}, {"m", Y}}, always({{PTR, SET}}));
     }
-    for (const Shape& shape : {kOnes, kArrays, kChains, kObjects}) {
-        add(PUSH, shape, join(kBigToX, {{"v", Y}}), always({{Y, PUSH}}));
+    for (const Shape& shape : {kNumbers, kArrays, kNested, kObjects}) {
+        add(PUSH, shape, kBigToX + Moves{{"v", Y}}, always({{Y, PUSH}}));
         add(ITEM, shape, kBigToX, [](int i) { return Moves{{i, ITEM}}; });
     }
-    add(SET, kMembers, join(kBigToX, {{"m", Y}, {"v", PTR}}), always({{PTR, SET}}));
+    add(SET, kMembers, kBigToX + Moves{{"m", Y}, {"v", PTR}}, always({{PTR, SET}}));
     add(FIELD, kMembers, kBigToX, [size](int i) {
-        const auto which = static_cast<std::size_t>(i) * 7919 % (size / kMemberSize + 1);
-        return Moves{{Json{"m" + std::to_string(100'000 + which)}, FIELD}};
+        const auto member = static_cast<std::size_t>(i) * 7919 % (size / kMemberSize + 1);
+        return Moves{{Json{"m" + std::to_string(100'000 + member)}, FIELD}};
     });
-    add(FIELD, kText, join(kBigToPtr, {{ARGS, X}}), always({{PTR, FIELD}}));
+    add(FIELD, kText, kBigToPtr + Moves{{ARGS, X}}, always({{PTR, FIELD}}));
     add(ROLE, kText, kBigToY, always({{Y, ROLE}}));
-    for (const Shape& shape : {kText, kWide}) {
+    for (const Shape& shape : {kText, kWideText}) {
         add(SHA256, shape, kBigToY, always({{Y, SHA256}}));
-        add(CAT, shape, join(kBigToX, {{"v", Y}}), always({{Y, CAT}}));
-        const auto points =
+        add(CAT, shape, kBigToX + Moves{{"v", Y}}, always({{Y, CAT}}));
+        const auto length =
             static_cast<std::int64_t>(base::code_points(*shape.make(size).string()));
-        add(SLICE, shape, join(kBigToX, {{0, Y}}), always({{points, SLICE}}));
-        add(SLICE, shape, join(kBigToX, {{points, Y}}), always({{0, SLICE}}));
+        add(SLICE, shape, kBigToX + Moves{{0, Y}}, always({{length, SLICE}}));
+        add(SLICE, shape, kBigToX + Moves{{length, Y}}, always({{0, SLICE}}));
     }
     return cases;
 }
 
-// Measuring.
+// Measurement
 
 struct Cost {
     double ns = 0;
     double gas = 0;
 };
 
-/// The least time of several runs, and the gas of one.
-Cost cost(const Function& function, const ledger::State& state) {
+/// The gas of a call, and the shortest time of the calls that fit into 20 ms.
+Cost measure(const Function& function, const ledger::State& state) {
     using Clock = std::chrono::steady_clock;
     Cost best{1e18, 0};
-    auto asked = call_of(kGas);
+    const auto request = sample_call(kGas);
     const auto until = Clock::now() + std::chrono::milliseconds{20};
     do {
         const auto start = Clock::now();
         {
-            const ledger::Overlay view{&state};
-            const auto outcome = call(function, asked, view);
-            if (outcome.status != Status::applied)
-                std::fprintf(stderr, "%s\n", outcome.trap.c_str());
-            JOT_ASSERT(outcome.status == Status::applied);
-            best.gas = static_cast<double>(outcome.gas);
-            std::size_t told = 0;
-            for (const auto& event : outcome.events) told += base::write_json(event.data).size();
-            const auto after = state.with(outcome.diff);
-            JOT_ASSERT(told < 100'000'000 && after.state_root() != base::Hash{});
+            const ledger::Overlay records{&state};
+            const auto result = call(function, request, records);
+            if (result.status != Status::applied) std::fprintf(stderr, "%s\n", result.trap.c_str());
+            JOT_ASSERT(result.status == Status::applied);
+            best.gas = static_cast<double>(result.gas);
+            std::size_t event_bytes = 0;
+            for (const auto& event : result.events)
+                event_bytes += base::write_json(event.data).size();
+            const auto after = state.with(result.diff);
+            // The results are used, so the compiler cannot remove their computation.
+            JOT_ASSERT(event_bytes < 100'000'000 && after.state_root() != base::Hash{});
         }
-        const std::chrono::duration<double, std::nano> took = Clock::now() - start;
-        best.ns = std::min(best.ns, took.count());
+        const std::chrono::duration<double, std::nano> time = Clock::now() - start;
+        best.ns = std::min(best.ns, time.count());
     } while (Clock::now() < until);
     return best;
 }
 
-Cost cost(const Case& asked, const ledger::State& records) {
-    const auto state = records.with({{{"things", "big"}, base::write_json(asked.value)}});
-    auto moves = asked.first;
-    const auto idle = cost(program(moves), state);
-    for (int i = 0; i < asked.times; ++i) {
-        auto more = asked.repeated(i);
-        std::ranges::move(more, std::back_inserter(moves));
-    }
-    const auto busy = cost(program(moves), state);
-    return {(busy.ns - idle.ns) / asked.times, (busy.gas - idle.gas) / asked.times};
+/// The cost of one repetition.
+Cost measure(const Case& c, const ledger::State& records) {
+    const auto state = records.with({{{"things", "big"}, base::write_json(c.value)}});
+    auto moves = c.setup;
+    const auto setup = measure(make_function(moves), state);
+    for (int i = 0; i < c.times; ++i) moves = std::move(moves) + c.repeated(i);
+    const auto total = measure(make_function(moves), state);
+    return {(total.ns - setup.ns) / c.times, (total.gas - setup.gas) / c.times};
 }
 
-/// The machine's own instruction: two subtractions and a jump each time round.
-double machine() {
+/// The time per gas of a loop that uses no ports.
+double measure_instruction() {
     Function function;
     function.image.cells = {9, 11, -1, 9, 12, 6, 10, 10, 0, 1, 0, 100'000, 0};
     function.image.code = 9;
     function.cells = 13;
-    const auto spent = cost(function, ledger::State{}.with({{{"things", "k"}, "1"}}));
-    return spent.ns / spent.gas;
+    const auto cost = measure(function, ledger::State{}.with({{{"things", "k"}, "1"}}));
+    return cost.ns / cost.gas;
 }
 
 }  // namespace
@@ -223,28 +232,38 @@ double machine() {
 int main() {
     RecordDiff diff;
     for (int i = 0; i < kRecords; ++i) diff[{"things", "k" + std::to_string(i)}] = "1";
+    diff[{"wallets", kWallet}] = wallet_record();
     const auto records = ledger::State{}.with(diff);
-    const double own = machine();
-    std::printf("the machine's own instruction: %.2f ns, 1 gas\n\n", own);
-    std::puts("port    value          bytes        gas           ns   ns/gas    ratio");
     auto cases = small_cases();
     for (const std::size_t size : {64, 1'024, 16'384, 65'536})
         std::ranges::move(sized_cases(size), std::back_inserter(cases));
     std::ranges::stable_sort(cases, {}, [](const Case& c) { return -static_cast<int>(c.port); });
-    int broken = 0;
+
+    int failed = 0;
+    std::set<Port> measured{FAIL};  // it ends the call, so nobody can repeat it
+    for (const auto& c : cases) measured.insert(c.port);
+    for (const auto& row : latest_port_list().rows())
+        if (!measured.contains(row.port)) {
+            std::printf("no case measures port %s\n", row.name.data());
+            ++failed;
+        }
+
+    const double instruction = measure_instruction();
+    std::printf("one instruction of the machine: %.2f ns, 1 gas\n\n", instruction);
+    std::puts("port    value          bytes        gas           ns   ns/gas    ratio");
     for (const auto& c : cases) {
-        auto [ns, gas] = cost(c, records);
-        // Another process may have been in the way: what breaks the rule must do so four times.
-        for (int again = 0; again < 3 && ns / gas / own > kRule; ++again)
-            ns = std::min(ns, cost(c, records).ns);
-        const double ratio = ns / gas / own;
-        const auto pad = std::string(12 - base::code_points(c.shape), ' ');
+        auto [ns, gas] = measure(c, records);
+        // Another process may have disturbed the measurement, so a port fails only after four.
+        for (int i = 0; i < 3 && ns / gas / instruction > kMaxRatio; ++i)
+            ns = std::min(ns, measure(c, records).ns);
+        const double ratio = ns / gas / instruction;
+        const auto padding = std::string(12 - base::code_points(c.shape), ' ');
         std::printf("%-7s %s%s%8zu %10.0f %12.0f %8.2f %8.2f%s\n",
-                    find_port(static_cast<std::int64_t>(c.port))->name.data(), c.shape, pad.c_str(),
-                    c.size, gas, ns, ns / gas, ratio, ratio > kRule ? "  breaks the rule" : "");
-        broken += ratio > kRule ? 1 : 0;
+                    latest_port_list().find(c.port)->name.data(), c.shape, padding.c_str(), c.size,
+                    gas, ns, ns / gas, ratio, ratio > kMaxRatio ? "  too cheap" : "");
+        failed += ratio > kMaxRatio ? 1 : 0;
     }
-    std::printf("\n%zu cases, %d break the rule: at most %.0f times the machine's own\n",
-                cases.size(), broken, kRule);
-    return broken > 0 ? 1 : 0;
+    std::printf("\n%zu cases, %d failed; the highest allowed ratio is %.0f\n", cases.size(), failed,
+                kMaxRatio);
+    return failed > 0 ? 1 : 0;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What one changed record costs the state, its roots included, by how many records there are;
-// beside it the hashes that no tree of that depth can do without.
+// Measures a change of one record, with the new state root, for different numbers of records.  Next
+// to it, measures only the hashes that every tree of this depth needs.
 #include <benchmark/benchmark.h>
 
 #include <bit>
@@ -11,16 +11,16 @@
 
 namespace {
 
-ledger::RecordKey numbered(std::int64_t n) { return {"things", "K" + std::to_string(n)}; }
+ledger::RecordKey key(std::int64_t n) { return {"things", "K" + std::to_string(n)}; }
 
-/// Built once per size: a benchmark's function runs several times.
+/// Creates each state only once, because the benchmark library calls a function several times.
 const ledger::State& state_of(std::int64_t records) {
     static std::map<std::int64_t, ledger::State> states;
-    const auto [at, fresh] = states.try_emplace(records);
-    if (!fresh) return at->second;
+    const auto [at, is_new] = states.try_emplace(records);
+    if (!is_new) return at->second;
     contract::RecordDiff all;
     for (std::int64_t n = 0; n < records; ++n)
-        all[numbered(n)] = R"({"department":"CS","id":"S001","name":"John Doe"})";
+        all[key(n)] = R"({"department":"CS","id":"S001","name":"John Doe"})";
     return at->second = at->second.with(all);
 }
 
@@ -35,14 +35,14 @@ void state_change(benchmark::State& bench) {
     std::int64_t n = 0;
     for (auto _ : bench) {
         n = (n + 7'919) % records;
-        state = state.with({{numbered(n), std::to_string(n)}});
+        state = state.with({{key(n), std::to_string(n)}});
         benchmark::DoNotOptimize(state.state_root());
     }
     rate(bench);
 }
 
 void state_change_hashes(benchmark::State& bench) {
-    // Place, text, leaf, and an inner node per level of a balanced tree.
+    // The key, the text, the leaf, and an inner node for each level of a balanced tree.
     const auto hashes = 3 + std::bit_width(static_cast<std::uint64_t>(bench.range(0)));
     std::string data(65, '\x01');
     for (auto _ : bench)

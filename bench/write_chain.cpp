@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// jotchain-bench-chain COUNT FILE: a chain with so many transactions, 200 in a block, as a file of
-// blocks that `jotchain verify` imports.
+// jotchain-bench-chain COUNT FILE writes a chain with this number of transactions, 200 in a block.
+// `jotchain verify` can read the file.
 #include <algorithm>
 #include <charconv>
 #include <cstdio>
@@ -21,16 +21,11 @@ int main(int argc, char** argv) {
         return 2;
     }
     bench::Network network;
-    for (std::int64_t made = 0; made < count; made += kPerBlock)
-        network.add(network.block(network.transactions(std::min(kPerBlock, count - made))));
-    std::vector<const ledger::Link*> links;
-    for (const auto* link = network.tip().get(); link != nullptr; link = link->parent.get())
-        links.push_back(link);
+    for (std::int64_t done = 0; done < count; done += kPerBlock)
+        network.add(network.block(network.transactions(std::min(kPerBlock, count - done))));
     std::ofstream file{argv[2], std::ios::binary};
-    for (auto link = links.rbegin(); link != links.rend(); ++link) {
-        file << (*link)->block.token.jws.token << '\n';
-        for (const auto& entry : (*link)->block.entries) file << entry << '\n';
-    }
+    for (std::int64_t height = 0; height <= network.tip()->height().value; ++height)
+        file << chain::block_text(network.tip()->ancestor({height})->content);
     file.close();
     return file ? 0 : 1;
 }

@@ -1,12 +1,13 @@
-# jotchain's own --help names what may follow, so this list cannot grow old.
+# Completes commands and options.  Reads them from the output of --help, so it needs no list of its own.
 _jotchain() {
-    local word verbs=() current=${COMP_WORDS[COMP_CWORD]}
+    local word commands=() current=${COMP_WORDS[COMP_CWORD]}
     for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
-        # Plain words alone: nothing that was typed may turn --help off and run a verb.
+        # Pass only command names, so that the program prints its help and does nothing else.
         [[ $word =~ ^[a-z][a-z-]*$ ]] || break
-        verbs+=("$word")
+        commands+=("$word")
     done
-    mapfile -t COMPREPLY < <(compgen -W "$(jotchain "${verbs[@]}" --help 2>/dev/null |
+    mapfile -t COMPREPLY < <(compgen -W "$(jotchain "${commands[@]}" --help 2>/dev/null |
+        sed '/^Arguments:/,/^$/d; /^Example:/,$d' |
         grep -oE '^  ([a-z][a-z-]*|(-[a-z],)?--[a-z-]+)' | sed 's/.*,//')" -- "$current")
 }
 complete -o default -F _jotchain jotchain

@@ -1,11 +1,11 @@
-# What `cpack` puts into the Debian package; scripts/package runs it.
+# Defines the Debian package, which scripts/package builds with cpack.
 include(GNUInstallDirs)
-set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds what is installed, and no more
+set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the installed targets
 install(TARGETS jotchain RUNTIME DESTINATION bin)
 install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
 install(FILES README.md docs/SPEC.md docs/VERIFY.md docs/CONTRACTS.md docs/GLOSSARY.md packaging/copyright DESTINATION share/doc/jotchain)
 install(FILES packaging/completion.bash DESTINATION share/bash-completion/completions RENAME jotchain)
-# Debian's policy wants both compressed, and without a time inside.
+# The Debian policy requires that these files are compressed, without a time in the gzip header.
 foreach(pair "CHANGELOG.md share/doc/jotchain/changelog" "packaging/jotchain.1 share/man/man1/jotchain.1")
     separate_arguments(pair UNIX_COMMAND ${pair})
     list(GET pair 0 from)
@@ -25,10 +25,10 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_PACKAGE_CONTACT "The jotchain developers")
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "peer-to-peer ledger of signed JWTs over BitTorrent
-A shared, tamper-evident registry that needs no server.  Every record is a
-signed JWT, a network is a magnet link, blocks are mined and travel as files
-that any BitTorrent client can mirror, and contracts run on a metered machine
-of one instruction.")
+jotchain is a peer-to-peer ledger for organisations that keep a common
+register, such as student records, without a central server.  Every change is
+a signed JWT.  Nodes exchange blocks over BitTorrent and validate them
+themselves.  Contracts define the records and who may change them.")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${CMAKE_SOURCE_DIR}/packaging/postinst ${CMAKE_SOURCE_DIR}/packaging/prerm
     ${CMAKE_SOURCE_DIR}/packaging/postrm)

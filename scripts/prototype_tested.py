@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""Holds docs/PROTOTYPE.md to the tree and to the tests of a build.
+"""Checks that the files and tests in docs/PROTOTYPE.md exist.
 
-prototype_tested.py ROOT BUILD   fails when a row names no test and is not **open**, when a test or a
-                                 file that is named does not exist, or when an id is missing
-prototype_tested.py --self-test  plants each of these and must find it
+prototype_tested.py ROOT BUILD   prints rows without a test that are not **open**, names of files or tests
+                                 that do not exist, and missing ids; exit code 1 if there are any
+prototype_tested.py --self-test  creates each of these faults and must find it
 """
 import json
 import pathlib
@@ -14,7 +14,7 @@ import tempfile
 
 SERIES = {"R": "1-13 20-30 40-51 60-64 70-76 80-85 90-93 100-113", "B": "1-38", "C": "1-12"}
 OPEN = "**open**"
-PLACES = ("src/", "programs/", "contracts/", "docs/", "scripts/", "tests/", "web/", "bench/")
+FOLDERS = ("src/", "programs/", "contracts/", "docs/", "scripts/", "tests/", "web/", "bench/")
 
 
 def known_ids():
@@ -26,20 +26,20 @@ def known_ids():
 
 
 def tests_of(build):
-    """In a folder of its own: listing writes a log where the tests that now run have theirs."""
+    """The names of all tests.  ctest runs in a temporary directory, because it writes a log, which would replace
+    the one of the tests that are running."""
     with tempfile.TemporaryDirectory() as folder:
         tests = pathlib.Path(folder) / "CTestTestfile.cmake"
-        tests.write_text(f'include("{build.resolve()}/CTestTestfile.cmake")\n')
-        said = subprocess.run(["ctest", "--show-only=json-v1"], cwd=folder, capture_output=True,
-                              text=True, check=True)
-    # Before the name stands the program; behind two blanks and `#`, GoogleTest shows a parameter,
-    # at times with its address.
+        tests.write_text(f'subdirs("{build.resolve()}")\n')
+        result = subprocess.run(["ctest", "--show-only=json-v1"], cwd=folder, capture_output=True,
+                                text=True, check=True)
+    # The names begin with the test program.  GoogleTest appends the value of a parameter after `  #`.
     return {re.sub(r"^\w+_test/", "", test["name"].split("  #")[0])
-            for test in json.loads(said.stdout)["tests"]}
+            for test in json.loads(result.stdout)["tests"]}
 
 
 def rows_of(page):
-    """The cells of each row of each table; its first two lines are the head."""
+    """The line number and the cells of each row of a table, without the two lines of its header."""
     rows, inside = [], 0
     for number, line in enumerate(page.splitlines(), 1):
         inside = inside + 1 if line.startswith("|") else 0
@@ -49,7 +49,7 @@ def rows_of(page):
     return rows
 
 
-def complaints(page, tests, exists):
+def find_faults(page, tests, exists):
     out, seen = [], []
     for number, cells in rows_of(page):
         at = f"line {number}, {cells[0]}"
@@ -59,13 +59,13 @@ def complaints(page, tests, exists):
             out.append(f"{at}: neither a test nor {OPEN}")
         out += [f"{at}: no such file: {path}" for cell in cells[1:-1]
                 for path in re.findall(r"`([^`]+)`", cell)
-                if path.startswith(PLACES) and not exists(path)]
+                if path.startswith(FOLDERS) and not exists(path)]
         if re.fullmatch(r"[A-Z]\d+", cells[0]):
             seen.append(cells[0])
     wanted = known_ids()
     out += [f"{name} is missing" for name in wanted if name not in seen]
-    out += [f"{name} is not of the series" for name in seen if name not in wanted]
-    out += [f"{name} stands twice" for name in sorted(set(seen)) if seen.count(name) > 1]
+    out += [f"{name} is not a known id" for name in seen if name not in wanted]
+    out += [f"{name} appears twice" for name in sorted(set(seen)) if seen.count(name) > 1]
     return out
 
 
@@ -77,22 +77,22 @@ def self_test():
         return "\n".join(["words", "", "| id | what | where | test |", "|---|---|---|---|", *rows])
 
     def found(text):
-        return complaints(text, {"Suite.a_test"}, lambda path: path == "src/a.cpp")
+        return find_faults(text, {"Suite.a_test"}, lambda path: path == "src/a.cpp")
 
     assert len(known_ids()) == 72 + 38 + 12
     assert found(page()) == []
     assert found(page(lambda row: row.replace("`Suite.a_test`", OPEN))) == []
-    planted = [
+    faults = [
         (page(lambda row: row.replace("a_test", "b_test")), "no such test: Suite.b_test"),
         (page(lambda row: row.replace("`Suite.a_test`", "by reading")), "neither a test"),
         (page(lambda row: row.replace("a.cpp", "b.cpp")), "no such file: src/b.cpp"),
         (page(leave=["B07"]), "B07 is missing"),
         (page(leave=["C12"]), "C12 is missing"),
-        (page(lambda row: row.replace("R04", "R19")), "R19 is not of the series"),
-        (page(lambda row: row + "\n" + row), "R04 stands twice")]
-    for text, words in planted:
+        (page(lambda row: row.replace("R04", "R19")), "R19 is not a known id"),
+        (page(lambda row: row + "\n" + row), "R04 appears twice")]
+    for text, words in faults:
         assert any(words in line for line in found(text)), (words, found(text))
-    print(f"{len(planted)} planted faults found")
+    print(f"{len(faults)} faults created, {len(faults)} found")
 
 
 if sys.argv[1:] == ["--self-test"]:
@@ -101,9 +101,9 @@ if sys.argv[1:] == ["--self-test"]:
 root, build = map(pathlib.Path, sys.argv[1:])
 text = (root / "docs/PROTOTYPE.md").read_text()
 known = tests_of(build)
-wrong = complaints(text, known, lambda path: (root / path).exists())
+wrong = find_faults(text, known, lambda path: (root / path).exists())
 for line in wrong:
     print(line)
-waiting = [cells[0] for _, cells in rows_of(text) if OPEN in cells[-1]]
-print(f"{len(rows_of(text))} rows, {len(waiting)} with something open, {len(known)} tests known")
+open_rows = [cells[0] for _, cells in rows_of(text) if OPEN in cells[-1]]
+print(f"{len(rows_of(text))} rows, {len(open_rows)} of them open; {len(known)} tests")
 sys.exit(bool(wrong))

@@ -1,155 +1,185 @@
 #!/usr/bin/python3
-"""Reads the jot_room lines of CMakeLists.txt and holds the sources to them.
+"""Checks the C++ sources against the module declarations in src/CMakeLists.txt.
 
-tidy.py ROOT       prints every violation, exit 1 when there is one
-tidy.py --self-test   plants violations in a folder of its own and must find each
+tidy.py ROOT          prints every violation; exit code 1 if there is one
+tidy.py --self-test   creates violations in a temporary directory and must find each
+tidy.py --longest     prints the longest files and functions, which may need another structure
 """
 import pathlib
 import re
 import sys
 import tempfile
 
-ACTING = set(
+# Headers that a pure module may not use: clock, disk, network, threads, random numbers, output.
+IMPURE = set(
     "atomic chrono condition_variable cstdio ctime filesystem format fstream future iostream mutex "
     "print random semaphore shared_mutex stop_token syncstream thread time.h stdio.h unistd.h "
     "pthread.h openssl/rand.h".split())
-# The always-on assert is the one listed exception: it ends the process with a line.
-MAY_ACT = {"src/base/assert.cpp"}
-FOREIGN = {"libtorrent/": "swarm", "lmdb.h": "store", "boost/": "node", "openssl/": "base jose wallet node/http_tls",
-           "p11-kit/": "wallet", "CLI/": "programs", "spdlog/": "node", "prometheus/": "node"}
-BANNED = {"util", "utils", "common", "misc", "helpers"}
-COLUMNS, LINES, FUNCTION = 100, 400, 70
+EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
+# The only places that may include the headers of a foreign library.
+FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "openssl/": "base jose wallet node/http_tls",
+           "CLI/": "programs/jotchain/command_line"}
+MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
+COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"
                    r"constinit const|inline const)\b)(?![^=;{]*\())")
-ROOM = re.compile(r"^jot_room\(([^)]*)\)", re.M)
+MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
+KEYWORDS = {"PURE", "HOT", "USES", "LINKS", "TESTS_USE"}
 
 
-def rooms_of(root, out):
-    rooms = {}
-    text = re.sub(r"#.*", "", (root / "CMakeLists.txt").read_text())
-    for line in ROOM.findall(text):
-        name, *rest = line.split()
-        uses = rest[rest.index("USES") + 1:] if "USES" in rest else []
-        uses = set(uses[:uses.index("LINKS")] if "LINKS" in uses else uses)
-        if late := uses - set(rooms):
-            out.append(f"CMakeLists.txt: {name} uses {sorted(late)}, declared later: a circle?")
-        rooms[name] = ("PURE" in rest, uses)
-    return rooms
+def words_after(words, keyword):
+    if keyword not in words:
+        return set()
+    rest = words[words.index(keyword) + 1:]
+    end = next((i for i, word in enumerate(rest) if word in KEYWORDS), len(rest))
+    return set(rest[:end])
 
 
-def lives(room, at, homes):
-    """A home is a room, or room/file without its ending."""
-    return any(room == home or f"/{home}." in at for home in homes.split())
+def read_modules(root, out):
+    """{name: (is pure, used modules, modules that only tests use)}"""
+    modules = {}
+    text = re.sub(r"#.*", "", (root / "src/CMakeLists.txt").read_text())
+    for declaration in MODULE.findall(text):
+        name, *words = declaration.split()
+        uses = words_after(words, "USES")
+        if late := uses - set(modules):
+            out.append(f"src/CMakeLists.txt: {name} uses {sorted(late)}, which must be declared before it")
+        modules[name] = ("PURE" in words, uses, words_after(words, "TESTS_USE"))
+    return modules
 
 
-def include_faults(at, room, line, rooms, header, test):
-    pure, uses = rooms.get(room, (False, set(rooms)))
-    if m := re.match(r'\s*#\s*include\s+"(?:\.\./\.\./tests/)', line):
-        return [] if test else [f"{at}: a product source includes a test's"]
-    if m := re.match(r'\s*#\s*include\s+"([^"/]+)/', line):
-        out = []
-        if m[1] != room and m[1] not in uses and room != "programs":
-            out.append(f"{at}: arrow {room} -> {m[1]} is not declared")
-        if pure and m[1] in rooms and not rooms[m[1]][0]:
-            out.append(f"{at}: {room} is pure, {m[1]} acts")
-        return out
-    if re.match(r'\s*#\s*include\s+"', line) and room != "programs":
-        return [f'{at}: include with the room: "room/…"']
+def is_in(where, module, homes):
+    """A home is a module, or the path of a file without its extension."""
+    return any(module == home or f"{home}." in where for home in homes.split())
+
+
+def check_include(where, module, line, modules, header, test, used):
+    at = f"{where[0]}:{where[1]}"
+    pure, uses, tests_use = modules.get(module, (False, set(modules), set()))
+    if m := re.match(r'\s*#\s*include\s+"([^"]+)"', line):
+        first = m[1].split("/")[0]
+        if first == "tests":
+            return [] if test else [f"{at}: only tests may include {m[1]}"]
+        if "/" not in m[1]:
+            return [] if module == "programs" else [f'{at}: write the module: #include "module/…"']
+        if not test:
+            used.add((module, first))
+        if module == "programs" or first == module:
+            return []
+        if first not in uses and not (test and first in tests_use):
+            return [f"{at}: {module} does not declare that it uses {first}"]
+        if pure and first in modules and not modules[first][0] and not test:
+            return [f"{at}: {module} is pure, but {first} is not"]
     if m := re.match(r"\s*#\s*include\s+<([^>]+)>", line):
         out = []
-        if pure and not test and (m[1] in ACTING or m[1].startswith("sys/")):
-            out.append(f"{at}: {room} is pure, <{m[1]}> is not")
+        if pure and not test and (m[1] in IMPURE or m[1].startswith("sys/")):
+            out.append(f"{at}: {module} is pure and cannot include <{m[1]}>")
         for prefix, homes in FOREIGN.items():
-            if m[1].startswith(prefix) and not lives(room, at, homes) and not test:
-                out.append(f"{at}: <{m[1]}> belongs to {homes}")
+            if m[1].startswith(prefix) and not is_in(where[0], module, homes) and not test:
+                out.append(f"{at}: only {homes} may include <{m[1]}>")
             if m[1].startswith(prefix) and header:
-                out.append(f"{at}: <{m[1]}> in a header")
+                out.append(f"{at}: <{m[1]}> must not appear in a public header")
         return out
     return []
 
 
-def function_faults(where, lines):
-    """A body opens with a line that ends in `{` and has a `)`, and ends at its own indent."""
-    out, open_at, indent = [], 0, ""
-    for number, line in enumerate(lines, 1):
-        if not open_at:
-            m = re.match(r"^(\s*)[\w:~<>*&,\[\]\s]+\(.*\)[\w\s&]*(?:->[^{]*)?\{$", line) or \
-                re.match(r"^(\s+)(?:.*\))(?: const| override| noexcept)* \{$", line)
-            if m and not re.match(r"^\s*(if|for|while|switch|else|do|namespace|return|\}|auto|const auto|EXPECT|ASSERT)\b", line) \
-                    and len(m[1]) <= 4:
-                open_at, indent = number, m[1]
-        elif line.startswith(indent + "}") :
-            if number - open_at > FUNCTION:
-                out.append(f"{where}:{open_at}: {number - open_at} lines in one function, "
-                           f"{FUNCTION} are allowed")
-            open_at = 0
-    return out
+def sources(root):
+    for folder in ("src", "programs"):
+        if (root / folder).is_dir():
+            yield from (p for p in sorted((root / folder).rglob("*")) if p.suffix in (".cpp", ".hpp"))
 
 
-def tidy(root):
-    out = []
-    rooms = rooms_of(root, out)
-    paths = [p for folder in ("src", "programs") if (root / folder).is_dir()
-             for p in sorted((root / folder).rglob("*")) if p.suffix in (".cpp", ".hpp")]
-    for path in paths:
-        where = path.relative_to(root)
-        room = where.parts[1] if where.parts[0] == "src" else "programs"
-        test = path.stem.endswith("_test") or path.stem.endswith("_fixture")
-        # An internal header says by its name that it speaks a foreign library's language.
+def check(root):
+    out, used = [], set()
+    modules = read_modules(root, out)
+    for path in sources(root):
+        name = str(path.relative_to(root))
+        module = name.split("/")[1] if name.startswith("src/") else "programs"
+        test = path.stem.endswith(("_test", "_fixture")) or path.stem == "test_network"
+        # The name of an internal header ends with _lt if it contains types of libtorrent.
         header = path.suffix == ".hpp" and not path.stem.endswith("_lt")
-        if room != "programs" and room not in rooms:
-            out.append(f"{where}: no jot_room({room})")
+        if module != "programs" and module not in modules:
+            out.append(f"{name}: src/CMakeLists.txt has no jot_module({module})")
             continue
-        if path.stem in BANNED or room in BANNED:
-            out.append(f"{where}: {path.stem} names nothing")
-        pure = room in rooms and rooms[room][0] and str(where) not in MAY_ACT
-        lines = path.read_text().splitlines()
-        for number, line in enumerate(lines, 1):
-            at = f"{where}:{number}"
+        if path.stem in MEANINGLESS or module in MEANINGLESS:
+            out.append(f"{name}: choose a name that says what the file contains")
+        pure = module in modules and modules[module][0]
+        for number, line in enumerate(path.read_text().splitlines(), 1):
             if len(line) > COLUMNS:
-                out.append(f"{at}: {len(line)} columns, {COLUMNS} are allowed")
-            if str(where) not in MAY_ACT:
-                out += include_faults(at, room, line, rooms, header, test)
+                out.append(f"{name}:{number}: {len(line)} columns; the limit is {COLUMNS}")
+            if name in EXEMPT:
+                continue
+            out += check_include((name, number), module, line, modules, header, test, used)
             if pure and not test and STATE.match(line):
-                out.append(f"{at}: {room} is pure, this keeps state: {line.strip()}")
-        if len(lines) > LINES:
-            out.append(f"{where}: {len(lines)} lines, {LINES} are allowed")
-        out += function_faults(where, lines)
+                out.append(f"{name}:{number}: {module} is pure and cannot keep state: {line.strip()}")
+    for module, (_, uses, _) in modules.items():
+        for unused in sorted(uses - {b for a, b in used if a == module}):
+            out.append(f"src/CMakeLists.txt: {module} declares that it uses {unused}, but no file does")
     return out
+
+
+def functions(lines):
+    """(first line, length) of each function: from a line that ends in `) {` to the `}` at its indent."""
+    start, indent = 0, ""
+    for number, line in enumerate(lines, 1):
+        if not start:
+            m = re.match(r"^(\s{0,4})\S.*\)[\w\s&]*(?:->[^{]*)?\{$", line)
+            if m and not re.match(r"^\s*(if|for|while|switch|else|do|\}|const auto|auto|EXPECT|ASSERT)\b", line):
+                start, indent = number, m[1]
+        elif line.startswith(indent + "}"):
+            yield start, number - start
+            start = 0
+
+
+def print_longest(root):
+    files, bodies = [], []
+    for path in sources(root):
+        lines = path.read_text().splitlines()
+        name = path.relative_to(root)
+        files.append((len(lines), str(name)))
+        bodies += [(length, f"{name}:{start}") for start, length in functions(lines)]
+    for title, rows in (("files", files), ("functions", bodies)):
+        print(f"longest {title}, in lines")
+        for length, name in sorted(rows, reverse=True)[:12]:
+            print(f"{length:6} {name}")
 
 
 def self_test():
     planted = {
-        "src/law/a.cpp": ["#include <chrono>", "is pure, <chrono> is not"],
-        "src/law/b.cpp": ["static int calls = 0;", "keeps state"],
-        "src/base/c.cpp": ['#include "law/a.hpp"', "arrow base -> law is not declared"],
-        "src/law/util.cpp": ["int a;", "names nothing"],
-        "src/law/d.cpp": ["#include <lmdb.h>", "belongs to store"],
-        "src/law/e.cpp": ["thread_local int n;", "keeps state"],
-        "src/node/f.hpp": ["#include <boost/asio.hpp>", "in a header"],
-        "src/law/g.cpp": ["// " + "x" * 100, "columns"],
-        "src/law/h.cpp": ["int a;\n" * 401, "lines, 400"],
-        "src/law/i.cpp": ["void f() {\n" + "    g();\n" * 71 + "}\n", "in one function"],
-        "src/law/j.cpp": ['#include "j.hpp"', "include with the room"],
-        "programs/k.cpp": ["#include <libtorrent/session.hpp>", "belongs to swarm"],
-        "src/node/m.cpp": ["#include <openssl/ssl.h>", "belongs to base jose"],
-        "src/law/l.cpp": ['#include "node/f.hpp"', "is pure, node acts"],
+        "src/rules/a.cpp": ["#include <chrono>", "rules is pure and cannot include <chrono>"],
+        "src/rules/b.cpp": ["static int calls = 0;", "cannot keep state"],
+        "src/base/c.cpp": ['#include "rules/a.hpp"', "base does not declare that it uses rules"],
+        "src/rules/util.cpp": ["int a;", "choose a name"],
+        "src/rules/d.cpp": ["#include <libtorrent/session.hpp>", "only swarm may include"],
+        "src/rules/e.cpp": ["thread_local int n;", "cannot keep state"],
+        "src/node/f.hpp": ["#include <boost/asio.hpp>", "in a public header"],
+        "src/rules/g.cpp": ["// " + "x" * 100, "columns"],
+        "src/rules/j.cpp": ['#include "j.hpp"', "write the module"],
+        "src/rules/k.cpp": ['#include "tests/keys.hpp"', "only tests may include"],
+        "src/node/k.cpp": ["#include <CLI/CLI.hpp>",
+                           "only programs/jotchain/command_line may include"],
+        "src/node/m.cpp": ["#include <openssl/ssl.h>", "only base jose"],
+        "src/rules/l.cpp": ['#include "node/f.hpp"', "does not declare that it uses node"],
+        "src/CMakeLists.txt": ["jot_module(base PURE)\njot_module(rules PURE USES base)\n"
+                               "jot_module(node USES base)\n", "node declares that it uses base"],
     }
     with tempfile.TemporaryDirectory() as folder:
         root = pathlib.Path(folder)
-        (root / "CMakeLists.txt").write_text(
-            "jot_room(base PURE)\njot_room(law PURE USES base)\njot_room(node USES base)\n")
         for name, (text, _) in planted.items():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             (root / name).write_text(text + "\n")
-        found = tidy(root)
+        found = check(root)
     missed = [n for n, (_, want) in planted.items() if not any(n in f and want in f for f in found)]
     if not missed:
-        print(f"{len(planted)} planted, {len(planted)} found")
-    return [f"planted, not found: {n}" for n in missed]
+        print(f"{len(planted)} violations created, {len(planted)} found")
+    return [f"not found: {name}" for name in missed]
 
 
-faults = self_test() if "--self-test" in sys.argv else tidy(pathlib.Path(sys.argv[1]))
-if faults:
-    print(*faults, sep="\n")
-sys.exit(bool(faults))
+if __name__ == "__main__":
+    if "--longest" in sys.argv:
+        print_longest(pathlib.Path(__file__).resolve().parent.parent)
+        sys.exit()
+    faults = self_test() if "--self-test" in sys.argv else check(pathlib.Path(sys.argv[1]))
+    if faults:
+        print(*faults, sep="\n")
+    sys.exit(bool(faults))

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// The page of a node.  Every word that comes from the network is put on it as a text node: there is
-// no place where data could become markup.  What a block claims is computed here once more (ids,
-// work, signatures, the entries' root), so that the page need not believe the node it came from.
+// The web page of a node.  All data from the network is inserted as text nodes, never as HTML, so
+// it cannot run scripts.  The page verifies the selected block itself: its id, proof of work,
+// signatures and entries root.
 "use strict";
 
 const POLL_MS = 1500;
 const POLL_MS_MAX = 15000;
-const ANSWER_MS = 20000;
+const TIMEOUT_MS = 20000;
 const LIST_BLOCKS = 20;
-const ROWS_MAX = 200;      // of a table at a time; its filter looks at all
-const ENTRIES_MAX = 100;   // of a block, before "more"
-const FILTER_FROM = 8;     // rows, from which on a table has a filter
-const LONG_TEXT = 240;     // characters of a value that stand without unfolding
+const ROWS_MAX = 200;      // that a table shows; its filter searches all rows
+const ENTRIES_MAX = 100;   // that a block shows at first, and more after each click
+const FILTER_FROM = 8;     // rows: a shorter table has no filter
+const LONG_TEXT = 240;     // characters: a longer value is collapsed
 
 const REGISTRIES = [
   {name: "students", title: "Students", columns: ["name", "department"]},
@@ -20,11 +20,11 @@ const REGISTRIES = [
   {name: "nfts", title: "NFTs", columns: ["name", "metadata", "owner"]},
 ];
 
-// ---- nodes ----
+// ---- elements ----
 
-const at = (id) => document.getElementById(id);
+const byId = (id) => document.getElementById(id);
 
-/** An element; attributes are ours alone, children are nodes or text. */
+/** Creates an element.  Attributes must not contain data from the network; children may. */
 function make(tag, attributes, ...children) {
   const node = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes ?? {}))
@@ -34,12 +34,12 @@ function make(tag, attributes, ...children) {
   return node;
 }
 
-/** Sets a text only when it differs: a selection or a screen reader is left in peace. */
-function say(node, text) {
+/** Sets a text only if it differs, to keep the selection and not to interrupt screen readers. */
+function setText(node, text) {
   if (node.textContent !== text) node.textContent = text;
 }
 
-/** Makes the parent's children those of the items, and keeps the nodes of items that stay. */
+/** Updates `parent` to have one child for each item.  Keeps the children of items that remain. */
 function reconcile(parent, items, keyOf, create, update) {
   const old = new Map([...parent.children].map((node) => [node.dataset.key, node]));
   const keys = new Set(items.map((item) => String(keyOf(item))));
@@ -58,34 +58,35 @@ function reconcile(parent, items, keyOf, create, update) {
   }
 }
 
-const figure = (count) => count.toLocaleString("en");
-const plural = (count, one, many = one + "s") => `${figure(count)} ${count === 1 ? one : many}`;
-const short = (id) => id.length > 14 ? id.slice(0, 12) + "…" : id;
+const formatNumber = (count) => count.toLocaleString("en");
+const plural = (count, one, many = one + "s") =>
+  `${formatNumber(count)} ${count === 1 ? one : many}`;
+const shorten = (id) => id.length > 14 ? id.slice(0, 12) + "…" : id;
 
-function age(seconds) {
+function formatAge(seconds) {
   if (seconds < 1) return "now";
   for (const [size, unit] of [[86400, "d"], [3600, "h"], [60, "min"]])
     if (seconds >= size) return `${Math.floor(seconds / size)} ${unit}`;
   return `${Math.floor(seconds)} s`;
 }
 
-function bytes(count) {
+function formatBytes(count) {
   for (const [size, unit] of [[1e9, "GB"], [1e6, "MB"], [1e3, "kB"]])
     if (count >= size) return `${(count / size).toFixed(1)} ${unit}`;
   return `${count} B`;
 }
 
-function clock(seconds) {
+function formatTime(seconds) {
   return new Date(seconds * 1000).toISOString().replace("T", " ").slice(0, 19) + " UTC";
 }
 
-// ---- the node's doors ----
+// ---- requests to the node ----
 
-let leaving = new AbortController();  // ends what is under way when the tab is hidden
+let updates = new AbortController();  // aborts the requests of the update loop if the tab is hidden
 
-/** The document behind a door; throws with `status` and `seconds` when the node refuses. */
-async function get(path, ends = AbortSignal.timeout(ANSWER_MS)) {
-  const reply = await fetch(path, {signal: ends, cache: "no-store", credentials: "same-origin"});
+/** The JSON document at this path.  Errors of the node have `status`, and `seconds` to wait. */
+async function fetchJson(path, signal = AbortSignal.timeout(TIMEOUT_MS)) {
+  const reply = await fetch(path, {signal, cache: "no-store", credentials: "same-origin"});
   const body = await reply.json().catch(() => ({}));
   if (reply.ok) return body;
   const error = new Error(String(body.detail ?? body.title ?? `status ${reply.status}`));
@@ -94,45 +95,47 @@ async function get(path, ends = AbortSignal.timeout(ANSWER_MS)) {
   throw error;
 }
 
-/** What the page asks for again and again, as long as somebody looks at it. */
-function poll(path) {
-  const late = AbortSignal.timeout(ANSWER_MS);
-  return get(path, AbortSignal.any?.([leaving.signal, late]) ?? leaving.signal);
+/** Like `fetchJson`, for the update loop. */
+function fetchUpdate(path) {
+  const timeout = AbortSignal.timeout(TIMEOUT_MS);
+  return fetchJson(path, AbortSignal.any?.([updates.signal, timeout]) ?? updates.signal);
 }
 
-const wallets = new Map();  // id -> promise of its document; names and keys do not change
+const wallets = new Map();  // id -> promise of its document; a key or name is loaded once
 
 function wallet(id) {
   if (!wallets.has(id)) {
     if (wallets.size > 1000) wallets.clear();
-    const asked = get("/v1/wallets/" + encodeURIComponent(id));
-    wallets.set(id, asked);
-    asked.catch(() => wallets.delete(id));
+    const request = fetchJson("/v1/wallets/" + encodeURIComponent(id));
+    wallets.set(id, request);
+    request.catch(() => wallets.delete(id));
   }
   return wallets.get(id);
 }
 
-/** Shows a wallet's id, and its name as soon as it is known. */
-function person(id) {
-  const node = make("bdi", {title: id}, short(id));
-  if (/^[\w-]{43}$/.test(id)) wallet(id).then((known) => say(node, known.name), () => {});
+/** Shows the id of a wallet until its name is loaded. */
+function walletName(id) {
+  const node = make("bdi", {title: id}, shorten(id));
+  if (/^[\w-]{43}$/.test(id)) wallet(id).then((known) => setText(node, known.name), () => {});
   return node;
 }
 
-// ---- tokens: decoding and checking ----
+// ---- decoding and verifying tokens ----
 
 const encoder = new TextEncoder();
-const subtle = globalThis.crypto?.subtle;  // there on https and on localhost alone
+const subtle = globalThis.crypto?.subtle;  // undefined unless the page is from https or localhost
+const NOT_VERIFIED = "Nothing is verified here, because browsers allow that only on pages from " +
+  "https or localhost.";
 
 function unbase64url(text) {
   const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
   return Uint8Array.from(binary, (c) => c.charCodeAt(0));
 }
 
-const base64url = (bytes_) => btoa(String.fromCharCode(...bytes_))
+const base64url = (bytes) => btoa(String.fromCharCode(...bytes))
   .replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-const hex = (bytes_) => [...bytes_].map((b) => b.toString(16).padStart(2, "0")).join("");
-const sha256 = async (bytes_) => new Uint8Array(await subtle.digest("SHA-256", bytes_));
+const hex = (bytes) => [...bytes].map((b) => b.toString(16).padStart(2, "0")).join("");
+const sha256 = async (bytes) => new Uint8Array(await subtle.digest("SHA-256", bytes));
 
 function decode(token) {
   const [header, payload] = token.split(".").slice(0, 2)
@@ -143,7 +146,7 @@ function decode(token) {
 const looksLikeToken = (value) =>
   typeof value === "string" && /^eyJ[\w-]+\.[\w-]+\.[\w-]+$/.test(value);
 
-/** The tree of RFC 6962 over texts. */
+/** The Merkle tree hash of RFC 6962 over the texts. */
 async function listRoot(texts) {
   if (texts.length === 0) return sha256(new Uint8Array());
   if (texts.length === 1) return sha256(new Uint8Array([0, ...encoder.encode(texts[0])]));
@@ -154,43 +157,46 @@ async function listRoot(texts) {
   return sha256(new Uint8Array([1, ...left, ...right]));
 }
 
-// A check gives {ok, says, what}: ok is true, false, or undefined where nothing could be computed;
-// `what` is the value that it was about.
+// A check returns {ok, says, what}.  `ok` is undefined if it could not be done.  `says` is the
+// result, and `what` the hash or key that it is about.
 
 async function checkSignature(token) {
   const kid = String(decode(token).header.kid);
-  let known;
+  let signer;
   try {
-    known = await wallet(kid);
+    signer = await wallet(kid);
   } catch (error) {
     if (error.status !== 404) throw error;
-    return {says: "Signature: the ledger has no wallet now for key", what: kid};
+    return {says: "Signature not verified: no registered wallet has this key now:", what: kid};
   }
-  const {e, kty, n} = known.jwk;
+  const {e, kty, n} = signer.jwk;
   const thumbprint = base64url(await sha256(encoder.encode(JSON.stringify({e, kty, n}))));
-  if (thumbprint !== kid) return {ok: false, says: "Signature: the key shown is not", what: kid};
+  if (thumbprint !== kid)
+    return {ok: false, says: "Signature not verified: the node returned a wrong key for",
+      what: kid};
   const algorithm = {name: "RSASSA-PKCS1-v1_5", hash: "SHA-256"};
   const jwk = {e, kty, n, alg: "RS256"};
   const key = await subtle.importKey("jwk", jwk, algorithm, false, ["verify"]);
   const dot = token.lastIndexOf(".");
   const signature = unbase64url(token.slice(dot + 1));
-  const holds = decode(token).header.alg === "RS256" &&
+  const ok = decode(token).header.alg === "RS256" &&
     await subtle.verify(algorithm, key, signature, encoder.encode(token.slice(0, dot)));
-  const says = `Signature of ${known.name} ${holds ? "holds" : "does not hold"}, key`;
-  return {ok: holds, says, what: kid};
+  const says = `Signature of ${signer.name} is ${ok ? "valid" : "not valid"}. Key:`;
+  return {ok, says, what: kid};
 }
 
 async function checkId(token, claimed) {
   const id = hex(await sha256(encoder.encode(token)));
-  if (id === claimed) return {ok: true, says: "Id", what: id};
-  return {ok: false, says: `Id: the node says ${claimed}, but the text gives`, what: id};
+  if (id === claimed) return {ok: true, says: "Id is correct:", what: id};
+  return {ok: false, says: `Id is wrong: the node reports ${claimed}, but the token has`, what: id};
 }
 
 async function checkWork(token) {
   const {difficulty} = decode(token).payload;
   const hash = hex(await sha256(encoder.encode(token.slice(0, token.lastIndexOf(".")))));
   const ok = BigInt("0x" + hash) * BigInt(difficulty) < 1n << 256n;
-  const says = `Work ${ok ? "meets" : "does not meet"} difficulty ${figure(difficulty)}`;
+  const says =
+    `Proof of work ${ok ? "meets" : "does not meet"} difficulty ${formatNumber(difficulty)}. Hash:`;
   return {ok, says, what: hash};
 }
 
@@ -198,27 +204,26 @@ async function checkEntries(block) {
   const {entries} = decode(block.token).payload;
   const root = hex(await listRoot(block.entries.map((entry) => entry.token)));
   const ok = root === entries.root && block.entries.length === entries.count;
-  const says = `Entries are ${ok ? "" : "not "}those that the block names, root`;
+  const says = ok ? "Entries match the entries root:"
+    : "Entries do not match the entries root of the block. Their root is";
   return {ok, says, what: root};
 }
 
-/** A list of checks, each a line that is filled when its result is there. */
+/** Runs the checks, and shows a line for each that is filled when its result is known. */
 function checks(...run) {
-  if (!subtle) return make("p", {class: "note"}, "Not checked here: browsers lend their " +
-    "cryptography to pages from https and from localhost alone.");
+  if (!subtle) return make("p", {class: "note"}, NOT_VERIFIED);
   return make("ul", {class: "checks"}, ...run.map((check) => {
     const sign = make("span", {class: "sign", "aria-hidden": "true"}, "·");
-    const told = make("span", {class: "unseen"}, "Checking: ");
-    const why = make("span", {}, "…");
-    const about = make("code");
-    const line = make("li", {}, sign, make("span", {class: "why"}, told, why, " ", about));
-    const failed = (error) => ({says: `Could not be checked: ${error.message}`});
-    check().catch(failed).then(({ok, says, what}) => {
+    const says = make("span", {}, "Verifying");
+    const what = make("code");
+    const line = make("li", {}, sign, make("span", {class: "why"}, says, " ", what));
+    const failed = (error) => ({says: `Not verified: ${error.message}`});
+    check().catch(failed).then((result) => {
+      const {ok} = result;
       line.dataset.state = ok === undefined ? "open" : ok ? "yes" : "no";
-      say(sign, ok === undefined ? "?" : ok ? "✓" : "✗");
-      say(told, ok === undefined ? "" : ok ? "Computed here: " : "Wrong: ");
-      say(why, says);
-      say(about, what ?? "");
+      setText(sign, ok === undefined ? "?" : ok ? "✓" : "✗");
+      setText(says, result.says);
+      setText(what, result.what ?? "");
     });
     return line;
   }));
@@ -226,7 +231,7 @@ function checks(...run) {
 
 // ---- values ----
 
-/** JSON as nodes, indented; long strings are folded. */
+/** Shows a JSON value with indentation.  Long strings are collapsed. */
 function json(value, indent = "") {
   const out = document.createDocumentFragment();
   const inner = indent + "  ";
@@ -235,7 +240,7 @@ function json(value, indent = "") {
     const text = make("bdi", {class: "text"}, full);
     out.append(full.length <= LONG_TEXT ? text : make("details", {},
       make("summary", {}, make("bdi", {class: "text"}, full.slice(0, 60) + "…"),
-        ` ${figure(value.length)} characters`), text));
+        ` ${formatNumber(value.length)} characters`), text));
   } else if (value === null || typeof value !== "object") {
     out.append(make("span", {class: "number"}, String(value)));
   } else {
@@ -257,11 +262,11 @@ function json(value, indent = "") {
 
 const plain = (value) => typeof value === "string" ? value : JSON.stringify(value) ?? "";
 
-/** What a table's cell shows of a record's member. */
+/** A table cell for a member of a record. */
 function cell(name, value) {
   if (name === "votes" && Number.isInteger(value))
-    return make("td", {class: "figure"}, figure(value));
-  if (name === "owner" && typeof value === "string") return make("td", {}, person(value));
+    return make("td", {class: "figure"}, formatNumber(value));
+  if (name === "owner" && typeof value === "string") return make("td", {}, walletName(value));
   const node = make("td");
   if (name === "metadata" && value !== null && typeof value === "object")
     for (const [key, item] of Object.entries(value)) {
@@ -275,42 +280,49 @@ function cell(name, value) {
 
 // ---- the views ----
 
-const seen = {
-  status: null, network: null, state: null,
-  list: null, from: null,      // blocks, and the height of the first; null: the head's
-  block: null, chosen: null,   // what is shown, and what the address or the reader asked for
-  record: null,                // whose history is shown
+const page = {
+  status: null, network: null, state: null,  // responses of the node
+  list: null,                  // list of blocks
+  from: null,                  // height of the first block in the list; null: the last block
+  block: null, selected: null, // the block that is shown, and the height or id that was asked for
+  record: null,                // the record whose history is shown
 };
 
 function showTiles() {
-  const {status} = seen;
+  const {status} = page;
   const seeding = status.torrents.filter((torrent) => torrent.seeding).length;
-  const old = status.head_age < 1 ? "just now" : `${age(status.head_age)} old`;
+  const mined = status.head_age < 1 ? "mined just now" : `mined ${formatAge(status.head_age)} ago`;
   const rows = [
-    ["Height", [figure(status.height), old]],
-    ["Head", [status.head.slice(0, 8), `state ${status.state_root.slice(0, 8)}`, status.head]],
-    ["Peers", [figure(status.peers.length), `${status.greeted} greeted`]],
-    ["Pool", [figure(status.waiting), status.waiting === 1 ? "token waits" : "tokens wait"]],
-    ["Mining", [status.mining ? "On" : status.wallet ? "Ready" : "Off",
-      `difficulty ${figure(status.difficulty)}`]],
-    ["Torrents", [figure(status.torrents.length),
-      status.fetching ? "fetching blocks" : `${seeding} seeding`]],
-    ["Running", [age(Date.now() / 1000 - status.started), `version ${status.version}`]],
+    ["Last block", [formatNumber(status.height), mined]],
+    ["Block id", [status.head.slice(0, 8), `state root ${status.state_root.slice(0, 8)}`,
+      status.head]],
+    ["Pending", [formatNumber(status.pending),
+      status.pending === 1 ? "transaction" : "transactions"]],
+    ["Peers", [formatNumber(status.connected_nodes), "connected"]],
+    ["Mining", [status.mining ? "On" : status.may_mine ? "Idle" : "Off",
+      `difficulty ${formatNumber(status.difficulty)}`]],
+    ["Torrents", [formatNumber(status.torrents.length),
+      status.fetching ? "downloading blocks" : `${formatNumber(seeding)} seeding`]],
+    ["Uptime", [formatAge(Date.now() / 1000 - status.started), `version ${status.version}`]],
   ];
-  reconcile(at("tiles"), rows, ([name]) => name,
+  reconcile(byId("tiles"), rows, ([name]) => name,
     ([name]) => make("div", {}, make("dt", {}, name), make("dd"), make("dd", {class: "more"})),
     (node, [, [big, small, title]]) => {
-      say(node.children[1], big);
-      say(node.children[2], small);
+      setText(node.children[1], big);
+      setText(node.children[2], small);
       if (title) node.children[1].title = title;
     });
+  byId("advice").hidden = status.advice.length === 0;
+  reconcile(byId("advice"), status.advice, (text) => text, (text) => make("li", {}, text));
   const refusal = status.last_refusal;
-  at("refusal").hidden = !refusal;
-  if (refusal) say(at("refusal"),
-    `Last refusal: ${refusal.what}, ${refusal.message} (rule ${refusal.rule})`);
+  byId("refusal").hidden = !refusal;
+  if (refusal) setText(byId("refusal"), `Last refused: ${refusal.what}. ${refusal.message} ` +
+    `(rule ${refusal.rule} ${refusal.name})`);
 }
 
-/** A card with a table that is kept up to date; `rows` are {key, cells: () => nodes, text}. */
+/** Creates or updates a card with a table.  `rows` are {key, cells: () => elements, text}.  The
+    filter searches `text`, and a row is drawn again only if its `text` has changed.  The card shows
+    `none` if there are no rows. */
 function tableCard(parent, id, title, heads, rows, none) {
   let card = [...parent.children].find((node) => node.dataset.key === id);
   if (!card) {
@@ -335,8 +347,8 @@ function tableCard(parent, id, title, heads, rows, none) {
     const body = scroll.firstChild.tBodies[0];
     const first = !card.filled;
     const shown = fitting.slice(0, ROWS_MAX);
-    say(head.children[1], (shown.length < rows.length ? `${shown.length} of ` : "") +
-      figure(rows.length));
+    setText(head.children[1], (shown.length < rows.length ? `${shown.length} of ` : "") +
+      formatNumber(rows.length));
     card.filter.hidden = rows.length < FILTER_FROM && !wanted;
     empty.hidden = fitting.length > 0;
     scroll.hidden = fitting.length === 0;
@@ -354,37 +366,38 @@ function tableCard(parent, id, title, heads, rows, none) {
 
 const rowHead = (text) => make("th", {scope: "row"}, make("bdi", {}, text));
 
-/** The head of a record's row leads to its history. */
+/** The first cell of a record's row is a link to its history. */
 const recordHead = (collection, key, text) => make("th", {scope: "row"},
   make("a", {href: `#record/${collection}/${inPath(key)}`}, make("bdi", {}, text)));
 
-/** A key as part of an address.  The state spells bytes beyond ASCII so already. */
+/** A key as part of a path.  In `/v1/state`, bytes beyond ASCII are already percent-encoded. */
 function inPath(key) {
   return encodeURIComponent(key).replace(/%25([89A-F][0-9A-F])/g, "%$1");
 }
 
 function showState() {
-  const {state} = seen.state;
+  const {state} = page.state;
   for (const {name, title, columns} of REGISTRIES) {
     const heads = ["id", ...columns].map((name) => name[0].toUpperCase() + name.slice(1));
     const rows = Object.entries(state[name] ?? {}).map(([key, record]) => {
       const id = typeof record?.id === "string" ? record.id : key;
       return {key, text: key + " " + JSON.stringify(record),
-        cells: () => [recordHead(name, key, id), ...columns.map((column) => cell(column, record?.[column]))]};
+        cells: () => [recordHead(name, key, id),
+          ...columns.map((column) => cell(column, record?.[column]))]};
     });
-    tableCard(at("registry-cards"), name, title, heads, rows, "Nothing registered yet.");
+    tableCard(byId("registry-cards"), name, title, heads, rows, "No records yet.");
   }
   const others = Object.keys(state).filter((name) => !REGISTRIES.some((r) => r.name === name));
-  for (const card of [...at("collection-cards").children])
+  for (const card of [...byId("collection-cards").children])
     if (!others.includes(card.dataset.key)) card.remove();
-  at("no-collection").hidden = others.length > 0;
+  byId("no-collection").hidden = others.length > 0;
   for (const name of others) {
     const rows = Object.entries(state[name]).map(([key, record]) => {
       const text = JSON.stringify(record);
       return {key, text: key + " " + text,
         cells: () => [recordHead(name, key, key), make("td", {}, make("bdi", {}, text))]};
     });
-    tableCard(at("collection-cards"), name, name, ["Key", "Record"], rows, "No records yet.");
+    tableCard(byId("collection-cards"), name, name, ["Key", "Record"], rows, "No records yet.");
   }
   showVotes(Object.entries(state.proposals ?? {}));
 }
@@ -394,7 +407,7 @@ function showVotes(proposals) {
     ({key, record, votes: Number.isInteger(record?.votes) ? record.votes : 0}))
     .sort((a, b) => b.votes - a.votes).slice(0, ROWS_MAX);
   const most = Math.max(1, ...counted.map(({votes}) => votes));
-  reconcile(at("bars"), counted.length ? counted : [{key: "", none: true}], ({key}) => "p" + key,
+  reconcile(byId("bars"), counted.length ? counted : [{key: "", none: true}], ({key}) => "p" + key,
     ({none}) => none ? make("li", {class: "muted"}, "No proposal has a vote yet.")
       : make("li", {},
         make("div", {class: "line"}, make("span", {}, make("strong"), " ", make("span")),
@@ -403,21 +416,21 @@ function showVotes(proposals) {
     (node, {key, record, votes, none}) => {
       if (none) return;
       const [line, bar] = node.children;
-      say(line.firstChild.children[0], plain(record?.id ?? key));
-      say(line.firstChild.children[1], plain(record?.description ?? ""));
-      say(line.children[1], plural(votes, "vote"));
+      setText(line.firstChild.children[0], plain(record?.id ?? key));
+      setText(line.firstChild.children[1], plain(record?.description ?? ""));
+      setText(line.children[1], plural(votes, "vote"));
       bar.firstChild.style.width = `${100 * votes / most}%`;
     });
 }
 
 function showSwarm() {
-  const {status, network} = seen;
+  const {status, network} = page;
   const peers = status.peers.map((peer) => ({
     key: peer.node + peer.address + peer.outgoing, text: peer.address + " " + peer.node,
     cells: () => [rowHead(peer.address),
-      make("td", {}, make("code", {title: peer.node}, short(peer.node))),
-      make("td", {}, peer.outgoing ? "dialled" : "came in")]}));
-  tableCard(at("swarm-cards"), "peers", "Peers", ["Address", "Node", "Link"], peers,
+      make("td", {}, make("code", {title: peer.node}, shorten(peer.node))),
+      make("td", {}, peer.outgoing ? "outgoing" : "incoming")]}));
+  tableCard(byId("swarm-cards"), "peers", "Peers", ["Address", "Node", "Connection"], peers,
     "No peer is connected.");
   const number = (text) => make("td", {class: "figure"}, text);
   const torrents = status.torrents.map((torrent) => ({
@@ -425,43 +438,48 @@ function showSwarm() {
     cells: () => [make("th", {scope: "row", title: torrent.id}, make("bdi", {}, torrent.name),
       make("span", {class: "count"}, ` v${torrent.version}`)),
     number(torrent.total ? `${Math.floor(100 * torrent.done / torrent.total)} %` : "…"),
-    number(figure(torrent.peers)), number(bytes(torrent.downloaded)),
-    number(bytes(torrent.uploaded))]}));
-  tableCard(at("swarm-cards"), "torrents", "Torrents", ["File", "Here", "Peers", "Down", "Up"],
-    torrents, "No file is shared.");
+    number(formatNumber(torrent.peers)), number(formatBytes(torrent.downloaded)),
+    number(formatBytes(torrent.uploaded))]}));
+  tableCard(byId("swarm-cards"), "torrents", "Torrents",
+    ["File", "Complete", "Peers", "Received", "Sent"], torrents, "No torrents yet.");
   if (!network) return;
-  say(at("magnet"), network.magnet);
-  say(at("network"), network.name);
+  setText(byId("magnet"), network.magnet);
+  byId("magnet-note").hidden = !network.magnet_is_local;
+  setText(byId("network"), network.name);
 }
 
-/** What a block is about, in a few words. */
-function gist(block) {
-  const genesis = ["Founds the network", "Registers functions", "Registers wallets"];
+const entryCount = (count) => plural(count, "entry", "entries");
+
+/** What a block contains, in a few words. */
+function summary(block) {
+  const genesis = ["Creates the network", "Registers functions", "Registers wallets"];
   return genesis[block.height] ??
-    (block.events.join(", ") || plural(block.entries, "entry", "entries"));
+    (block.events.join(", ") || (block.entries ? entryCount(block.entries) : "Empty block"));
 }
 
 function listItem(block) {
-  const facts = block.entries ? [plural(block.entries, "entry", "entries")] : [];
-  if (block.failed) facts.push(`${figure(block.failed)} failed`);
+  const what = summary(block);
+  const count = entryCount(block.entries);
+  const facts = block.entries && what !== count ? [count] : [];
+  if (block.failed) facts.push(`${formatNumber(block.failed)} failed`);
   return make("li", {}, make("a", {href: `#block/${block.height}`},
     make("span", {class: "height"}, String(block.height)),
-    make("span", {class: "what"}, gist(block)),
+    make("span", {class: "what"}, what),
     make("span", {class: "age"}),
-    make("span", {class: "by"}, [...facts, "mined by "].join(" · "), person(block.miner))));
+    make("span", {class: "by"}, [...facts, "mined by "].join(" · "), walletName(block.miner))));
 }
 
 function showList() {
-  const {list} = seen;
+  const {list} = page;
   const now = Date.now() / 1000;
-  reconcile(at("block-list"), list.blocks, (block) => block.id, listItem, (node, block) => {
+  reconcile(byId("block-list"), list.blocks, (block) => block.id, listItem, (node, block) => {
     const link = node.firstChild;
-    say(link.children[2], age(now - block.iat));
-    if (seen.block?.id === block.id) link.setAttribute("aria-current", "true");
+    setText(link.children[2], formatAge(now - block.iat));
+    if (page.block?.id === block.id) link.setAttribute("aria-current", "true");
     else link.removeAttribute("aria-current");
   });
-  at("newer").disabled = seen.from === null;
-  at("older").disabled = !list.blocks.length || list.blocks.at(-1).height === 0;
+  byId("newer").disabled = page.from === null;
+  byId("older").disabled = !list.blocks.length || list.blocks.at(-1).height === 0;
 }
 
 // ---- one block ----
@@ -469,7 +487,7 @@ function showList() {
 function tokenView(token, ...run) {
   const copy = make("button", {type: "button"}, "Copy");
   copy.addEventListener("click", () => navigator.clipboard.writeText(token).then(
-    () => say(copy, "Copied"), () => say(copy, "Not allowed")));
+    () => setText(copy, "Copied"), () => setText(copy, "Copy failed")));
   const raw = make("div", {class: "raw", tabindex: "0", role: "region",
     "aria-label": "Raw token"});
   token.split(".").forEach((part, i) =>
@@ -484,7 +502,7 @@ function tokenView(token, ...run) {
     make("div", {class: "json", tabindex: "0", role: "region", "aria-label": name}, json(value))];
   const actions = Array.isArray(read.payload?.actions) ? read.payload.actions : [];
   const inner = actions.filter((action) => looksLikeToken(action?.token)).map((action) =>
-    make("div", {class: "inner"}, make("h4", {}, `The token inside ${plain(action.action)}`),
+    make("div", {class: "inner"}, make("h4", {}, `Token in ${plain(action.action)}`),
       tokenView(action.token)));
   return make("div", {}, checks(...run, () => checkSignature(token)),
     make("div", {class: "token"},
@@ -503,18 +521,18 @@ function receiptView(receipt) {
     events.length ? make("ul", {class: "note"}, ...events) : null, all);
 }
 
-/** Why a transaction failed: the node finds the statement in the function's source. */
+/** Why a transaction failed, and the line of the contract at which it stopped. */
 function failureView(id) {
   const note = make("p", {class: "note failure"}, "…");
-  get("/v1/transactions/" + id).then(({failure}) => {
+  fetchJson("/v1/transactions/" + id).then(({failure}) => {
     if (!failure) return note.remove();
     const place = [failure.version && `version ${failure.version}`,
       failure.line && `line ${failure.line}`].filter(Boolean).join(", ");
-    note.replaceChildren("Stopped in ", make("bdi", {}, plain(failure.function)),
+    note.replaceChildren("Failed in ", make("bdi", {}, plain(failure.function)),
       place ? ` ${place}: ` : ": ", make("bdi", {}, plain(failure.message)));
     if (failure.source)
       note.append(make("code", {class: "under"}, make("bdi", {}, plain(failure.source))));
-  }, (error) => say(note, `Where it stopped cannot be shown: ${error.message}`));
+  }, (error) => setText(note, `The reason cannot be loaded: ${error.message}`));
   return note;
 }
 
@@ -528,13 +546,13 @@ function entryView(entry, index, open) {
   let kid = "";
   try {
     kid = String(decode(entry.token).header.kid);
-  } catch { /* the view below says that it cannot be read */ }
+  } catch { /* tokenView shows the error */ }
   const body = make("div");
   const pill = make("span", {class: "pill", "data-state": receipt.status ? "no" : "yes"},
     STATUSES[receipt.status] ?? String(receipt.status));
   const details = make("details", {}, make("summary", {}, `${index + 1}. `,
-    make("bdi", {}, actions), " by ", person(kid), " ", pill,
-    make("span", {class: "count"}, ` gas ${figure(receipt.gas)}`)), body);
+    make("bdi", {}, actions), " by ", walletName(kid), " ", pill,
+    make("span", {class: "count"}, ` gas ${formatNumber(receipt.gas)}`)), body);
   const fill = () => {
     if (body.firstChild) return;
     body.append(tokenView(entry.token, () => checkId(entry.token, entry.id)),
@@ -562,9 +580,9 @@ function blockView(block) {
   grow();
   const parent = block.height > 0
     ? make("a", {href: `#block/${block.height - 1}`}, make("code", {}, String(payload.prev_hash)))
-    : "none: this block founds the network";
+    : "none, because this is the first block";
   return [
-    make("p", {class: "muted"}, `${clock(block.iat)}, mined by `, person(block.miner)),
+    make("p", {class: "muted"}, `${formatTime(block.iat)}, mined by `, walletName(block.miner)),
     make("dl", {class: "facts"},
       make("dt", {}, "Parent"), make("dd", {}, parent),
       make("dt", {}, "State root"), make("dd", {}, make("code", {}, block.state_root)),
@@ -572,150 +590,157 @@ function blockView(block) {
     make("h4", {class: "part"}, "Block token"),
     tokenView(block.token, () => checkId(block.token, block.id), () => checkWork(block.token),
       () => checkEntries(block)),
-    make("h4", {class: "part"}, plural(block.entries.length, "entry", "entries")),
+    make("h4", {class: "part"}, entryCount(block.entries.length)),
     entries, more,
   ];
 }
 
-/** Loads and shows the block that the address names; the head when it names none. */
-async function choose(which, arrive) {
-  const wanted = seen.chosen = String(which);
+/** Loads and shows the block with this height or id.  With `arrive`, also scrolls to it.  The value
+    "focus" also moves the focus there. */
+async function showBlock(which, arrive) {
+  const wanted = page.selected = String(which);
   try {
-    const block = await get("/v1/blocks/" + encodeURIComponent(wanted));
-    if (seen.chosen !== wanted) return;  // another was chosen meanwhile
-    seen.block = block;
-    say(at("block-title"), `Block ${block.height}`);
-    at("block-body").replaceChildren(...blockView(block));
-    if (seen.list) showList();
+    const block = await fetchJson("/v1/blocks/" + encodeURIComponent(wanted));
+    if (page.selected !== wanted) return;  // another one was selected meanwhile
+    page.block = block;
+    setText(byId("block-title"), `Block ${block.height}`);
+    byId("block-body").replaceChildren(...blockView(block));
+    if (page.list) showList();
     if (!arrive) return;
-    if (arrive === "focus") at("block").focus({preventScroll: true});
-    const {top} = at("block").getBoundingClientRect();
-    if (top < 0 || top > innerHeight / 2) at("block").scrollIntoView();
+    if (arrive === "focus") byId("block").focus({preventScroll: true});
+    const {top} = byId("block").getBoundingClientRect();
+    if (top < 0 || top > innerHeight / 2) byId("block").scrollIntoView();
   } catch (error) {
-    if (seen.chosen !== wanted) return;
-    if (!error.status) seen.chosen = null;  // no answer: the next turn of the loop tries again
-    seen.block = null;
-    say(at("block-title"), `Block ${wanted}`);
-    at("block-body").replaceChildren(
-      make("p", {class: "note"}, `It cannot be shown: ${error.message}`));
+    if (page.selected !== wanted) return;
+    if (!error.status) page.selected = null;  // no response: the update loop tries again
+    page.block = null;
+    setText(byId("block-title"), `Block ${wanted}`);
+    byId("block-body").replaceChildren(
+      make("p", {class: "note"}, `This block cannot be loaded: ${error.message}`));
   }
 }
 
-function named() {
+/** The height or id of a block in the address of the page, or null. */
+function blockInAddress() {
   const found = /^#block\/(\d{1,15}|[0-9a-f]{64})$/.exec(location.hash);
   return found ? found[1] : null;
 }
 
 // ---- one record ----
 
-/** The record that the address names: its collection, and its key as part of an address. */
-function namedRecord() {
+/** The record in the address of the page, or null.  `path` is its percent-encoded key. */
+function recordInAddress() {
   const found = /^#record\/([a-z][a-z0-9_]{0,63})\/([^/]+)$/.exec(location.hash);
   if (!found) return null;
   try {
     return {collection: found[1], path: found[2], key: decodeURIComponent(found[2])};
   } catch {
-    return null;  // no UTF-8, so no key
+    return null;  // not valid UTF-8
   }
 }
 
 function versionView({height, iat, value}) {
   return make("li", {}, make("p", {}, make("a", {href: `#block/${height}`}, `Block ${height}`),
-    make("span", {class: "muted"}, `, ${clock(iat)}${value === undefined ? ": deleted" : ""}`)),
+    make("span", {class: "muted"},
+      `, ${formatTime(iat)}${value === undefined ? ": deleted" : ""}`)),
   value === undefined ? null : make("div", {class: "json", tabindex: "0", role: "region",
-    "aria-label": `As block ${height} left it`}, json(value)));
+    "aria-label": `Version of block ${height}`}, json(value)));
 }
 
-/** What the state says of it; only when that changes is the history read again. */
-function textNow({collection, path}) {
+/** The current content of a record.  Its history is loaded again only if this changes. */
+function currentText({collection, path}) {
   const key = path.replace(/%[0-7][0-9A-F]/gi, decodeURIComponent);
-  return JSON.stringify(seen.state.state[collection]?.[key]);
+  return JSON.stringify(page.state.state[collection]?.[key]);
 }
 
-/** Shows what blocks left of the record, the newest first; as many as one answer holds, and a
-    button for the older ones. */
+/** Shows the versions of a record, newest first.  A button loads older ones.  If `arrive` is true,
+    also scrolls to them and moves the focus there. */
 async function showRecord(record, arrive) {
-  seen.record = record;
-  if (seen.state) record.text = textNow(record);
+  page.record = record;
+  if (page.state) record.text = currentText(record);
   const versions = make("ol", {class: "versions"});
   const more = make("button", {type: "button", hidden: true}, "Show older versions");
   let next;
   const load = async () => {
     const from = next === undefined ? "" : `?from=${next}`;
-    const page = await get(`/v1/history/${record.collection}/${record.path}${from}`);
-    versions.append(...page.versions.map(versionView));
-    next = page.next;
+    const found = await fetchJson(`/v1/history/${record.collection}/${record.path}${from}`);
+    versions.append(...found.versions.map(versionView));
+    next = found.next;
     more.hidden = next === undefined;
   };
-  const fails = (error) => make("p", {class: "note"}, `It cannot be shown: ${error.message}`);
-  more.addEventListener("click", () => load().catch((error) => more.replaceWith(fails(error))));
+  const failure = (error) => make("p", {class: "note"}, `The history cannot be loaded: ${error.message}`);
+  more.addEventListener("click", () => load().catch((error) => more.replaceWith(failure(error))));
   let body = [versions, more];
   try {
     await load();
-    if (!versions.firstChild) body.unshift(make("p", {class: "muted"}, "No block left a version."));
+    if (!versions.firstChild)
+      body.unshift(make("p", {class: "muted"}, "This record has no versions."));
   } catch (error) {
-    body = [fails(error)];
+    body = [failure(error)];
   }
-  if (seen.record !== record) return;  // another was chosen meanwhile
-  at("record-title").replaceChildren("History of ",
+  if (page.record !== record) return;  // another one was selected meanwhile
+  byId("record-title").replaceChildren("History of ",
     make("bdi", {}, `${record.collection}/${record.key}`));
-  at("record-body").replaceChildren(...body);
-  at("record").hidden = false;
+  byId("record-body").replaceChildren(...body);
+  byId("record").hidden = false;
   if (!arrive) return;
-  at("record").focus({preventScroll: true});
-  at("record").scrollIntoView();
+  byId("record").focus({preventScroll: true});
+  byId("record").scrollIntoView();
 }
 
-// ---- the loop ----
+// ---- the update loop ----
 
-function live(state, text) {
-  at("live").dataset.state = state;
-  say(at("live-text"), text);
+function showConnection(state, text) {
+  byId("live").dataset.state = state;
+  setText(byId("live-text"), text);
 }
 
 async function loadList() {
-  const {from} = seen;
-  const list = await poll(`/v1/blocks?${from === null ? "" : `from=${from}&`}count=${LIST_BLOCKS}`);
-  if (from === seen.from) seen.list = list;
+  const {from} = page;
+  const start = from === null ? "" : `from=${from}&`;
+  const list = await fetchUpdate(`/v1/blocks?${start}count=${LIST_BLOCKS}`);
+  if (from === page.from) page.list = list;
 }
 
-/** True when another block has taken the height that was chosen. */
+/** Whether a reorganisation has replaced the block that was selected by its height. */
 function replaced() {
-  const {block, chosen, list} = seen;
+  const {block, selected, list} = page;
   const now = list.blocks.find(({height}) => height === block?.height);
-  return now !== undefined && now.id !== block.id && chosen === String(now.height);
+  return now !== undefined && now.id !== block.id && selected === String(now.height);
 }
 
 async function refresh() {
-  const before = seen.status;
-  const status = await poll("/v1/status");
+  const before = page.status;
+  const status = await fetchUpdate("/v1/status");
   const moved = before?.head !== status.head;
-  if (!seen.network) seen.network = await poll("/v1/network");
-  const changed = moved || !seen.state || seen.state.head !== status.head;
+  if (!page.network) page.network = await fetchUpdate("/v1/network");
+  const changed = moved || !page.state || page.state.head !== status.head;
   if (changed) {
-    const [state] = await Promise.all([poll("/v1/state"), loadList()]);
-    seen.state = state;
+    const [state] = await Promise.all([fetchUpdate("/v1/state"), loadList()]);
+    page.state = state;
   }
-  seen.status = status;
+  page.status = status;
   showTiles();
   showSwarm();
   showList();
   if (changed) showState();
-  document.title = `${status.height} · ${seen.network.name} · jotchain`;
-  if (before && moved && seen.from === null && seen.list.blocks.length) {
-    // Blocks that only carry votes are no news to anybody who listens.
-    const told = seen.list.blocks.find((block) => block.height > before.height &&
+  document.title = `${status.height} · ${page.network.name} · jotchain`;
+  if (before && moved && page.from === null && page.list.blocks.length) {
+    // For screen readers.  Blocks that contain only votes are not announced.
+    const told = page.list.blocks.find((block) => block.height > before.height &&
       (block.events.length || block.failed));
-    if (told) say(at("news"), `Block ${told.height}: ${gist(told)}`);
+    if (told) setText(byId("news"), `Block ${told.height}: ${summary(told)}`);
   }
-  if (seen.chosen === null) await choose(named() ?? status.height, named() !== null && "scroll");
-  else if (replaced()) await choose(seen.chosen);
-  if (before === null && namedRecord()) await showRecord(namedRecord(), true);
-  else if (seen.record && textNow(seen.record) !== seen.record.text) await showRecord(seen.record);
+  if (page.selected === null)
+    await showBlock(blockInAddress() ?? status.height, blockInAddress() !== null && "scroll");
+  else if (replaced()) await showBlock(page.selected);
+  if (before === null && recordInAddress()) await showRecord(recordInAddress(), true);
+  else if (page.record && currentText(page.record) !== page.record.text)
+    await showRecord(page.record);
 }
 
 let timer = 0;
-let turn = 0;      // a turn that the tab's hiding ended must not plan the next one
+let turn = 0;      // number of the current run; a run that was stopped must not start another
 let failures = 0;
 
 async function loop() {
@@ -725,13 +750,13 @@ async function loop() {
   try {
     await refresh();
     failures = 0;
-    live("on", "live");
-    // A node that needs long to answer is asked less often.
+    showConnection("on", "live");
+    // Ask a slow node less often.
     pause = Math.min(POLL_MS_MAX, Math.max(POLL_MS, 4 * (performance.now() - begun)));
   } catch (error) {
     if (mine !== turn) return;
     failures += 1;
-    live("off", error.status ? `the node says: ${error.message}` : "the node does not answer");
+    showConnection("off", error.status ? error.message : "The node does not respond.");
     pause = Math.max(1000 * (error.seconds ?? 0),
       Math.min(POLL_MS_MAX, POLL_MS * 2 ** Math.min(failures, 4)));
   }
@@ -741,9 +766,9 @@ async function loop() {
 function stop() {
   turn += 1;
   clearTimeout(timer);
-  leaving.abort();
-  leaving = new AbortController();
-  live("wait", "paused");
+  updates.abort();
+  updates = new AbortController();
+  showConnection("wait", "paused");
 }
 
 document.addEventListener("visibilitychange", () => {
@@ -751,24 +776,23 @@ document.addEventListener("visibilitychange", () => {
   if (!document.hidden) loop();
 });
 window.addEventListener("hashchange", () => {
-  const which = named();
-  if (which !== null) choose(which, "focus");
-  const record = namedRecord();
+  const which = blockInAddress();
+  if (which !== null) showBlock(which, "focus");
+  const record = recordInAddress();
   if (record) showRecord(record, true);
 });
-at("newer").addEventListener("click", () => page(+LIST_BLOCKS));
-at("older").addEventListener("click", () => page(-LIST_BLOCKS));
+byId("newer").addEventListener("click", () => moveList(+LIST_BLOCKS));
+byId("older").addEventListener("click", () => moveList(-LIST_BLOCKS));
 
-async function page(step) {
-  if (!seen.status) return;
-  const top = seen.from ?? seen.status.height;
+async function moveList(step) {
+  if (!page.status) return;
+  const top = page.from ?? page.status.height;
   const next = top + step;
-  seen.from = next >= seen.status.height ? null : Math.max(next, 0);
+  page.from = next >= page.status.height ? null : Math.max(next, 0);
   await loadList().then(showList, () => {});
-  at("block-list").scrollTop = 0;
+  byId("block-list").scrollTop = 0;
 }
 
-say(at("crypto"), subtle ? "" : "This browser lends its cryptography to pages from https and " +
-  "from localhost alone, so they are shown unchecked.");
+if (!subtle) setText(byId("verified"), NOT_VERIFIED);
 if (!document.hidden) loop();
-else live("wait", "paused");
+else showConnection("wait", "paused");

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// jotchain-bench-difficulty: how the law of difficulty answers disturbances, from fixed seeds: the
-// same figures on every machine; with the name of an SVG it draws them.  docs/DIFFICULTY.md says
-// what they mean.
+// jotchain-bench-difficulty prints the figures of docs/DIFFICULTY.md, which explains them.  With
+// the name of an SVG file as argument, it draws the charts instead.  The seeds are fixed, so the
+// figures are the same on every machine.
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <cmath>
 #include <fstream>
 
-#include "bench/difficulty/picture.hpp"
+#include "bench/difficulty/chart.hpp"
 #include "bench/difficulty/study.hpp"
 
 namespace bench {
@@ -15,111 +16,156 @@ namespace bench {
 namespace {
 
 constexpr int kRuns = 501;
-constexpr double kAim = 0.15;  // of the target
+constexpr double kTolerance = 0.15;  // the aim: an interval within 15 % of the target
 
-double median(const std::vector<Course>& runs, const std::function<double(const Course&)>& figure) {
-    return quantile(runs, 0.5, figure);
+double median(const std::vector<Run>& runs, const std::function<double(const Run&)>& value) {
+    return quantile(runs, 0.5, value);
 }
 
-double due_at(const std::vector<Course>& runs, std::int64_t second) {
-    return median(runs, [&](const Course& course) {
-        return course.due.at(static_cast<std::size_t>(second / kStep));
+/// Returns the expected interval at this second as a multiple of the target.
+double interval_at(const std::vector<Run>& runs, std::int64_t second, double share = 0.5) {
+    return quantile(runs, share, [&](const Run& run) {
+        return run.intervals.at(static_cast<std::size_t>(second / kStep));
     });
 }
 
-/// Seconds over blocks, over the target, all runs together.
-double seen(const std::vector<Course>& runs, std::int64_t from, std::int64_t to,
-            std::int64_t interval) {
+std::string interval_range_at(const std::vector<Run>& runs, std::int64_t second) {
+    return fmt::format("{:.2f}-{:.2f}", interval_at(runs, second, 0.1),
+                       interval_at(runs, second, 0.9));
+}
+
+/// Returns the mean interval between the blocks of all runs, as a multiple of the target.
+double observed_interval(const std::vector<Run>& runs, std::int64_t from, std::int64_t to,
+                         std::int64_t target) {
     double blocks = 0;
-    for (const auto& course : runs)
-        for (const double at : course.found)
-            if (at >= static_cast<double>(from) && at < static_cast<double>(to)) ++blocks;
+    for (const auto& run : runs)
+        for (const double time : run.block_times)
+            if (time >= static_cast<double>(from) && time < static_cast<double>(to)) ++blocks;
     return static_cast<double>((to - from) * static_cast<std::int64_t>(runs.size())) / blocks /
-           static_cast<double>(interval);
+           static_cast<double>(target);
 }
 
-/// Seconds until the median comes within the aim for good; -1: not while watched.
-std::int64_t recovered(const std::vector<Course>& runs) {
-    std::int64_t since = 0;
+/// Returns the time after which the median interval stays within the tolerance.
+std::string recovery_time(const std::vector<Run>& runs) {
+    std::int64_t time = 0;
     for (std::int64_t at = 0; at <= kWatched; at += kStep)
-        if (std::abs(due_at(runs, at) - 1) > kAim) since = at + kStep;
-    return since > kWatched ? -1 : since;
+        if (std::abs(interval_at(runs, at) - 1) > kTolerance) time = at + kStep;
+    return time > kWatched ? "never" : fmt::format("{} s", time);
 }
 
-std::string within(std::int64_t seconds) {
-    return seconds < 0 ? "never" : fmt::format("{} s", seconds);
-}
-
-void disturbances(const ledger::Params& params) {
-    const auto life = params.half_life_seconds;
-    fmt::print("interval {} s, half-life {} s, gap_max {}; medians of {} runs; intervals in "
-               "multiples of the target\n",
-               params.interval_seconds, life, params.gap_max, kRuns);
-    fmt::print("{:<28}{:>8}{:>8}{:>14}{:>8}{:>13}{:>8}\n", "then steady mining", "at once",
-               "2 h.l.", "10 to 90 %", "seen", "within 15 %", "4 h");
+void print_disturbances(const ledger::Params& params) {
+    const auto half_life = params.half_life_seconds;
+    fmt::print("\nExpected intervals after a disturbance, as multiples of the target of {} s.  "
+               "Medians of {} runs.\nHalf-life {} s, gap_max {}.\n",
+               params.interval_seconds, kRuns, half_life, params.gap_max);
+    fmt::print("{:<28}{:>8}{:>8}{:>14}{:>10}{:>13}{:>8}\n", "disturbance", "at once", "10 min",
+               "10 to 90 %", "observed", "within 15 %", "4 h");
     for (const auto& scenario : scenarios()) {
-        const auto runs = courses(scenario, params, kRuns);
-        const double due = due_at(runs, 2 * life);
-        const auto spread = [&](double share) {
-            return quantile(runs, share, [&](const Course& course) {
-                return course.due.at(static_cast<std::size_t>(2 * life / kStep));
-            });
-        };
-        std::string note = std::abs(due - 1) <= kAim ? "" : "misses the aim";
-        if (median(runs, [&](const Course& course) { return course.lowest_at_last; }) > 0)
-            note += ", difficulty_min binds";
-        const double gain = median(runs, [](const Course& course) { return course.gain; });
-        if (gain != 1) note += fmt::format("  gains {:+.1f} %", 100 * (gain - 1));
-        fmt::print("{:<28}{:>8.2f}{:>8.2f}{:>14}{:>8.2f}{:>13}{:>8.2f}  {}\n", scenario.name,
-                   due_at(runs, 0), due, fmt::format("{:.2f}-{:.2f}", spread(0.1), spread(0.9)),
-                   seen(runs, 2 * life, 3 * life, params.interval_seconds), within(recovered(runs)),
-                   due_at(runs, kWatched), note);
+        const auto runs = run_all(scenario, params, kRuns);
+        const double interval = interval_at(runs, 2 * half_life);
+        std::string note = std::abs(interval - 1) <= kTolerance ? "" : "  aim missed";
+        if (median(runs, [](const Run& run) { return run.ends_at_minimum ? 1 : 0; }) > 0)
+            note += "  ends at difficulty_min";
+        const double advantage = median(runs, [](const Run& run) { return run.advantage; });
+        if (advantage != 1)
+            note += fmt::format("  {:+.1f} % blocks for the work", 100 * (advantage - 1));
+        fmt::print("{:<28}{:>8.2f}{:>8.2f}{:>14}{:>10.2f}{:>13}{:>8.2f}{}\n", scenario.name,
+                   interval_at(runs, 0), interval, interval_range_at(runs, 2 * half_life),
+                   observed_interval(runs, 2 * half_life, 3 * half_life, params.interval_seconds),
+                   recovery_time(runs), interval_at(runs, kWatched), note);
     }
 }
 
-/// What other parameters would change.
-void parameters() {
-    fmt::print("\n{:<20}{:>8}{:>8}{:>9}{:>9}{:>9}{:>9}{:>8}{:>8}{:>8} | {}\n", "half-life, gap_max",
-               "steady", "spread", "x10", "/10", "of half", "of 1/10", "stamps", "night", "10 min",
-               "30 s: level, on floor, s/block, final");
+/// Compares other values of `half_life_seconds` and `gap_max`.
+void print_parameters() {
+    fmt::print("\nOther parameters.  Medians of 101 runs.\n"
+               "interval, variation: under steady mining, as shares of the target\n"
+               "x10, /10: time until the interval is right again after a change of the hash rate\n"
+               "1/2, 1/10, times: advantage of an occasional miner, and of late times\n"
+               "empty, 10 min, 30 s: difficulty after empty blocks, or after a day with one "
+               "transaction every 10 min or 30 s\n"
+               "at min, block, final: in the case of 30 s, blocks at difficulty_min, seconds for a "
+               "block, and until final\n");
+    fmt::print("{:<12}{:>9}{:>10}{:>9}{:>9}{:>9}{:>9}{:>9}{:>7}{:>8}{:>6}{:>9}{:>7}{:>7}\n",
+               "parameters", "interval", "variation", "x10", "/10", "1/2", "1/10", "times", "empty",
+               "10 min", "30 s", "at min", "block", "final");
     for (const std::int64_t half_life : {300, 100})
         for (const std::int64_t gap_max : {12, 6, 4, 3, 2}) {
-            const auto params = founding_params(half_life, gap_max);
-            const auto run = [&](Which which) { return courses(scenario(which), params, 101); };
-            const auto gain = [&](Which which) {
-                return 100 *
-                       (median(run(which), [](const Course& course) { return course.gain; }) - 1);
+            const auto params = study_params(half_life, gap_max);
+            const auto run = [&](Disturbance id) { return run_all(scenario(id), params, 101); };
+            const auto advantage = [&](Disturbance id) {
+                return 100 * (median(run(id), [](const Run& one) { return one.advantage; }) - 1);
             };
-            const auto end = [](const Course& course) { return course.level.back(); };
-            const auto last = [](const Course& course) { return course.due.back(); };
-            const auto steady = run(Which::steady);
-            const auto day = run(Which::trickle);
-            fmt::print("{:<20}{:>8.2f}{:>7.1f}%{:>9}{:>9}{:>+8.1f}%{:>+8.1f}%{:>+7.1f}%{:>8.2f}"
-                       "{:>8.2f} | {:.2f} {:>5.1f} % {:>6.2f} {:>6.1f}\n",
+            const auto last_difficulty = [](const Run& one) { return one.difficulties.back(); };
+            const auto steady = run(Disturbance::none);
+            const auto busy = run(Disturbance::transaction_every_30_s);
+            // 80 % of a normal distribution lie within 2.563 standard deviations.
+            const double deviation =
+                (interval_at(steady, kWatched, 0.9) - interval_at(steady, kWatched, 0.1)) / 2.563;
+            fmt::print("{:<12}{:>9.2f}{:>9.1f}%{:>9}{:>9}{:>+8.1f}%{:>+8.1f}%{:>+8.1f}%{:>7.2f}"
+                       "{:>8.2f}{:>6.2f}{:>8.1f}%{:>7.2f}{:>7.1f}\n",
                        fmt::format("{} s, {}", half_life, gap_max),
-                       seen(steady, 0, kWatched, params.interval_seconds),
-                       // between the tenth and the ninetieth of a hundred lie 2.56 deviations
-                       100 * (quantile(steady, 0.9, last) - quantile(steady, 0.1, last)) / 2.563,
-                       within(recovered(run(Which::tenfold))), within(recovered(run(Which::tenth))),
-                       gain(Which::hopper), gain(Which::small_hopper), gain(Which::liars),
-                       median(run(Which::heartbeat), end), median(run(Which::seldom), end),
-                       median(day, end),
-                       100 * median(day, [](const Course& course) { return course.on_floor; }),
-                       median(day, [](const Course& course) { return course.busy; }),
-                       median(day, [](const Course& course) { return course.wait; }));
+                       observed_interval(steady, 0, kWatched, params.interval_seconds),
+                       100 * deviation, recovery_time(run(Disturbance::hash_rate_10_times)),
+                       recovery_time(run(Disturbance::hash_rate_tenth)),
+                       advantage(Disturbance::occasional_miner),
+                       advantage(Disturbance::small_occasional_miner),
+                       advantage(Disturbance::late_times),
+                       median(run(Disturbance::empty_blocks), last_difficulty),
+                       median(run(Disturbance::transaction_every_10_min), last_difficulty),
+                       median(busy, last_difficulty),
+                       100 * median(busy, [](const Run& one) { return one.share_at_minimum; }),
+                       median(busy, [](const Run& one) { return one.seconds_per_block; }),
+                       median(busy, [](const Run& one) { return one.seconds_to_final; }));
         }
 }
 
-/// The exponent has 16 bits after the point and is rounded down: long half-lives feel it.
-void long_half_lives() {
-    fmt::print("\n{:<20}{:>8}\n", "half-life", "steady");
+/// A new network starts with a difficulty at which one thread needs a second for a block.
+void print_new_networks() {
+    auto params = study_params(300, 12);
+    params.difficulty_min = kRate;
+    fmt::print(
+        "A new network: blocks in the first 10 s, then expected intervals as multiples of the "
+        "target.  Medians of {} runs.\n",
+        kRuns);
+    fmt::print("{:<20}{:>10}{:>8}{:>8}{:>8}{:>14}{:>8}\n", "mining threads", "blocks", "30 s",
+               "60 s", "120 s", "10 to 90 %", "300 s");
+    for (const std::int64_t threads : {1, 4, 10, 100}) {
+        std::vector<Run> runs;
+        for (int number = 1; number <= kRuns; ++number) {
+            sim::DifficultyModel chain{params, kRate, static_cast<std::uint64_t>(number)};
+            Run run;
+            for (std::int64_t at = 0; at <= 300; at += kStep) {
+                while (const auto block = chain.mine({{threads * kRate}}, at * sim::kSecond))
+                    run.block_times.push_back(static_cast<double>(block->at) / sim::kSecond);
+                run.intervals.push_back(
+                    static_cast<double>(chain.difficulty()) /
+                    static_cast<double>(threads * kRate * params.interval_seconds));
+            }
+            runs.push_back(std::move(run));
+        }
+        const auto blocks = median(runs, [](const Run& run) {
+            return static_cast<double>(
+                std::ranges::count_if(run.block_times, [](double time) { return time < 10; }));
+        });
+        fmt::print("{:<20}{:>10.0f}{:>8.2f}{:>8.2f}{:>8.2f}{:>14}{:>8.2f}\n", threads, blocks,
+                   interval_at(runs, 30), interval_at(runs, 60), interval_at(runs, 120),
+                   interval_range_at(runs, 120), interval_at(runs, 300));
+    }
+}
+
+/// The formula rounds down to 1/65536, which matters if the half-life is long.
+void print_long_half_lives() {
+    fmt::print("\nMean interval with a long half-life, as a multiple of the target.\n"
+               "{:<20}{:>8}\n",
+               "half-life", "interval");
     for (const std::int64_t half_life : {300, 3'000, 10'000, 20'000, 86'400, 172'800}) {
-        const auto params = founding_params(half_life, 12);
-        sim::Pace chain{params, kRate * params.interval_seconds, 1};
-        const auto settled = 10 * half_life * sim::kSecond;
+        const auto params = study_params(half_life, 12);
+        sim::DifficultyModel chain{params, kRate * params.interval_seconds, 1};
+        const auto begin = 10 * half_life * sim::kSecond;
         const auto end = 60 * half_life * sim::kSecond;
         double blocks = 0;
-        while (const auto block = chain.mine({{kRate}}, end)) blocks += block->at > settled ? 1 : 0;
+        while (const auto block = chain.mine({{kRate}}, end)) blocks += block->at > begin ? 1 : 0;
         fmt::print("{:<20}{:>8.3f}\n", fmt::format("{} s", half_life),
                    static_cast<double>(50 * half_life) / blocks /
                        static_cast<double>(params.interval_seconds));
@@ -133,10 +179,11 @@ void long_half_lives() {
 int main(int argc, char** argv) {
     if (argc == 2) {
         std::ofstream out{argv[1], std::ios::binary};
-        out << bench::picture();
+        out << bench::draw_charts();
         return out.flush() ? 0 : 1;
     }
-    bench::disturbances(bench::founding_params(300, 12));
-    bench::parameters();
-    bench::long_half_lives();
+    bench::print_new_networks();
+    bench::print_disturbances(bench::study_params(300, 12));
+    bench::print_parameters();
+    bench::print_long_half_lives();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/functions.hpp"
 
+#include "api/documents.hpp"
 #include "lang/compiler.hpp"
 
 namespace api {
@@ -8,14 +9,6 @@ namespace api {
 using base::Json;
 
 namespace {
-
-std::optional<Json> payload_of(std::string_view token) {
-    const auto jws = jose::parse_jws(token);
-    if (!jws) return std::nullopt;
-    auto payload = base::parse_json(jws->payload);
-    if (!payload) return std::nullopt;
-    return std::move(*payload);
-}
 
 std::optional<Json> record(const ledger::State& state, const std::string& key) {
     const auto text = state.get({"functions", key});
@@ -25,9 +18,20 @@ std::optional<Json> record(const ledger::State& state, const std::string& key) {
     return std::move(*json);
 }
 
-/// The token with this id, of the actions of a block.
-std::optional<std::string> token_in(const ledger::Link& link, const std::string& id) {
-    for (const auto& entry : link.block.entries) {
+/// The message of the contract, or why its program was stopped.
+std::string failure_message(const ledger::Receipt& receipt) {
+    switch (receipt.status) {
+        case contract::Status::applied: break;
+        case contract::Status::refused: return receipt.message;
+        case contract::Status::out_of_gas: return "out of gas";
+        case contract::Status::trapped: return "the program trapped: " + receipt.trap;
+    }
+    return {};
+}
+
+/// The token with this id, from the actions in a block.
+std::optional<std::string> token_in(const chain::ValidBlock& block, const std::string& id) {
+    for (const auto& entry : block.content.entries) {
         const auto payload = payload_of(entry);
         const Json* actions = payload ? payload->find("actions") : nullptr;
         if (actions == nullptr) continue;  // a vote
@@ -41,19 +45,14 @@ std::optional<std::string> token_in(const ledger::Link& link, const std::string&
     return std::nullopt;
 }
 
-std::string words_of(const ledger::Receipt& receipt) {
-    switch (receipt.status) {
-        case contract::Status::applied: break;
-        case contract::Status::refused: return receipt.message;
-        case contract::Status::out_of_gas: return "out of gas";
-        case contract::Status::trapped: return "its program trapped: " + receipt.trap;
-    }
-    return {};
-}
-
 }  // namespace
 
-std::optional<Json> function_document(const ledger::Link& tip, std::string_view name,
+std::string failure_reason(const ledger::Receipt& receipt) {
+    if (receipt.status != contract::Status::refused) return failure_message(receipt);
+    return "refused by the contract" + (receipt.message.empty() ? "" : ": " + receipt.message);
+}
+
+std::optional<Json> function_document(const chain::ValidBlock& tip, std::string_view name,
                                       std::int64_t version) {
     if (version == 0) {
         const auto current = record(tip.state, std::string{name});
@@ -63,9 +62,9 @@ std::optional<Json> function_document(const ledger::Link& tip, std::string_view 
     }
     auto document = record(tip.state, std::string{name} + '@' + std::to_string(version));
     if (!document) return std::nullopt;
-    const auto* link = tip.ancestor({*document->find("height")->integer()});
+    const auto* block = tip.ancestor({*document->find("height")->integer()});
     const auto token =
-        link == nullptr ? std::nullopt : token_in(*link, *document->find("token")->string());
+        block == nullptr ? std::nullopt : token_in(*block, *document->find("token")->string());
     if (!token) return std::nullopt;
     document->set("id", *document->find("token"));
     document->set("token", *token);
@@ -74,7 +73,7 @@ std::optional<Json> function_document(const ledger::Link& tip, std::string_view 
     return document;
 }
 
-std::optional<Json> failure_document(const ledger::Link& before, std::string_view token,
+std::optional<Json> failure_document(const chain::ValidBlock& before, std::string_view token,
                                      const ledger::Receipt& receipt) {
     if (receipt.status == contract::Status::applied) return std::nullopt;
     const auto tx = payload_of(token);
@@ -84,11 +83,11 @@ std::optional<Json> failure_document(const ledger::Link& before, std::string_vie
     if (actions == nullptr || index >= actions->size()) return std::nullopt;
     const auto& name = *(*actions)[index].find("action")->string();
     auto failure = Json::object(
-        {{"action", receipt.action}, {"function", name}, {"message", words_of(receipt)}});
+        {{"action", receipt.action}, {"function", name}, {"message", failure_message(receipt)}});
     const auto function = function_document(before, name, 0);
     if (!function) return failure;
     failure.set("version", *function->find("version"));
-    const int line = lang::source_line(*function, receipt.pc);
+    const int line = lang::line_at(lang::source_lines(*function), receipt.pc);
     if (line == 0) return failure;
     const auto text = lang::line_of(*function->find("source")->string(), line);
     failure.set("line", line);

@@ -5,23 +5,27 @@
 #include <string_view>
 
 #include "base/json.hpp"
-#include "ledger/chain.hpp"
-#include "ledger/rules.hpp"
+#include "chain/chain.hpp"
+#include "ledger/apply.hpp"
 
 namespace api {
 
-/// The record of a function as a chain's tip knows it, with the `function+jwt` that registered it;
-/// `version` 0: the one in force.
-std::optional<base::Json> function_document(const ledger::Link& tip, std::string_view name,
+/// The record of a function in the tip's state, with the token that registered it.  `version` 0
+/// means the current version.  Returns nullopt if there is none.
+std::optional<base::Json> function_document(const chain::ValidBlock& tip, std::string_view name,
                                             std::int64_t version);
 
-/// Which action of a transaction failed on top of `before`, and where: {"action": index,
-/// "function", "version", "message", and, when the source is in the function's token and compiles
-/// to its image, "line" and "source"}.  Nothing when none failed.
-std::optional<base::Json> failure_document(const ledger::Link& before, std::string_view token,
+/// Explains why a transaction failed in a block after `before`: `action` (its index), `function`,
+/// `version` and `message`.  If the function's token contains a source that compiles to its image,
+/// `line` and `source` show where the program stopped.  Returns nullopt if no action failed.
+std::optional<base::Json> failure_document(const chain::ValidBlock& before, std::string_view token,
                                            const ledger::Receipt& receipt);
 
-/// `lend_book version 2, line 24`
+/// Why a transaction failed: for example "refused by the contract: there is no such book", or
+/// "out of gas".  Requires: it did fail.
+std::string failure_reason(const ledger::Receipt& receipt);
+
+/// Where a transaction failed, from its `failure_document`: `lend_book version 2, line 24`.
 std::string place_of(const base::Json& failure);
 
 }  // namespace api

@@ -7,8 +7,8 @@ namespace api {
 
 namespace {
 
-/// The first four groups of a full IPv6 address; an address with `::` in them is its own key, which
-/// splits no subscriber, for those groups are then mostly zero.
+/// The first four groups of an IPv6 address, or the whole IPv4 address.  If `::` stands for some of
+/// the four groups, the key is the text before it.
 std::string key_of(const std::string& client) {
     std::size_t end = 0;
     for (int groups = 0; groups < 4; ++groups) {
@@ -22,12 +22,12 @@ std::string key_of(const std::string& client) {
 
 }  // namespace
 
-std::optional<std::int64_t> Limits::hold(const Request& request, std::int64_t now_ms) {
+std::optional<std::int64_t> Limits::charge(const Request& request, std::int64_t now_ms) {
     if (per_second_ == 0) return std::nullopt;
     const auto key = key_of(request.client);
     auto at = buckets_.find(key);
     if (at == buckets_.end()) {
-        if (buckets_.size() >= kAddressesMax) make_room(now_ms);
+        if (buckets_.size() >= kAddressesMax) remove_full_buckets(now_ms);
         const auto burst = std::max(per_second_ * kRateBurstSeconds, kCommandCost);
         at = buckets_.emplace(key, base::Bucket{per_second_, burst, now_ms}).first;
     }
@@ -36,15 +36,18 @@ std::optional<std::int64_t> Limits::hold(const Request& request, std::int64_t no
     return std::max<std::int64_t>((at->second.wait_ms(cost, now_ms) + 999) / 1'000, 1);
 }
 
-/// Whoever has a full bucket is forgotten without loss.  When nobody has, all start anew: to spend
-/// four thousand addresses at once is no longer a matter of addresses.
-void Limits::make_room(std::int64_t now_ms) {
+/// A new bucket is full, so removing a full one changes nothing.  If none is full, an attacker uses
+/// thousands of addresses, and limits per address cannot stop that.  Then all buckets are removed,
+/// so that the memory stays bounded.
+void Limits::remove_full_buckets(std::int64_t now_ms) {
     std::erase_if(buckets_, [now_ms](const auto& entry) { return entry.second.full(now_ms); });
     if (buckets_.size() >= kAddressesMax) buckets_.clear();
 }
 
-Response too_many(std::int64_t seconds) {
-    auto response = problem(429, "Too Many Requests", "this address asks more than its share");
+Response too_many_requests(std::int64_t seconds) {
+    auto response =
+        problem(429, "Too Many Requests",
+                "This address has sent too many requests. Wait " + std::to_string(seconds) + " s.");
     response.headers.emplace_back("Retry-After", std::to_string(seconds));
     return response;
 }

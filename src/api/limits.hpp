@@ -10,32 +10,33 @@
 
 namespace api {
 
-inline constexpr std::int64_t kRatePerSecond = 200;  // units, of one address
+inline constexpr std::int64_t kRatePerSecond = 200;  // units for each client address
 inline constexpr std::int64_t kRateBurstSeconds = 5;
 inline constexpr std::int64_t kReadCost = 1;
-inline constexpr std::int64_t kCommandCost = 4;  // a signature to check, a dry run
+inline constexpr std::int64_t kCommandCost = 4;  // verifies a signature and runs a contract
 inline constexpr std::size_t kAddressesMax = 4'096;
 
-/// How much one address may ask of the API: a token bucket each.  A value; whoever shares it
-/// between threads locks it.
+/// Limits how many requests a client address can send: each address has a token bucket.  Not
+/// thread-safe.
 class Limits {
   public:
-    /// 0: no limit.
+    /// `per_second` is the number of units that each address gets; 0 means no limit.
     explicit Limits(std::int64_t per_second = kRatePerSecond) : per_second_{per_second} {}
 
-    /// Nothing when the request may pass, else in how many seconds it may (at least 1).
-    /// Addresses of IPv6 count by their first 64 bits, for one subscriber has all the others.
-    std::optional<std::int64_t> hold(const Request& request, std::int64_t now_ms);
+    /// Charges the client for a request.  If its budget is used up, returns the number of seconds
+    /// (at least 1) after which it can try again, otherwise nullopt.  All IPv6 addresses with the
+    /// same first 64 bits share a bucket, because one subscriber usually has them all.
+    std::optional<std::int64_t> charge(const Request& request, std::int64_t now_ms);
     [[nodiscard]] std::size_t addresses() const { return buckets_.size(); }
 
   private:
-    void make_room(std::int64_t now_ms);
+    void remove_full_buckets(std::int64_t now_ms);
 
     std::int64_t per_second_;
     std::map<std::string, base::Bucket> buckets_;
 };
 
 /// 429 (RFC 6585) with Retry-After.
-Response too_many(std::int64_t seconds);
+Response too_many_requests(std::int64_t seconds);
 
 }  // namespace api

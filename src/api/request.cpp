@@ -17,12 +17,20 @@ bool unreserved(char c) {
            std::string_view{"-._~"}.contains(c);
 }
 
+/// JSON must be valid UTF-8, but a client can send any bytes, for example in `Host`.
+std::string valid_utf8(std::string text) {
+    if (!base::is_utf8(text))
+        std::ranges::replace_if(
+            text, [](char c) { return static_cast<signed char>(c) < 0; }, '?');
+    return text;
+}
+
 }  // namespace
 
 Response problem(int status, std::string title, std::string detail) {
     auto document = base::Json::object(
         {{"status", status}, {"title", std::move(title)}, {"type", "about:blank"}});
-    if (!detail.empty()) document.set("detail", std::move(detail));
+    if (!detail.empty()) document.set("detail", valid_utf8(std::move(detail)));
     return {status, "application/problem+json", base::write_json(document) + '\n', {}};
 }
 
@@ -71,7 +79,8 @@ base::Result<std::vector<std::string>> split_path(std::string_view path) {
     return segments;
 }
 
-std::optional<std::string> query_value(std::string_view query, std::string_view name) {
+base::Result<std::vector<std::string>> query_values(std::string_view query, std::string_view name) {
+    std::vector<std::string> values;
     while (!query.empty()) {
         const auto end = std::min(query.find('&'), query.size());
         const auto pair = query.substr(0, end);
@@ -79,28 +88,16 @@ std::optional<std::string> query_value(std::string_view query, std::string_view 
         if (pair.size() <= name.size() || !pair.starts_with(name) || pair[name.size()] != '=')
             continue;
         auto value = percent_decode(pair.substr(name.size() + 1));
-        if (!value) return std::nullopt;
-        return std::move(*value);
+        if (!value) return value.fault();
+        values.push_back(std::move(*value));
     }
-    return std::nullopt;
+    return values;
 }
 
-bool is_host(std::string_view host) {
-    return std::ranges::all_of(
-        host, [](char c) { return unreserved(c) || std::string_view{":[]%"}.contains(c); });
-}
-
-void set_target(Request& request, std::string_view target) {
-    constexpr std::string_view kScheme = "http://";
-    if (target.starts_with(kScheme)) {
-        target.remove_prefix(kScheme.size());
-        const auto end = std::min(target.find_first_of("/?"), target.size());
-        if (is_host(target.substr(0, end))) request.host = target.substr(0, end);
-        target.remove_prefix(end);
-    }
-    const auto mark = std::min(target.find('?'), target.size());
-    request.path = mark == 0 ? "/" : target.substr(0, mark);
-    request.query = target.substr(std::min(mark + 1, target.size()));
+std::optional<std::string> query_value(std::string_view query, std::string_view name) {
+    auto values = query_values(query, name);
+    if (!values || values->empty()) return std::nullopt;
+    return std::move(values->front());
 }
 
 }  // namespace api

@@ -11,16 +11,21 @@
 
 namespace api {
 
-/// An HTTP request as plain values.
+/// An HTTP request, independent of the server that received it.  A header that the client did not
+/// send is empty.
 struct Request {
     std::string method;  // "GET"
     std::string path;    // percent-encoded as sent, without the query
     std::string query;   // after the '?', percent-encoded
     std::string body;
-    std::string client;              // the peer's numeric address, without port
-    std::string host;                // the Host header: the address at which the request arrived
-    bool loopback = false;           // the client is on this machine
-    std::string if_none_match = {};  // that header, as sent
+    std::string client;              // IP address of the client
+    std::string host;                // header Host: the address or name that the client used
+    bool loopback = false;           // the client runs on this machine
+    std::string if_none_match = {};  // header If-None-Match
+    std::string content_type = {};   // header Content-Type
+    std::string origin = {};         // header Origin
+    std::string fetch_site = {};     // header Sec-Fetch-Site, which only browsers send
+    std::string fetch_mode = {};     // header Sec-Fetch-Mode
 };
 
 struct Response {
@@ -30,27 +35,26 @@ struct Response {
     std::vector<std::pair<std::string, std::string>> headers;
 };
 
-/// RFC 9457 problem document.  `detail` never holds a secret, a path or another's data.
+/// An error as a problem document (RFC 9457).  `detail` must not contain secrets, paths of this
+/// machine or data of other clients.
 Response problem(int status, std::string title, std::string detail = {});
 
-/// Strict percent-decoding; `bad_hex` for a broken escape.
+/// Fails with `bad_hex` unless each '%' is followed by two hex digits.
 base::Result<std::string> percent_decode(std::string_view text);
-/// Everything but letters, digits and -._~ escaped: one segment of a path, or a query's value.
+/// Escapes all bytes except letters, digits and -._~, so that the result can be a segment of a path
+/// or a value in a query.
 std::string percent_encode(std::string_view text);
-/// The decoded segments; `bad_hex` for a broken escape, no leading slash or more than 8 segments.
+/// The decoded segments of a path.  Fails with `bad_hex` if an escape is invalid, the path does not
+/// begin with a slash, or it has more than 8 segments.
 base::Result<std::vector<std::string>> split_path(std::string_view path);
-/// The decoded value of a query's parameter, the first of that name.
+/// The decoded values of all parameters with this name.  Fails with `bad_hex` if an escape in them
+/// is invalid.
+base::Result<std::vector<std::string>> query_values(std::string_view query, std::string_view name);
+/// The decoded value of the first parameter with this name.
 std::optional<std::string> query_value(std::string_view query, std::string_view name);
 
-/// Only what names, numeric addresses and ports are made of (the empty host too): a host comes back
-/// in what we answer.
-bool is_host(std::string_view host);
-/// Fills path and query from a request line's target; for `http://host/path`, as proxies ask, the
-/// host too (RFC 9112, section 3.2.2).
-void set_target(Request& request, std::string_view target);
-
 inline constexpr std::size_t kHttpHeaderBytesMax = 16 * 1024;
-inline constexpr std::size_t kHttpBodyBytesMax = 128 * 1024;  // the largest body is one token
+inline constexpr std::size_t kHttpBodyBytesMax = 128 * 1024;
 inline constexpr std::size_t kHttpConnectionsMax = 256;
 inline constexpr std::size_t kHttpConnectionsPerAddressMax = 128;
 

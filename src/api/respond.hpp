@@ -1,33 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <string>
-#include <variant>
-
-#include "api/request.hpp"
-#include "api/vitals.hpp"
+#include "api/endpoints.hpp"
 #include "engine/event.hpp"
-#include "engine/view.hpp"
 
 namespace api {
 
-/// What a request asks of the engine; the answer comes later, through `present`.
-struct SubmitToken {
-    std::string token;
-};
-struct ExportBlocks {
-    base::Height from;
-    base::Height to;
-};
-using Command = std::variant<SubmitToken, ExportBlocks>;
+/// Calls the handler of the endpoint that the request names.  Returns 403, 404, 405 or 415 if the
+/// table of endpoints does not allow the request.
+Outcome respond(const Request& request, const engine::View& view, const NodeInfo& info);
 
-/// Everything that is a picture is answered here, from immutable values.
-std::variant<Response, Command> respond(const Request& request, const engine::View& view,
-                                        const Vitals& vitals);
+/// Whether the response depends only on the request and the tip.  Clients that send the same
+/// request can then share one response until the tip changes.
+bool depends_only_on_state(const Request& request);
 
-/// The engine's answer to a command.
-Response present(const engine::Answer& answer);
+/// The response to a command, from the engine's answer.
+Response to_response(const engine::Answer& answer);
 
-/// 400 for a rule that the request broke, 409 for a replay, 413, 503 for a full pool …
+/// The error response for a broken rule, with the HTTP status of that rule.
 Response refused(const base::Refusal& why);
 
 }  // namespace api

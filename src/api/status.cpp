@@ -2,9 +2,20 @@
 #include "api/status.hpp"
 
 #include <algorithm>
+#include <optional>
+#include <ranges>
+#include <set>
+#include <string_view>
+#include <utility>
 
-#include "api/present.hpp"
-#include "ledger/genesis.hpp"
+#include "api/documents.hpp"
+#include "api/lost.hpp"
+#include "chain/finality.hpp"
+#include "chain/genesis.hpp"
+#include "engine/clock_check.hpp"
+#include "ledger/approvals.hpp"
+#include "ledger/members.hpp"
+#include "ledger/witnesses.hpp"
 
 namespace api {
 
@@ -13,9 +24,10 @@ using base::Json;
 
 namespace {
 
-constexpr std::int64_t kDiskLow = 256 << 20;    // bytes
-constexpr std::int64_t kWaitsLong = 300;        // seconds without a block while something waits
-constexpr std::int64_t kRefusedRecently = 120;  // seconds
+constexpr std::int64_t kDiskFreeMin = 256 << 20;  // bytes
+constexpr std::int64_t kPendingSecondsMax = 300;  // without a new block
+constexpr std::int64_t kRecentSeconds = 120;      // since the last refusal
+constexpr std::int64_t kCheckpointsMax = 3;       // above the last final block
 
 Json file_document(const wire::FileOffer& file) {
     return Json::object({{"first", file.first.value},
@@ -24,7 +36,7 @@ Json file_document(const wire::FileOffer& file) {
                          {"name", file.name}});
 }
 
-Json torrent_document(const TorrentVitals& torrent) {
+Json torrent_document(const TorrentInfo& torrent) {
     return Json::object({{"done", torrent.done},
                          {"down", torrent.down},
                          {"downloaded", torrent.downloaded},
@@ -38,142 +50,320 @@ Json torrent_document(const TorrentVitals& torrent) {
                          {"version", torrent.version}});
 }
 
-/// By how many seconds this machine's clock is at least behind the newest block, accepted or not;
-/// 0: not visibly.  A miner stamps ahead of its clock when blocks come faster than seconds.
-std::int64_t clock_lag(const engine::View& view) {
-    const auto ahead = view.tip->header().iat.seconds - view.now.seconds;
-    const bool telling = ahead > view.tip->params().future_seconds_max / 2;
-    return std::max(telling ? ahead : 0, view.clock_behind);
+/// Whether a block was refused recently because its time is in the future.  Then the clock of this
+/// machine may be behind.
+bool refused_future_block(const engine::View& view) {
+    return view.last_refusal && view.last_refusal->why.fault == Fault::time_in_future &&
+           view.now.seconds - view.last_refusal->when.seconds < kRecentSeconds;
 }
 
-bool refused_as_future(const engine::View& view) {
-    return !view.last_refusal.empty() &&
-           view.last_refusal.front().why.fault == Fault::time_in_future &&
-           view.now.seconds - view.last_refusal.front().when.seconds < kRefusedRecently;
-}
-
-std::string words(const engine::View& view) {
+std::string witness_state(const engine::View& view) {
     switch (view.witness) {
-        case engine::Witness::none: break;
-        case engine::Witness::no_seat: return "no seat";
-        case engine::Witness::votes: return "votes";
-        case engine::Witness::forgot:
-            return "silent until a block younger than this start is final: votes.json was lost";
-        case engine::Witness::waits_for_height:
-            return "silent up to block " + std::to_string(view.silent_until.value) +
-                   ", for which it voted on another chain";
+        case engine::WitnessStatus::none: return "none";
+        case engine::WitnessStatus::not_active: return "not in the list of witnesses";
+        case engine::WitnessStatus::votes: return "votes";
+        case engine::WitnessStatus::no_vote_history:
+            return "does not vote until a block mined after this start is final, because "
+                   "votes.json was missing";
+        case engine::WitnessStatus::waits_for_height:
+            return "does not vote until its chain is higher than block " +
+                   std::to_string(view.last_voted_height.value) +
+                   ", because it has voted for another block of that height";
     }
-    return "none";
+    std::unreachable();
+}
+
+/// Returns the wallet to which a key belongs or belonged.
+std::optional<ledger::Wallet> find_owner(const ledger::State& state, const base::KeyId& key) {
+    const auto record = state.get({"keys", base::text(key)});
+    if (!record) return std::nullopt;
+    const auto json = base::parse_json(*record);
+    return ledger::find_wallet(
+        state, *base::id_from_text<base::WalletId>(*json->find("wallet")->string()));
+}
+
+/// Why the wallet of this node cannot mine, and what to do about it.  Empty if it can, or if it
+/// only has to wait because of `miner_spacing`.  A node that runs with --vote for a witness needs
+/// no miner's wallet.
+std::string miner_advice(const engine::View& view, const NodeInfo& info) {
+    if (info.wallet.empty() || view.may_mine) return {};
+    const auto key = base::id_from_text<base::KeyId>(info.wallet);
+    const auto wallet = key ? find_owner(view.tip->state, *key) : std::nullopt;
+    if (!wallet)
+        return "This node cannot mine: its wallet is not registered, and an admin must admit it. "
+               "Write the output of `jotchain wallet token --network " +
+               view.genesis->id().hex() +
+               "` to a file. The admin runs `jotchain admit FILE --role miner` with it.";
+    if (wallet->revoked)
+        return "This node cannot mine: its wallet was revoked in block " +
+               std::to_string(*wallet->revoked) + ". Restart the node without --mine.";
+    if (wallet->key.id() != *key)
+        return "This node cannot mine: its wallet " + wallet->name +
+               " has replaced the key that the node uses. Stop the node and move the new key to "
+               "wallet.jwe in its data directory. If the old key still votes, which `jotchain "
+               "wallet list` shows, first move wallet.jwe to previous.jwe and votes.json to "
+               "previous_votes.json. Then start the node again.";
+    if (wallet->has_role("miner") || wallet->has_role("witness")) return {};
+    std::string roles;
+    for (const auto& role : wallet->roles) roles += role + ',';
+    return "This node cannot mine: its wallet does not have the role miner. An admin can run "
+           "`jotchain roles " +
+           base::text(wallet->id) + ' ' + roles + "miner`.";
+}
+
+std::string peer_advice(const engine::View& view, const NodeInfo& info) {
+    if (view.ready_peers > 0 || info.alone) return {};
+    std::string text = "No peer is connected. Make sure that other nodes can reach TCP port " +
+                       std::to_string(info.swarm_port) +
+                       " of this machine, or restart this node with --peer HOST:PORT and the "
+                       "address of another node.";
+    if (view.may_mine && !view.is_only_miner)
+        text += " To mine without peers, start it with --alone.";
+    return text;
+}
+
+std::string sync_advice(const engine::View& view) {
+    const auto height = view.tip->height();
+    const auto best = std::max(view.best_peer_height, height);
+    if (!view.is_downloading && best == height) return {};
+    std::string text =
+        "This node is catching up: it has block " + std::to_string(height.value) + " of " +
+        std::to_string(best.value) +
+        ". Wait. If the number does not rise, see `peers` and `refused` in the output "
+        "of `jotchain status`.";
+    if (refused_future_block(view))
+        text += " A block was refused because its time is in the future. Check the clock of this "
+                "machine with `timedatectl`.";
+    return text;
+}
+
+/// How many more witnesses must vote for the newest checkpoint.
+std::int64_t missing_votes(const engine::View& view) {
+    if (view.checkpoint->height().value == 0) return 0;  // there is no checkpoint yet
+    auto votes = view.votes;
+    while (votes < view.voters && !ledger::two_thirds(votes, view.voters)) ++votes;
+    return static_cast<std::int64_t>(votes - view.votes);
+}
+
+/// A key whose votes count, but that has stopped voting.
+struct SilentVoter {
+    base::KeyId key;
+    base::Height since;  // the first checkpoint without its vote
+};
+
+/// Reads the votes that are in the chain.  Requires: there are at least two checkpoints above the
+/// last final one.
+std::vector<SilentVoter> silent_voters(const engine::View& view) {
+    const auto& tip = *view.tip;
+    const auto interval = tip.params().checkpoint_interval;
+    const auto newest = view.checkpoint->height().value / interval;
+    const auto has_voted = [&](const base::KeyId& key, std::int64_t checkpoint) {
+        return std::ranges::binary_search(ledger::read_votes(tip.state, {checkpoint * interval}),
+                                          key);
+    };
+    std::vector<SilentVoter> silent;
+    for (const auto& key : chain::voters_of(*view.checkpoint)) {
+        // A vote for the newest checkpoint may not be in a block yet.
+        if (has_voted(key, newest) || has_voted(key, newest - 1)) continue;
+        // The chain can have very many checkpoints since the last final one.
+        const std::ranges::iota_view checkpoints{tip.finality.final.value / interval + 1, newest};
+        const auto since = std::ranges::partition_point(
+            checkpoints, [&](std::int64_t checkpoint) { return has_voted(key, checkpoint); });
+        silent.push_back({key, {*since * interval}});
+    }
+    return silent;
+}
+
+/// Says which witnesses do not vote.  `own` is the key of this node.
+std::string describe_silent(const engine::View& view, const std::string& own) {
+    const auto own_key = base::id_from_text<base::KeyId>(own);
+    const auto node = own_key ? find_owner(view.tip->state, *own_key) : std::nullopt;
+    std::string names;
+    bool is_own = false;
+    for (const auto& [key, since] : silent_voters(view)) {
+        const auto wallet = find_owner(view.tip->state, key);
+        names += (names.empty() ? "" : ", ") + (wallet ? wallet->name : base::text(key)) +
+                 " (since block " + std::to_string(since.value) + ')';
+        is_own = is_own || (wallet && node && wallet->id == node->id && key != *own_key);
+    }
+    if (names.empty()) return {};
+    std::string text = " These witnesses do not vote: " + names + '.';
+    if (is_own)
+        text += " One of them is the wallet of this node. It has replaced its key, but the node "
+                "votes with neither the old nor the new key. Stop the node, move the file with the "
+                "old key to previous.jwe in the data directory, and start the node again.";
+    return text;
+}
+
+/// Says what to do if nothing becomes final because votes are missing.  Some votes are always
+/// missing for a short time, so only the distance to the last final block shows a problem.
+std::string finality_advice(const engine::View& view, const NodeInfo& info) {
+    const auto missing = missing_votes(view);
+    const auto final = view.final->height().value;
+    const auto blocks = view.tip->height().value - final;
+    if (missing == 0 || blocks <= kCheckpointsMax * view.tip->params().checkpoint_interval)
+        return {};
+    return "No block after block " + std::to_string(final) +
+           " is final: " + std::to_string(view.votes) + " of " + std::to_string(view.voters) +
+           " witnesses have voted for block " + std::to_string(view.checkpoint->height().value) +
+           ", and at least " + std::to_string(missing) + " more must vote." +
+           describe_silent(view, info.wallet) +
+           " Make sure that the nodes of the witnesses run with --vote or --mine, and that they "
+           "are connected to this node. If a witness is lost for good, an admin can run `jotchain "
+           "finality recover WALLET`.";
+}
+
+/// Changes that wait for the admin whose node this is.  Without this advice, an admin who only runs
+/// a node would not notice them.
+std::string approval_advice(const engine::View& view, const NodeInfo& info) {
+    const auto& state = view.tip->state;
+    const auto key = base::id_from_text<base::KeyId>(info.wallet);
+    const auto own = key ? ledger::find_wallet_by_key(state, *key) : std::nullopt;
+    if (!own || own->revoked || !own->has_role("admin")) return {};
+    int waiting = 0;
+    for (const auto& admin : ledger::wallets_with_role(state, "admin")) {
+        const auto open = state.get({"open_changes", base::text(admin)});
+        if (!open) continue;
+        const auto list = base::parse_json(*open);
+        for (const Json& id : *list->find("changes")->array()) {
+            const auto change = base::parse_json(*state.get({"changes", *id.string()}));
+            const auto& approvals = *change->find("approvals")->array();
+            const auto age = view.now.seconds - *change->find("iat")->integer();
+            if (age <= ledger::kChangeSeconds &&
+                std::ranges::find(approvals, Json{base::text(own->id)}) == approvals.end())
+                ++waiting;
+        }
+    }
+    if (waiting == 0) return {};
+    return std::to_string(waiting) + (waiting == 1 ? " change waits" : " changes wait") +
+           " for your decision as an admin. `jotchain changes` shows what would change. If you "
+           "never "
+           "send a transaction, the admin who proposed a change can apply it alone after 90 days.";
 }
 
 }  // namespace
 
 Json finality_document(const engine::View& view) {
-    const auto at = [](const ledger::Link& link) {
-        return Json::object({{"height", link.height().value}, {"id", link.id().hex()}});
+    const auto at = [](const chain::ValidBlock& block) {
+        return Json::object({{"height", block.height().value}, {"id", block.id().hex()}});
     };
     auto document = Json::object({{"checkpoint", at(*view.checkpoint)},
                                   {"final", at(*view.final)},
-                                  {"finishing", view.finishing},
-                                  {"heard", static_cast<std::int64_t>(view.heard)},
+                                  {"in_progress", view.finality_pending},
+                                  {"votes", static_cast<std::int64_t>(view.votes)},
                                   {"justified", at(*view.justified)},
-                                  {"split", view.split},
+                                  {"missing", missing_votes(view)},
+                                  {"next_checkpoint", view.checkpoint->height().value +
+                                                          view.tip->params().checkpoint_interval},
+                                  {"conflict", view.has_conflict},
                                   {"voters", static_cast<std::int64_t>(view.voters)},
-                                  {"witness", words(view)}});
+                                  {"witness", witness_state(view)}});
     Json::Array evidence;
-    for (const auto& [one, two] : view.crimes) evidence.push_back(Json::Array{one, two});
+    for (const auto& [one, two] : view.equivocations) evidence.push_back(Json::Array{one, two});
     document.set("evidence", std::move(evidence));
     return document;
 }
 
-std::vector<std::string> advice(const engine::View& view, const Vitals& vitals) {
+std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) {
     std::vector<std::string> sentences;
-    const auto say = [&sentences](std::string text) { sentences.push_back(std::move(text)); };
-    if (vitals.disk_free < kDiskLow)
-        say("the disk is nearly full: " + std::to_string(vitals.disk_free >> 20) +
-            " MiB are free; make room, the node stops when a block cannot be written");
-    if (view.clock_behind > 0)
-        say("this machine's clock is " + std::to_string(view.clock_behind) +
-            " s behind: every block that peers offer is refused (rule 3.13) until it is set");
-    else if (refused_as_future(view))
-        say("blocks are refused because they lie in the future of this machine's clock: set it");
-    else if (clock_lag(view) > 0)
-        say("this machine's clock is at least " + std::to_string(clock_lag(view)) +
-            " s behind the newest block: set it");
-    if (view.peers == 0 && !vitals.alone)
-        say("no peer: check the addresses in the magnet link or --peer, and that TCP port " +
-            std::to_string(vitals.swarm_port) + " can be reached");
-    if (view.fetching || view.best_peer_height > view.tip->height())
-        say("catching up: block " + std::to_string(view.tip->height().value) + " of " +
-            std::to_string(std::max(view.best_peer_height, view.tip->height()).value) +
-            "; wait, or see `peers` when it does not move");
-    if (!vitals.wallet.empty() && !view.may_mine)
-        say("--mine was given, but this wallet may not mine (yet): an admin must admit it with "
-            "role miner, or miner_spacing has it wait");
-    if (view.split)
-        say("witnesses made two chains final: this node keeps its own; the operators must agree "
-            "which one holds, then `jotchain chain choose`");
-    if (!view.crimes.empty())
-        say("a witness voted for two chains: submit `evidence` (see `status --json`), it takes the "
-            "role away");
-    if (view.tip->law.number != ledger::kLaw)
-        say("from block " + std::to_string(view.tip->height().next().value) +
-            " on the network follows law " + std::to_string(view.tip->law.number) +
-            ", this program knows law " + std::to_string(ledger::kLaw) + ": install a newer one");
-    if (view.waiting_count > 0 && view.now.seconds - view.waiting_since.seconds > kWaitsLong)
-        say("transactions wait and no block takes them: does a miner run, and is it linked?");
+    const auto add = [&sentences](std::string text) {
+        if (!text.empty()) sentences.push_back(std::move(text));
+    };
+    if (info.disk_free < kDiskFreeMin)
+        add("The disk is nearly full: " + std::to_string(info.disk_free >> 20) +
+            " MiB are free. Delete files that you do not need. The node stops when it cannot write "
+            "a block.");
+    if (view.clock_error != 0)
+        add(engine::describe_clock_error(view.clock_error) +
+            " Set it, for example with `timedatectl set-ntp true`.");
+    if (view.has_conflict)
+        add("Two thirds of the witnesses have voted for a chain that does not contain the last "
+            "final block of this node. The node keeps its own chain. Agree with the other "
+            "operators which chain is right. On a node that has it, "
+            "`jotchain chain` prints the final block as HEIGHT.ID. Stop each node that has the "
+            "other chain, run `jotchain chain pin HEIGHT.ID` there, and start it again.");
+    if (view.tip->rules.version != ledger::kProtocolVersion)
+        add("Install a newer version of jotchain: from block " +
+            std::to_string(view.tip->height().next().value) +
+            " on, the network uses protocol version " + std::to_string(view.tip->rules.version) +
+            ", but this program supports only version " + std::to_string(ledger::kProtocolVersion) +
+            '.');
+    add(approval_advice(view, info));
+    const auto before = sentences.size();
+    add(peer_advice(view, info));
+    add(sync_advice(view));
+    // Without peers or during synchronisation, the votes may just not have arrived.
+    if (sentences.size() == before) add(finality_advice(view, info));
+    add(miner_advice(view, info));
+    if (!view.equivocations.empty())
+        add("A witness has voted for two conflicting chains. To remove it from the witnesses, take "
+            "the two votes from `finality.evidence` in the output of `jotchain status --json`, and "
+            "run `jotchain submit` with {\"action\":\"evidence\",\"votes\":[VOTE,VOTE]}.");
+    if (view.pending_count > 0 &&
+        view.now.seconds - view.pending_since.seconds > kPendingSecondsMax)
+        add("Transactions have been pending for more than " +
+            std::to_string(kPendingSecondsMax / 60) +
+            " minutes, and no block was mined. Make sure that a node runs with --mine and a wallet "
+            "that has the role miner, and that it is connected to this node.");
     return sentences;
 }
 
-Json status_document(const engine::View& view, const Vitals& vitals) {
-    const auto sentences = advice(view, vitals);
+Json status_document(const engine::View& view, const NodeInfo& info) {
+    const auto sentences = advice(view, info);
     Json::Array peers;
-    for (const auto& peer : vitals.peers)
+    std::set<std::string_view> nodes;  // two nodes that dialled each other have two connections
+    for (const auto& peer : info.peers) {
+        nodes.insert(peer.node);
         peers.push_back(Json::object(
             {{"address", peer.address}, {"node", peer.node}, {"outgoing", peer.outgoing}}));
+    }
     Json::Array torrents;
-    for (const auto& torrent : vitals.torrents) torrents.push_back(torrent_document(torrent));
+    for (const auto& torrent : info.torrents) torrents.push_back(torrent_document(torrent));
     Json::Array downloads;
-    for (const auto& done : vitals.downloads)
+    for (const auto& done : info.downloads)
         downloads.push_back(Json::object({{"bytes", done.bytes},
                                           {"milliseconds", done.milliseconds},
                                           {"name", done.name},
                                           {"peers", done.peers}}));
     Json::Array files;
     for (const auto& file : view.files) files.push_back(file_document(file));
-    auto document = Json::object({{"advice", Json::Array(sentences.begin(), sentences.end())},
-                                  {"api_port", vitals.api_port},
-                                  {"attempts", vitals.attempts},
-                                  {"attempts_per_second", vitals.attempts_per_second},
-                                  {"best_peer_height", view.best_peer_height.value},
-                                  {"clock_lag", clock_lag(view)},
-                                  {"difficulty", view.tip->header().difficulty},
-                                  {"difficulty_min", view.tip->params().difficulty_min},
-                                  {"disk_free", vitals.disk_free},
-                                  {"downloads", std::move(downloads)},
-                                  {"fetching", view.fetching},
-                                  {"finality", finality_document(view)},
-                                  {"files", std::move(files)},
-                                  {"greeted", static_cast<std::int64_t>(view.peers)},
-                                  {"head", view.tip->id().hex()},
-                                  {"head_age", view.now.seconds - view.tip->header().iat.seconds},
-                                  {"height", view.tip->height().value},
-                                  {"may_mine", view.may_mine},
-                                  {"mining", view.mining},
-                                  {"name", ledger::network_name(*view.genesis)},
-                                  {"network", view.genesis->id().hex()},
-                                  {"peers", std::move(peers)},
-                                  {"started", vitals.started.seconds},
-                                  {"state_root", base::hex(view.tip->state.state_root())},
-                                  {"swarm_port", vitals.swarm_port},
-                                  {"torrents", std::move(torrents)},
-                                  {"version", vitals.version},
-                                  {"waiting", static_cast<std::int64_t>(view.waiting_count)},
-                                  {"wallet", vitals.wallet}});
-    if (!view.last_refusal.empty()) {
-        auto last = rule_document(view.last_refusal.front().why);
-        last.set("age", view.now.seconds - view.last_refusal.front().when.seconds);
-        last.set("what", view.last_refusal.front().what);
+    auto document =
+        Json::object({{"advice", Json::Array(sentences.begin(), sentences.end())},
+                      {"api_port", info.api_port},
+                      {"attempts", info.attempts},
+                      {"attempts_per_second", info.attempts_per_second},
+                      {"best_peer_height", view.best_peer_height.value},
+                      {"clock_error", view.clock_error},
+                      {"connected_nodes", static_cast<std::int64_t>(nodes.size())},
+                      {"difficulty",
+                       chain::next_difficulty(chain::header_parent(*view.tip), view.tip->params())},
+                      {"difficulty_min", view.tip->params().difficulty_min},
+                      {"disk_free", info.disk_free},
+                      {"downloads", std::move(downloads)},
+                      {"fetching", view.is_downloading},
+                      {"finality", finality_document(view)},
+                      {"files", std::move(files)},
+                      {"ready_peers", static_cast<std::int64_t>(view.ready_peers)},
+                      {"head", view.tip->id().hex()},
+                      {"head_age", view.now.seconds - view.tip->header().iat.seconds},
+                      {"height", view.tip->height().value},
+                      {"lost", lost_summary(view)},
+                      {"may_mine", view.may_mine},
+                      {"mining", view.is_mining},
+                      {"name", chain::network_name(*view.genesis)},
+                      {"network", view.genesis->id().hex()},
+                      {"peers", std::move(peers)},
+                      {"started", info.started.seconds},
+                      {"state_root", base::hex(view.tip->state.state_root())},
+                      {"swarm_port", info.swarm_port},
+                      {"torrents", std::move(torrents)},
+                      {"version", info.version},
+                      {"pending", static_cast<std::int64_t>(view.pending_count)},
+                      {"wallet", info.wallet}});
+    if (view.last_refusal) {
+        auto last = rule_document(view.last_refusal->why);
+        last.set("age", view.now.seconds - view.last_refusal->when.seconds);
+        last.set("what", view.last_refusal->what);
         document.set("last_refusal", std::move(last));
     }
     return document;

@@ -3,17 +3,17 @@
 #include <string>
 #include <vector>
 
-#include "api/vitals.hpp"
+#include "api/node_info.hpp"
 #include "base/json.hpp"
 #include "engine/view.hpp"
 
 namespace api {
 
-/// What an operator should look at, one sentence each that says what to do, the gravest first;
-/// nothing when all is well.
-std::vector<std::string> advice(const engine::View& view, const Vitals& vitals);
+/// What the operator should do, the most urgent problem first.  Empty if all is well.  Each text
+/// says what is wrong and how to solve it.
+std::vector<std::string> advice(const engine::View& view, const NodeInfo& info);
 
-/// Everything that `jotchain status` shows; `advice` is one of its members.
-base::Json status_document(const engine::View& view, const Vitals& vitals);
+/// The response of `GET /v1/status`, which `jotchain status` shows.
+base::Json status_document(const engine::View& view, const NodeInfo& info);
 
 }  // namespace api

@@ -3,119 +3,255 @@
 
 #include <functional>
 
-#include "../../tests/keys/test_keys.hpp"
 #include "api/status.hpp"
-#include "ledger/ledger_fixture.hpp"
+#include "chain/test_network.hpp"
+#include "tests/keys/test_keys.hpp"
 
 namespace api {
 
 namespace {
 
-struct Well {
-    ledger::TestNetwork net;
+/// A node without problems.
+struct TestNode {
+    chain::TestNetwork net;
     engine::View view;
-    Vitals vitals;
+    NodeInfo info;
 
-    Well() {
-        EXPECT_TRUE(net.mine({net.tx("bob", 1, {ledger::note("one")})}).has_value());
+    TestNode() {
+        EXPECT_TRUE(net.mine({net.tx("bob", 1, {chain::note("one")})}).has_value());
         view.genesis = net.chain->genesis();
         view.tip = net.chain->tip();
         view.final = view.justified = view.checkpoint = net.chain->genesis();
-        view.now = view.waiting_since = view.tip->header().iat;
+        view.now = view.pending_since = view.tip->header().iat;
         view.best_peer_height = view.tip->height();
-        view.peers = 2;
-        vitals.disk_free = std::int64_t{1} << 40;
-        vitals.swarm_port = 6'881;
+        view.ready_peers = 2;
+        info.disk_free = std::int64_t{1} << 40;
+        info.swarm_port = 6'881;
+    }
+    /// Mines blocks up to this height.  No witness votes.
+    void mine_to(std::int64_t height) {
+        while (net.chain->tip()->height().value < height) {
+            ASSERT_TRUE(net.mine({}).has_value());
+            view.tip = net.chain->tip();
+            if (view.tip->height().value % view.tip->params().checkpoint_interval == 0)
+                view.checkpoint = view.tip;
+        }
+        view.now = view.pending_since = view.tip->header().iat;
+        view.best_peer_height = view.tip->height();
+        view.voters = 1;
+    }
+    std::string wallet(const char* name) { return base::text(net.key(name).id()); }
+    /// Replaces the key of the only witness with that of `name`.
+    void replace_key_of_founder(const char* name) {
+        const auto action = base::Json::object({{"action", "set_key"},
+                                                {"token", net.wallet_token(name, true)},
+                                                {"wallet", wallet("founder")}});
+        const auto seq = ledger::last_seq(net.chain->tip()->state, {net.key("founder").id().hash});
+        ASSERT_TRUE(net.mine({net.tx("founder", seq.seq + 1, {action})}, "alice").has_value());
+        view.tip = net.chain->tip();
     }
     void refuse(base::Fault fault, std::int64_t age) {
-        view.last_refusal = {{base::Refusal{fault}, "block 7", {view.now.seconds - age}}};
+        view.last_refusal =
+            engine::LastRefusal{base::Refusal{fault}, "block 7", {view.now.seconds - age}};
     }
 };
 
-struct Case {
+struct Problem {
     const char* name;
-    std::function<void(Well&)> ail;
-    const char* says;
+    std::function<void(TestNode&)> cause;
+    const char* advice;  // a part of it
 };
 
 }  // namespace
 
-TEST(Advice, is_silent_when_all_is_well) {
-    Well node;
-    EXPECT_TRUE(advice(node.view, node.vitals).empty());
-    node.view.peers = 0;
-    node.vitals.alone = true;
+TEST(Advice, is_empty_if_all_is_well) {
+    TestNode node;
+    EXPECT_TRUE(advice(node.view, node.info).empty());
+    node.view.ready_peers = 0;
+    node.info.alone = true;
     node.refuse(base::Fault::time_in_future, 3'600);
-    node.vitals.wallet = "someone";
+    node.info.wallet = "someone";
     node.view.may_mine = true;
     node.view.now.seconds += 86'400;  // an idle network makes no blocks
-    node.view.waiting_since = node.view.now;
-    EXPECT_TRUE(advice(node.view, node.vitals).empty());
+    node.view.pending_since = node.view.now;
+    EXPECT_TRUE(advice(node.view, node.info).empty());
 }
 
-TEST(Advice, names_each_ailment_alone) {
-    const std::vector<Case> cases{
-        {"disk", [](Well& w) { w.vitals.disk_free = 3 << 20; }, "the disk is nearly full: 3 MiB"},
-        {"future", [](Well& w) { w.refuse(base::Fault::time_in_future, 5); }, "in the future"},
-        {"heads",
-         [](Well& w) {
-             w.refuse(base::Fault::time_in_future, 5);
-             w.view.clock_behind = 90;
+TEST(Advice, names_each_problem) {
+    const std::vector<Problem> problems{
+        {"disk", [](TestNode& n) { n.info.disk_free = 3 << 20; }, "nearly full: 3 MiB are free"},
+        {"slow clock", [](TestNode& n) { n.view.clock_error = -90; }, "is 90 s behind"},
+        {"fast clock", [](TestNode& n) { n.view.clock_error = 3'600; }, "is 3600 s ahead"},
+        {"no peer", [](TestNode& n) { n.view.ready_peers = 0; }, "TCP port 6881"},
+        {"behind", [](TestNode& n) { n.view.best_peer_height.value += 5; }, "is catching up"},
+        {"block of the future",
+         [](TestNode& n) {
+             n.view.best_peer_height.value += 5;
+             n.refuse(base::Fault::time_in_future, 5);
          },
-         "this machine's clock is 90 s behind"},
-        {"clock", [](Well& w) { w.view.now.seconds -= 90; }, "at least 90 s behind"},
-        {"peers", [](Well& w) { w.view.peers = 0; }, "TCP port 6881"},
-        {"behind", [](Well& w) { w.view.best_peer_height.value += 5; }, "catching up: block "},
-        {"wallet", [](Well& w) { w.vitals.wallet = "someone"; }, "an admin must admit it"},
-        {"split", [](Well& w) { w.view.split = true; }, "chain choose"},
-        {"crime",
-         [](Well& w) {
-             w.view.crimes.push_back({"a", "b"});
+         "Check the clock of this machine"},
+        {"unregistered wallet", [](TestNode& n) { n.info.wallet = n.wallet("dave"); },
+         "an admin must admit it"},
+        {"wallet that is no miner", [](TestNode& n) { n.info.wallet = n.wallet("bob"); },
+         " miner`."},
+        {"conflict", [](TestNode& n) { n.view.has_conflict = true; },
+         "jotchain chain pin HEIGHT.ID"},
+        {"equivocation",
+         [](TestNode& n) {
+             n.view.equivocations.push_back({"a", "b"});
          },
-         "submit `evidence`"},
-        {"law",
-         [](Well& w) {
-             auto other = std::make_shared<ledger::Link>();
-             other->block = w.view.tip->block;
-             other->law.number = 2;
-             w.view.tip = other;
+         "finality.evidence"},
+        {"witnesses offline", [](TestNode& n) { n.mine_to(13); },
+         "0 of 1 witnesses have voted for block 12, and at least 1 more must vote"},
+        {"old program",
+         [](TestNode& n) {
+             auto other = std::make_shared<chain::ValidBlock>();
+             other->content = n.view.tip->content;
+             other->rules.version = 2;
+             n.view.tip = other;
          },
-         "the network follows law 2"},
-        {"stuck",
-         [](Well& w) {
-             w.view.waiting_count = 1;
-             w.view.now.seconds += 301;
+         "the network uses protocol version 2"},
+        {"no miner",
+         [](TestNode& n) {
+             n.view.pending_count = 1;
+             n.view.now.seconds += 301;
          },
-         "no block takes them"}};
-    for (const auto& [name, ail, says] : cases) {
-        Well node;
-        ail(node);
-        const auto sentences = advice(node.view, node.vitals);
+         "more than 5 minutes"}};
+    for (const auto& [name, cause, expected] : problems) {
+        TestNode node;
+        cause(node);
+        const auto sentences = advice(node.view, node.info);
         ASSERT_EQ(sentences.size(), 1U) << name;
-        EXPECT_NE(sentences[0].find(says), std::string::npos) << sentences[0];
+        EXPECT_NE(sentences[0].find(expected), std::string::npos) << sentences[0];
     }
 }
 
-TEST(Advice, the_gravest_comes_first) {
-    Well node;
-    node.view.peers = 0;
-    node.view.waiting_count = 1;
+TEST(Advice, is_empty_if_votes_are_missing_only_for_the_newest_checkpoint) {
+    TestNode node;
+    node.mine_to(12);
+    EXPECT_TRUE(advice(node.view, node.info).empty());
+    node.mine_to(13);
+    node.view.votes = 1;  // the witness is back
+    EXPECT_TRUE(advice(node.view, node.info).empty());
+}
+
+TEST(Advice, names_the_witnesses_that_do_not_vote) {
+    TestNode node;
+    node.mine_to(4);
+    const auto vote = node.net.vote("founder", *node.net.chain->tip());
+    ASSERT_TRUE(node.net.mine({vote}).has_value());
+    node.mine_to(17);
+    const auto sentences = advice(node.view, node.info);
+    ASSERT_EQ(sentences.size(), 1U);
+    EXPECT_NE(sentences[0].find("do not vote: founder (since block 8)."), std::string::npos)
+        << sentences[0];
+    EXPECT_NE(sentences[0].find("jotchain finality recover"), std::string::npos);
+}
+
+TEST(Advice, says_when_a_node_votes_with_neither_the_old_nor_the_new_key_of_its_wallet) {
+    TestNode node;
+    node.replace_key_of_founder("carol");
+    node.info.wallet = node.wallet("carol");
+    node.view.may_mine = true;
+    while (node.net.chain->tip()->height().value < 16)
+        ASSERT_TRUE(node.net.mine({}, "alice").has_value());
+    node.view.tip = node.view.checkpoint = node.net.chain->tip();
+    node.mine_to(16);  // mines nothing more
+    const auto sentences = advice(node.view, node.info);
+    ASSERT_EQ(sentences.size(), 1U);
+    EXPECT_NE(sentences[0].find("neither the old nor the new key"), std::string::npos)
+        << sentences[0];
+}
+
+TEST(Advice, says_when_the_wallet_of_a_node_has_replaced_its_key) {
+    TestNode node;
+    node.replace_key_of_founder("carol");
+    node.info.wallet = node.wallet("founder");
+    const auto sentences = advice(node.view, node.info);
+    ASSERT_EQ(sentences.size(), 1U);
+    EXPECT_NE(sentences[0].find("has replaced the key that the node uses"), std::string::npos)
+        << sentences[0];
+}
+
+TEST(Advice, is_empty_for_a_miner_that_must_wait_for_its_turn) {
+    TestNode node;
+    node.info.wallet = node.wallet("alice");
+    node.view.may_mine = false;  // because of miner_spacing
+    EXPECT_TRUE(advice(node.view, node.info).empty());
+}
+
+TEST(Advice, begins_with_the_most_urgent_problem) {
+    TestNode node;
+    node.view.ready_peers = 0;
+    node.view.pending_count = 1;
     node.view.now.seconds += 301;
-    node.vitals.disk_free = 0;
-    const auto document = status_document(node.view, node.vitals);
+    node.info.disk_free = 0;
+    const auto document = status_document(node.view, node.info);
     const auto& shown = *document.find("advice")->array();
     ASSERT_EQ(shown.size(), 3U);
     EXPECT_NE(shown[0].string()->find("disk"), std::string::npos);
-    EXPECT_NE(shown[1].string()->find("no peer"), std::string::npos);
+    EXPECT_NE(shown[1].string()->find("No peer"), std::string::npos);
 }
 
-TEST(Status, shows_the_clock_and_the_lowest_difficulty) {
-    Well node;
-    node.view.clock_behind = 90;
-    const auto document = status_document(node.view, node.vitals);
-    EXPECT_EQ(*document.find("clock_lag")->integer(), 90);
+TEST(Status, shows_lost_transactions_until_they_are_sent_again) {
+    TestNode node;
+    engine::LostList list;
+    for (int i = 0; i < 7; ++i) {
+        const auto token = "token " + std::to_string(i);
+        engine::LostTransaction lost{token,  {base::sha256(token)},
+                                     {},     i + 1,
+                                     {},     base::Refusal{base::Fault::token_expired},
+                                     {{29}}, {},
+                                     {}};
+        if (i == 6) lost.sent_again = lost.id;
+        list.push_back(std::make_shared<const engine::LostTransaction>(lost));
+    }
+    node.view.lost = std::make_shared<const engine::LostList>(list);
+    const auto document = status_document(node.view, node.info);
+    const auto& lost = *document.find("lost");
+    EXPECT_EQ(*lost.find("count")->integer(), 6);
+    const auto& newest = *lost.find("newest")->array();
+    ASSERT_EQ(newest.size(), 5U);
+    EXPECT_EQ(*newest[0].find("seq")->integer(), 6);
+    EXPECT_EQ(*newest[0].find("was_in_block")->integer(), 29);
+    EXPECT_EQ(*newest[0].find("reason")->string(), "Token has expired");
+}
+
+TEST(Status, shows_how_many_votes_the_newest_checkpoint_needs) {
+    TestNode node;
+    const auto missing = [&] {
+        return *status_document(node.view, node.info).find("finality")->find("missing")->integer();
+    };
+    EXPECT_EQ(missing(), 0) << "there is no checkpoint yet";
+    node.mine_to(4);
+    EXPECT_EQ(missing(), 1);
+    node.view.voters = 4;
+    EXPECT_EQ(missing(), 3);
+    node.view.votes = 2;
+    EXPECT_EQ(missing(), 1);
+    node.view.votes = 4;
+    EXPECT_EQ(missing(), 0);
+}
+
+TEST(Status, counts_a_node_with_two_connections_once) {
+    TestNode node;
+    node.info.peers = {{"127.0.0.1:6883", "aa", true},
+                       {"127.0.0.1:6883", "aa", false},
+                       {"127.0.0.1:6881", "bb", true}};
+    const auto document = status_document(node.view, node.info);
+    EXPECT_EQ(*document.find("connected_nodes")->integer(), 2);
+    EXPECT_EQ(document.find("peers")->array()->size(), 3U);
+}
+
+TEST(Status, shows_the_clock_the_difficulty_of_the_next_block_and_the_lowest) {
+    TestNode node;
+    node.view.clock_error = 90;
+    const auto document = status_document(node.view, node.info);
+    EXPECT_EQ(*document.find("clock_error")->integer(), 90);
     EXPECT_EQ(*document.find("difficulty_min")->integer(), node.view.tip->params().difficulty_min);
-    EXPECT_EQ(*document.find("difficulty")->integer(), node.view.tip->header().difficulty);
+    EXPECT_EQ(
+        *document.find("difficulty")->integer(),
+        chain::next_difficulty(chain::header_parent(*node.view.tip), node.view.tip->params()));
 }
 
 }  // namespace api

@@ -13,21 +13,23 @@ namespace api {
 inline constexpr std::size_t kTrackerPeersMax = 200;  // of one torrent
 inline constexpr std::int64_t kTrackerInterval = 60;  // seconds between announces
 
-/// The tracker of a node's own torrents (BEP 3, 7, 23).  A value: time is an argument.
+/// The BitTorrent tracker for the torrents of a node (BEP 3, 7, 23).  Not thread-safe.
 class Tracker {
   public:
-    /// 20 bytes each: v1 info-hashes, and v2 ones cut short.
-    void allow(std::set<std::string> info_hashes);
+    /// Sets the torrents that clients may ask for.  A hash has 20 bytes: v2 info-hashes are
+    /// truncated.
+    void set_torrents(std::set<std::string> info_hashes);
 
     struct Announce {
         std::string_view query;
-        std::string client;    // numeric address of whoever asks
-        std::string own_host;  // numeric address at which the request arrived
-        int own_port = 0;      // of this node's swarm: it lists itself first
+        std::string client;    // IP address of the client
+        std::string own_host;  // address of this node that the client used
+        int own_port = 0;      // BitTorrent port of this node
         base::Time now;
     };
-    /// Bencoded, a `failure reason` included.
-    std::string announce(const Announce& what);
+    /// Remembers the client as a peer and returns the peers of the torrent, this node first.  The
+    /// response is bencoded; errors are in `failure reason`.
+    std::string announce(const Announce& request);
 
   private:
     struct Peer {
@@ -36,7 +38,8 @@ class Tracker {
         auto operator<=>(const Peer&) const = default;
     };
     std::set<std::string> allowed_;
-    std::map<std::string, std::map<Peer, base::Time>> peers_;  // by info-hash; when last seen
+    /// By info-hash: the peers, and when each last announced itself.
+    std::map<std::string, std::map<Peer, base::Time>> peers_;
 };
 
 }  // namespace api

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The one place below the line of purity that acts: a broken promise of our own ends the process.
+// A failed assertion ends the process, even in the consensus rules, which otherwise have no side
+// effects.
 #include "base/assert.hpp"
 
 #include <cstdio>
@@ -8,7 +9,8 @@
 namespace base {
 
 void assertion_failed(const char* condition, const char* file, int line) {
-    std::fprintf(stderr, "jotchain: broken promise: %s (%s:%d)\n", condition, file, line);
+    std::fprintf(stderr, "jotchain: internal error: assertion failed: %s (%s:%d)\n", condition,
+                 file, line);
     std::abort();
 }
 

@@ -3,11 +3,12 @@
 
 namespace base {
 
-/// Ends the process with a line on stderr.  For our own mistakes, never for input.
+/// Prints the condition on stderr and aborts the process.  Called by `JOT_ASSERT`.
 [[noreturn]] void assertion_failed(const char* condition, const char* file, int line);
 
 }  // namespace base
 
-/// On in every build.
+/// Checks what is always true unless this program has a bug.  Input from outside is not checked
+/// with it, but refused with a `Fault`.  The check is active in every build.
 #define JOT_ASSERT(condition) \
     ((condition) ? void() : ::base::assertion_failed(#condition, __FILE__, __LINE__))

@@ -26,7 +26,7 @@ std::string base64url(std::string_view bytes) {
     std::string text((bytes.size() * 4 + 2) / 3, '\0');
     auto out = text.begin();
     std::uint32_t bits = 0;
-    unsigned held = 0;
+    unsigned bit_count = 0;
     for (; bytes.size() >= 3; bytes.remove_prefix(3)) {
         for (std::size_t i = 0; i < 3; ++i)
             bits = (bits << 8U) | static_cast<unsigned char>(bytes[i]);
@@ -34,13 +34,13 @@ std::string base64url(std::string_view bytes) {
     }
     for (const char c : bytes) {
         bits = (bits << 8U) | static_cast<unsigned char>(c);
-        held += 8;
-        while (held >= 6) {
-            held -= 6;
-            *out++ = kAlphabet[(bits >> held) & 63U];
+        bit_count += 8;
+        while (bit_count >= 6) {
+            bit_count -= 6;
+            *out++ = kAlphabet[(bits >> bit_count) & 63U];
         }
     }
-    if (held > 0) *out = kAlphabet[(bits << (6 - held)) & 63U];
+    if (bit_count > 0) *out = kAlphabet[(bits << (6 - bit_count)) & 63U];
     return text;
 }
 
@@ -49,18 +49,18 @@ Result<std::string> base64url_decode(std::string_view text) {
     std::string bytes;
     bytes.reserve(text.size() * 3 / 4);
     std::uint32_t bits = 0;
-    unsigned held = 0;
+    unsigned bit_count = 0;
     for (const char c : text) {
         const int value = kValues.at(static_cast<unsigned char>(c));
         if (value < 0) return Fault::bad_base64url;
         bits = (bits << 6U) | static_cast<std::uint32_t>(value);
-        held += 6;
-        if (held >= 8) {
-            held -= 8;
-            bytes += static_cast<char>((bits >> held) & 255U);
+        bit_count += 6;
+        if (bit_count >= 8) {
+            bit_count -= 8;
+            bytes += static_cast<char>((bits >> bit_count) & 255U);
         }
     }
-    if ((bits & ((1U << held) - 1)) != 0) return Fault::bad_base64url;
+    if ((bits & ((1U << bit_count) - 1)) != 0) return Fault::bad_base64url;
     return bytes;
 }
 

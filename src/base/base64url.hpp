@@ -7,11 +7,12 @@
 
 namespace base {
 
-/// RFC 4648 section 5 without padding.
+/// Encodes bytes as base64url without padding (RFC 4648 section 5).
 std::string base64url(std::string_view bytes);
 
-/// Takes only what `base64url` would write: no padding, no blank, no spare bit set.  (A lenient
-/// decoder reads 16 spellings of one RSA-2048 signature: 16 ids for one token.)
+/// Decodes a text.  Returns `bad_base64url` for a text that `base64url` would not write: with
+/// padding, whitespace, or unused bits that are not zero.  A lenient decoder accepts 16 texts for
+/// the signature of an RSA-2048 key, so one token could have 16 ids.
 Result<std::string> base64url_decode(std::string_view text);
 
 }  // namespace base

@@ -8,11 +8,11 @@ namespace base {
 
 namespace {
 
-constexpr std::size_t kNumberDigitsMax = 20;  // of 64 bits, with the sign
+constexpr std::size_t kNumberDigitsMax = 20;  // a 64-bit integer with its sign
 
-class Reader {
+class BencodeReader {
   public:
-    explicit Reader(std::string_view text) : rest_{text} {}
+    explicit BencodeReader(std::string_view text) : rest_{text} {}
 
     Result<Bencode> document() {
         auto value = read(0);
@@ -21,12 +21,12 @@ class Reader {
     }
 
   private:
-    bool take(char c) {
+    bool consume(char c) {
         if (!rest_.starts_with(c)) return false;
         rest_.remove_prefix(1);
         return true;
     }
-    /// Digits up to `end`, which is taken too.
+    /// Reads a number and the character `end` after it.
     std::optional<std::int64_t> read_number(char end) {
         const auto stop = rest_.substr(0, kNumberDigitsMax + 1).find(end);
         if (stop == std::string_view::npos) return std::nullopt;
@@ -47,28 +47,28 @@ class Reader {
     }
     Result<Bencode> read(int depth) {
         if (depth > kBencodeDepthMax || ++values_ > kBencodeValuesMax) return Fault::bad_bencode;
-        if (take('i')) {
+        if (consume('i')) {
             const auto number = read_number('e');
             if (!number) return Fault::bad_bencode;
             return Bencode{*number};
         }
-        if (take('l')) {
+        if (consume('l')) {
             Bencode::List items;
-            while (!take('e')) {
+            while (!consume('e')) {
                 auto item = read(depth + 1);
                 if (!item) return item;
                 items.push_back(std::move(*item));
             }
             return Bencode{std::move(items)};
         }
-        if (take('d')) return read_dict(depth);
+        if (consume('d')) return read_dict(depth);
         auto bytes = read_bytes();
         if (!bytes) return bytes.fault();
         return Bencode{std::move(*bytes)};
     }
     Result<Bencode> read_dict(int depth) {
         Bencode::Dict members;
-        while (!take('e')) {
+        while (!consume('e')) {
             auto name = read_bytes();
             if (!name) return name.fault();
             if (!members.empty() && members.rbegin()->first >= *name) return Fault::bad_bencode;
@@ -119,7 +119,7 @@ const Bencode* Bencode::find(std::string_view name) const {
 
 Result<Bencode> parse_bencode(std::string_view text) {
     if (text.size() > kBencodeBytesMax) return Fault::bad_bencode;
-    return Reader{text}.document();
+    return BencodeReader{text}.document();
 }
 
 std::string write_bencode(const Bencode& value) {

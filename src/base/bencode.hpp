@@ -27,12 +27,13 @@ class Bencode {
     Bencode(List value) : value_{std::move(value)} {}
     Bencode(Dict value) : value_{std::move(value)} {}
 
-    /// Null when the value is of another type.
+    /// Each of these returns null if the value has another type.
     [[nodiscard]] const std::int64_t* integer() const { return std::get_if<std::int64_t>(&value_); }
     [[nodiscard]] const std::string* bytes() const { return std::get_if<std::string>(&value_); }
     [[nodiscard]] const List* list() const { return std::get_if<List>(&value_); }
     [[nodiscard]] const Dict* dict() const { return std::get_if<Dict>(&value_); }
-    /// The member's value; null when there is none or this is no dictionary.
+    /// Returns the value of a member, or null if there is no such member or this is not a
+    /// dictionary.
     [[nodiscard]] const Bencode* find(std::string_view name) const;
     bool operator==(const Bencode& other) const { return value_ == other.value_; }
 
@@ -41,12 +42,13 @@ class Bencode {
 };
 
 inline constexpr int kBencodeDepthMax = 16;
-/// A value takes two bytes of text and some sixty of memory: this bounds what a text can cost.
+/// Limits the memory that a hostile text can use: a value may have only two bytes of text, but
+/// needs about sixty bytes of memory.
 inline constexpr std::size_t kBencodeValuesMax = 65'536;
 inline constexpr std::size_t kBencodeBytesMax = 16 * 1024 * 1024;
 
-/// Strict: the only spelling that `write_bencode` has, nothing after the end, within the bounds.
-/// All refusals are `bad_bencode`.
+/// Reads one value.  Returns `bad_bencode` for any text that `write_bencode` would not write, or
+/// that exceeds the limits above.
 Result<Bencode> parse_bencode(std::string_view text);
 std::string write_bencode(const Bencode& value);
 

@@ -27,7 +27,7 @@ TEST(Bencode, reads_each_kind_of_value) {
     EXPECT_EQ(value->list(), nullptr);
 }
 
-TEST(Bencode, keeps_the_ends_of_64_bits) {
+TEST(Bencode, reads_back_the_smallest_and_the_largest_integer) {
     for (const auto number : {std::numeric_limits<std::int64_t>::min(),
                               std::numeric_limits<std::int64_t>::max(), std::int64_t{0}}) {
         const auto text = base::write_bencode(number);
@@ -37,7 +37,7 @@ TEST(Bencode, keeps_the_ends_of_64_bits) {
     }
 }
 
-TEST(Bencode, refuses_a_second_spelling_and_what_is_broken) {
+TEST(Bencode, refuses_text_that_is_not_canonical_or_not_complete) {
     for (const std::string text : {"",
                                    "i",
                                    "ie",
@@ -78,12 +78,12 @@ TEST(Bencode, refuses_a_second_spelling_and_what_is_broken) {
     }
 }
 
-TEST(Bencode, refuses_a_length_beyond_its_text) {
+TEST(Bencode, refuses_a_length_that_exceeds_the_text) {
     EXPECT_FALSE(base::parse_bencode("9223372036854775807:a"));
     EXPECT_FALSE(base::parse_bencode("d9223372036854775807:ai1ee"));
 }
 
-TEST(Bencode, compares_keys_as_unsigned_bytes) {
+TEST(Bencode, requires_keys_in_the_order_of_unsigned_bytes) {
     EXPECT_TRUE(base::parse_bencode("d1:a0:1:\xff"
                                     "0:e"));
     EXPECT_FALSE(base::parse_bencode("d1:\xff"
@@ -93,7 +93,7 @@ TEST(Bencode, compares_keys_as_unsigned_bytes) {
                                                 11)));
 }
 
-TEST(Bencode, is_bounded_in_depth_and_number_of_values) {
+TEST(Bencode, refuses_text_that_exceeds_the_limits) {
     const auto nested = [](int depth) {
         const auto n = static_cast<std::size_t>(depth);
         return std::string(n, 'l') + std::string(n, 'e');
@@ -131,7 +131,7 @@ Bencode any_value(std::mt19937& random, int depth) {
     }
 }
 
-TEST(Bencode, reads_what_it_writes_and_writes_what_it_reads) {
+TEST(Bencode, writes_each_accepted_text_unchanged) {
     std::mt19937 random{1};
     int accepted = 0;
     for (int round = 0; round < 5'000; ++round) {

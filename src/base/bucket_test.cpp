@@ -5,7 +5,7 @@
 
 namespace base {
 
-TEST(Bucket, begins_full_and_gives_no_more_than_its_rate) {
+TEST(Bucket, starts_full_and_then_allows_only_its_rate) {
     Bucket bucket{10, 20, 1'000};
     for (int i = 0; i < 20; ++i) EXPECT_TRUE(bucket.take(1, 1'000));
     EXPECT_FALSE(bucket.take(1, 1'000));
@@ -17,7 +17,7 @@ TEST(Bucket, begins_full_and_gives_no_more_than_its_rate) {
     EXPECT_EQ(taken, 100);
 }
 
-TEST(Bucket, a_dear_thing_costs_more_and_what_is_refused_costs_nothing) {
+TEST(Bucket, removes_the_cost_of_a_request_and_nothing_if_it_refuses) {
     Bucket bucket{1, 10, 0};
     EXPECT_TRUE(bucket.take(8, 0));
     EXPECT_FALSE(bucket.take(3, 0));
@@ -27,7 +27,19 @@ TEST(Bucket, a_dear_thing_costs_more_and_what_is_refused_costs_nothing) {
     EXPECT_TRUE(bucket.full(10'000));
 }
 
-TEST(Bucket, survives_clocks_that_jump) {
+TEST(Bucket, limits_its_debt_to_the_burst) {
+    Bucket bucket{10, 20, 0};
+    bucket.overdraw(30, 0);
+    EXPECT_EQ(bucket.wait_ms(1, 0), 1'100);
+    EXPECT_FALSE(bucket.take(1, 1'000));
+    EXPECT_TRUE(bucket.take(1, 1'100));
+    for (int i = 0; i < 5; ++i) bucket.overdraw(1'000'000, 1'100);
+    EXPECT_EQ(bucket.wait_ms(1, 1'100), 2'100);
+    EXPECT_FALSE(bucket.full(5'099));
+    EXPECT_TRUE(bucket.full(5'100));
+}
+
+TEST(Bucket, stays_within_its_limits_when_the_clock_jumps) {
     Bucket bucket{1'000'000'000, 1'000'000'000, 0};
     EXPECT_TRUE(bucket.take(1'000'000'000, 0));
     EXPECT_FALSE(bucket.take(1, -5'000));

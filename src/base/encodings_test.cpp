@@ -11,7 +11,7 @@
 
 namespace base {
 
-TEST(Base64url, has_one_spelling) {
+TEST(Base64url, decodes_only_what_it_encodes) {
     std::string bytes;
     for (int i = 0; i < 300; ++i) {
         const auto text = base64url(bytes);
@@ -23,7 +23,7 @@ TEST(Base64url, has_one_spelling) {
         EXPECT_EQ(base64url_decode(bad).fault(), Fault::bad_base64url) << bad;
 }
 
-TEST(Base64url, of_16_spellings_of_a_signature_one_is_accepted) {
+TEST(Base64url, accepts_one_of_the_16_texts_that_lenient_decoders_accept) {
     const auto text = base64url(std::string(256, '\x55'));
     int accepted = 0;
     for (const char last :
@@ -36,7 +36,7 @@ TEST(Base64url, of_16_spellings_of_a_signature_one_is_accepted) {
     EXPECT_EQ(accepted, 1);
 }
 
-TEST(Hash, reads_64_lower_case_digits_and_nothing_else) {
+TEST(Hash, reads_exactly_64_lower_case_digits) {
     EXPECT_TRUE(hash_from_hex(std::string(64, 'a')).has_value());
     for (const auto& bad : {std::string(63, 'a'), std::string(64, 'A'), std::string(64, 'g')})
         EXPECT_EQ(hash_from_hex(bad).fault(), Fault::bad_hex);
@@ -45,7 +45,7 @@ TEST(Hash, reads_64_lower_case_digits_and_nothing_else) {
     EXPECT_EQ(hex(view(sha1(""))), "da39a3ee5e6b4b0d3255bfef95601890afd80709");
 }
 
-TEST(Id, is_written_as_its_kind_is) {
+TEST(Id, is_written_as_base64url_or_hex) {
     const WalletId id{sha256("a")};
     EXPECT_EQ(text(id).size(), 43U);
     EXPECT_EQ(id_from_text<WalletId>(text(id)).value(), id);
@@ -53,21 +53,21 @@ TEST(Id, is_written_as_its_kind_is) {
     EXPECT_EQ(id_from_hex<BlockId>(id.hex()).value().hash, id.hash);
 }
 
-TEST(RuleBook, has_one_number_and_one_name_per_rule_in_order) {
+TEST(AllRules, have_unique_names_and_ascending_numbers) {
     std::set<std::string_view> numbers;
     std::set<std::string_view> names;
     std::string_view last;
-    for (const auto& entry : rule_book()) {
+    for (const auto& entry : all_rules()) {
         EXPECT_LT(last, entry.number);
         last = entry.number;
         numbers.insert(entry.number);
         names.insert(entry.name);
-        EXPECT_FALSE(entry.says.empty());
+        EXPECT_FALSE(entry.text.empty());
     }
-    EXPECT_EQ(numbers.size(), rule_book().size());
-    EXPECT_EQ(names.size(), rule_book().size());
-    EXPECT_FALSE(rule(Fault::unknown_parent).final);
-    EXPECT_TRUE(rule(Fault::seq_used).final);
+    EXPECT_EQ(numbers.size(), all_rules().size());
+    EXPECT_EQ(names.size(), all_rules().size());
+    EXPECT_FALSE(rule(Fault::unknown_parent).retry == Retry::never);
+    EXPECT_TRUE(rule(Fault::seq_used).retry == Retry::never);
 }
 
 }  // namespace base

@@ -7,8 +7,8 @@
 
 namespace base {
 
-/// The rule book: every reason for which something from outside is refused, for all rooms, in the
-/// order of checking.  `docs/SPEC.md` explains each under the number that stands in fault.cpp.
+/// Every reason for which the program refuses input from outside.  fault.cpp describes each one in
+/// a row, and `docs/SPEC.md` explains it under the same number.
 enum class Fault : std::uint8_t {
     // 1 encodings
     bad_hex,
@@ -57,8 +57,9 @@ enum class Fault : std::uint8_t {
     wrong_state_root,
     wrong_ledger_root,
     wrong_history_root,
-    unknown_law,
+    unknown_protocol,
     wrong_segment,
+    wrong_work,
     // 4 transactions
     unknown_wallet,
     wrong_network,
@@ -73,7 +74,7 @@ enum class Fault : std::uint8_t {
     unknown_action,
     missing_role,
     bad_arguments,
-    law_gas,
+    fixed_gas,
     bad_role,
     key_used,
     registration_expired,
@@ -84,28 +85,53 @@ enum class Fault : std::uint8_t {
     bad_image,
     bad_budget,
     no_such_wallet,
-    last_admin,
+    last_of_role,
     role_full,
     bad_evidence,
     bad_params,
+    needs_approval,
+    no_such_change,
+    approved_before,
+    too_many_changes,
     // 6 finality
     vote_target,
     vote_source,
     not_a_witness,
     vote_twice,
     below_final,
+    vote_finality,
     end_  // not a fault: the number of faults
+};
+
+/// The chapters of docs/SPEC.md that contain rules.
+enum class Chapter : std::uint8_t {
+    encodings = 1,
+    tokens,
+    blocks,
+    transactions,
+    actions,
+    finality
+};
+
+/// Whether something that broke a rule can pass later without being changed.
+enum class Retry : std::uint8_t {
+    never,
+    entry,  // a token can pass when the state has changed; a block that contains it cannot
+    block,  // a block can pass when its parent has arrived, or the time has come
 };
 
 struct Rule {
     Fault fault;
-    std::string_view number;  // "4.07", the chapter and rule in docs/SPEC.md
+    std::string_view number;  // "4.07"
     std::string_view name;    // "seq_used", the enumerator
-    std::string_view says;    // for people; begins with the prototype's words where it had any
-    bool final;               // false: the same bytes may pass later (a parent may still come)
+    Chapter chapter;
+    Retry retry;
+    int http_status;
+    std::string_view text;  // what went wrong, as shown to users; a detail in brackets may follow
 };
 
 const Rule& rule(Fault fault);
-std::span<const Rule> rule_book();
+/// Returns all rules in the order of their numbers.
+std::span<const Rule> all_rules();
 
 }  // namespace base

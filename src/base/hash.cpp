@@ -24,8 +24,8 @@ int digit(char c) {
 Hash sha256(std::string_view bytes) { return sha256_of({bytes}); }
 
 Hash sha256_of(std::initializer_list<std::string_view> parts) {
-    // EVP makes and frees a context each time, which costs as much as a short text: states hash
-    // thousands of these in every block.
+    // OpenSSL's newer EVP functions allocate a context for each hash, which takes as long as
+    // hashing a short text.  The state of a block needs thousands of short hashes.
     Hash hash{};
     SHA256_CTX context;
     JOT_ASSERT(SHA256_Init(&context) == 1);
@@ -36,7 +36,7 @@ Hash sha256_of(std::initializer_list<std::string_view> parts) {
 }
 
 Sha1 sha1(std::string_view bytes) {
-    // Fetching the digest for every call costs more than a short hash; it never changes.
+    // Fetching the digest takes longer than a short hash, so it is done once.
     static const EVP_MD* const kSha1 = EVP_MD_fetch(nullptr, "SHA1", nullptr);
     Sha1 hash{};
     JOT_ASSERT(EVP_Digest(bytes.data(), bytes.size(), hash.data(), nullptr, kSha1, nullptr) == 1);

@@ -10,17 +10,17 @@
 
 namespace base {
 
-/// 32 bytes, as SHA-256 gives them.
+/// A SHA-256 hash.
 using Hash = std::array<std::uint8_t, 32>;
-/// 20 bytes: SHA-1, for v1 twins of torrents and nothing else.
+/// A SHA-1 hash.  Only the ids of v1 torrents use it.
 using Sha1 = std::array<std::uint8_t, 20>;
 
 Hash sha256(std::string_view bytes);
-/// Of the parts in a row.
+/// Returns the hash of the concatenated parts.
 Hash sha256_of(std::initializer_list<std::string_view> parts);
 Sha1 sha1(std::string_view bytes);
 
-/// The bytes of a hash as text that other functions take.
+/// Returns the bytes of a hash, for functions that take a string_view.
 inline std::string_view view(const Hash& hash) {
     return {reinterpret_cast<const char*>(hash.data()), hash.size()};
 }
@@ -30,9 +30,9 @@ inline std::string_view view(const Sha1& hash) {
 
 std::string hex(std::string_view bytes);
 inline std::string hex(const Hash& hash) { return hex(view(hash)); }
-/// Exactly 64 lower-case digits.
+/// Reads exactly 64 lower-case digits.  Returns `bad_hex` for any other text.
 Result<Hash> hash_from_hex(std::string_view text);
-/// Exactly 32 bytes.
+/// Copies exactly 32 bytes.  Returns `bad_hex` for any other number of bytes.
 Result<Hash> hash_from_bytes(std::string_view bytes);
 
 }  // namespace base

@@ -10,7 +10,8 @@
 
 namespace base {
 
-/// A hash that names one kind of thing; ids of different kinds do not mix.
+/// A hash that identifies something.  `Kind` makes ids of blocks, keys and so on different types,
+/// so that the compiler finds mix-ups.
 template <class Kind>
 struct Id {
     Hash hash{};
@@ -23,10 +24,10 @@ using EntryId = Id<struct EntryKind>;      // SHA-256 of a transaction's (or vot
 using KeyId = Id<struct KeyKind>;          // RFC 7638 thumbprint of a public key
 using WalletId = Id<struct WalletKind>;    // thumbprint of a wallet's first key
 using TorrentId = Id<struct TorrentKind>;  // v2 info-hash (BEP 52)
-/// The id of block 0 is the network's.
+/// The id of a network is the id of its block 0.
 using NetworkId = BlockId;
 
-/// Thumbprints are read and written as 43 characters of base64url (RFC 7638), all else as hex.
+/// Ids of keys and wallets are written as 43 characters of base64url (RFC 7638), all others as hex.
 template <class Kind>
 std::string text(const Id<Kind>& id) {
     return base64url(view(id.hash));
@@ -44,14 +45,14 @@ Result<AnyId> id_from_hex(std::string_view text) {
     return AnyId{*hash};
 }
 
-/// Blocks before this one; block 0 founds the network.
+/// The number of blocks before a block.
 struct Height {
     std::int64_t value = 0;
     auto operator<=>(const Height&) const = default;
     [[nodiscard]] Height next() const { return {value + 1}; }
 };
 
-/// Seconds since 1970, as in `iat`.
+/// Seconds since 1970-01-01 00:00 UTC, as in the JWT member `iat`.
 struct Time {
     std::int64_t seconds = 0;
     auto operator<=>(const Time&) const = default;

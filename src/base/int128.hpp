@@ -3,6 +3,6 @@
 
 namespace base {
 
-__extension__ typedef unsigned __int128 uint128;  // NOLINT: -Wpedantic wants the old form
+__extension__ typedef unsigned __int128 uint128;  // NOLINT: -Wpedantic rejects `using` here
 
 }  // namespace base

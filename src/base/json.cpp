@@ -12,34 +12,35 @@ namespace base {
 
 namespace {
 
-/// Length of the well-formed UTF-8 sequence at `text`'s start; 0 when there is none.
-std::size_t sequence(std::string_view text) {
+/// Returns the length of the valid UTF-8 sequence at the start of `text`, or 0 if there is none.
+std::size_t utf8_length(std::string_view text) {
     const auto byte = [&](std::size_t i) {
         return i < text.size() ? static_cast<unsigned char>(text[i]) : 0U;
     };
-    const auto tail = [&](std::size_t i) { return (byte(i) & 0xC0U) == 0x80U; };
+    const auto is_continuation = [&](std::size_t i) { return (byte(i) & 0xC0U) == 0x80U; };
     const unsigned first = byte(0);
     if (first < 0x80) return text.empty() ? 0 : 1;
-    if (first >= 0xC2 && first <= 0xDF) return tail(1) ? 2 : 0;
+    if (first >= 0xC2 && first <= 0xDF) return is_continuation(1) ? 2 : 0;
     if (first >= 0xE0 && first <= 0xEF) {
         const unsigned low = first == 0xE0 ? 0xA0 : 0x80;
         const unsigned high = first == 0xED ? 0x9F : 0xBF;  // D800..DFFF are surrogates
-        return byte(1) >= low && byte(1) <= high && tail(2) ? 3 : 0;
+        return byte(1) >= low && byte(1) <= high && is_continuation(2) ? 3 : 0;
     }
     if (first >= 0xF0 && first <= 0xF4) {
         const unsigned low = first == 0xF0 ? 0x90 : 0x80;
         const unsigned high = first == 0xF4 ? 0x8F : 0xBF;
-        return byte(1) >= low && byte(1) <= high && tail(2) && tail(3) ? 4 : 0;
+        return byte(1) >= low && byte(1) <= high && is_continuation(2) && is_continuation(3) ? 4
+                                                                                             : 0;
     }
     return 0;
 }
 
-/// Printable ASCII that means itself inside a string.
+/// Returns whether a JSON string can contain this ASCII character without an escape.
 bool is_plain(char c) { return static_cast<signed char>(c) >= 0x20 && c != '"' && c != '\\'; }
 
-/// As `sequence`, but 0 for ASCII.
-std::size_t wide(std::string_view text) {
-    return static_cast<signed char>(text.front()) < 0 ? sequence(text) : 0;
+/// Like `utf8_length`, but returns 0 for ASCII.
+std::size_t non_ascii_length(std::string_view text) {
+    return static_cast<signed char>(text.front()) < 0 ? utf8_length(text) : 0;
 }
 
 bool is_ascii(char c) { return static_cast<signed char>(c) >= 0; }
@@ -60,10 +61,11 @@ void append_utf8(std::string& out, unsigned point) {
     put(0x80U | (point & 63U));
 }
 
-/// Reads into values that stand where they will stay; `fault_` says why a reader returned false.
-class Reader {
+/// Recursive-descent parser.  Its functions write directly into the final value, which saves moves.
+/// If one returns false, `fault_` is the reason.
+class JsonReader {
   public:
-    explicit Reader(std::string_view text) : rest_{text} {}
+    explicit JsonReader(std::string_view text) : rest_{text} {}
 
     Result<Json> document() {
         Json value;
@@ -72,6 +74,7 @@ class Reader {
         if (!rest_.empty()) return Fault::json_syntax;
         return value;
     }
+    [[nodiscard]] std::size_t unread() const { return rest_.size(); }
 
   private:
     bool fail(Fault fault) {
@@ -83,7 +86,7 @@ class Reader {
                                   rest_.front() == '\n' || rest_.front() == '\r'))
             rest_.remove_prefix(1);
     }
-    bool take(char c) {
+    bool consume(char c) {
         if (rest_.empty() || rest_.front() != c) return false;
         rest_.remove_prefix(1);
         return true;
@@ -117,20 +120,20 @@ class Reader {
 
     bool read_object(Json& into, int depth) {
         Json::Object members;
-        take('{');
+        consume('{');
         skip_space();
-        if (!take('}')) {
+        if (!consume('}')) {
             do {
                 skip_space();
                 auto& [name, value] = members.emplace_back();
                 if (!read_string(name)) return false;
                 if (!std::ranges::all_of(name, is_ascii)) return fail(Fault::json_member_name);
                 skip_space();
-                if (!take(':')) return fail(Fault::json_syntax);
+                if (!consume(':')) return fail(Fault::json_syntax);
                 if (!read(value, depth + 1)) return false;
                 skip_space();
-            } while (take(','));
-            if (!take('}')) return fail(Fault::json_syntax);
+            } while (consume(','));
+            if (!consume('}')) return fail(Fault::json_syntax);
         }
         auto object = Json::object_of(std::move(members));
         if (!object) return fail(object.fault());
@@ -140,14 +143,14 @@ class Reader {
 
     bool read_array(Json& into, int depth) {
         Json::Array items;
-        take('[');
+        consume('[');
         skip_space();
-        if (!take(']')) {
+        if (!consume(']')) {
             do {
                 if (!read(items.emplace_back(), depth + 1)) return false;
                 skip_space();
-            } while (take(','));
-            if (!take(']')) return fail(Fault::json_syntax);
+            } while (consume(','));
+            if (!consume(']')) return fail(Fault::json_syntax);
         }
         into = Json{std::move(items)};
         return true;
@@ -172,11 +175,11 @@ class Reader {
     }
 
     bool read_string(std::string& text) {
-        if (!take('"')) return fail(Fault::json_syntax);
+        if (!consume('"')) return fail(Fault::json_syntax);
         while (!rest_.empty()) {
             std::size_t run = 0;
             while (run < rest_.size()) {
-                const auto length = is_plain(rest_[run]) ? 1 : wide(rest_.substr(run));
+                const auto length = is_plain(rest_[run]) ? 1 : non_ascii_length(rest_.substr(run));
                 if (length == 0) break;
                 run += length;
             }
@@ -184,7 +187,7 @@ class Reader {
             rest_.remove_prefix(run);
             if (rest_.empty()) break;
             const char c = rest_.front();
-            if (take('"')) return true;
+            if (consume('"')) return true;
             if (c == '\\') {
                 if (const auto fault = read_escape(text)) return fail(*fault);
                 continue;
@@ -196,12 +199,12 @@ class Reader {
 
     std::optional<Fault> read_escape(std::string& text) {
         rest_.remove_prefix(1);
-        constexpr std::string_view kNames = "\"\\/bfnrt";
-        constexpr std::string_view kMeant = "\"\\/\b\f\n\r\t";
+        constexpr std::string_view kLetters = "\"\\/bfnrt";
+        constexpr std::string_view kEscaped = "\"\\/\b\f\n\r\t";
         if (rest_.empty()) return Fault::json_syntax;
-        const auto which = kNames.find(rest_.front());
+        const auto which = kLetters.find(rest_.front());
         if (which != std::string_view::npos) {
-            text += kMeant[which];
+            text += kEscaped[which];
             rest_.remove_prefix(1);
             return std::nullopt;
         }
@@ -221,7 +224,7 @@ class Reader {
         return std::nullopt;
     }
 
-    /// The four digits of \uXXXX; the backslash is gone already.
+    /// Reads the `uXXXX` after a backslash.
     std::optional<unsigned> read_unit() {
         if (rest_.size() < 5 || rest_.front() != 'u') return std::nullopt;
         unsigned unit = 0;
@@ -245,7 +248,7 @@ Json Json::object(std::initializer_list<JsonMember> members) {
 }
 
 Result<Json> Json::object_of(Object members) {
-    // Most texts are canonical: their members ascend already.
+    // Most texts are canonical, so their members are sorted already.
     if (!std::ranges::is_sorted(members, {}, &JsonMember::name))
         std::ranges::sort(members, {}, &JsonMember::name);
     if (std::ranges::adjacent_find(members, {}, &JsonMember::name) != members.end())
@@ -283,7 +286,13 @@ bool Json::erase(std::string_view name) {
 
 bool Json::operator==(const Json& other) const { return value_ == other.value_; }
 
-Result<Json> parse_json(std::string_view text) { return Reader{text}.document(); }
+Result<Json> parse_json(std::string_view text) { return JsonReader{text}.document(); }
+
+std::size_t json_fault_position(std::string_view text) {
+    JsonReader reader{text};
+    (void)reader.document();
+    return text.size() - reader.unread();
+}
 
 bool has_members(const Json& value, std::initializer_list<std::string_view> required,
                  std::initializer_list<std::string_view> optional) {
@@ -311,7 +320,7 @@ bool has_control(std::string_view utf8) {
 
 bool is_utf8(std::string_view bytes) {
     while (!bytes.empty()) {
-        const auto length = sequence(bytes);
+        const auto length = utf8_length(bytes);
         if (length == 0) return false;
         bytes.remove_prefix(length);
     }

@@ -14,8 +14,8 @@ namespace base {
 
 struct JsonMember;
 
-/// One JSON value: the only JSON in the product.  Integers only, member names ASCII, members kept
-/// sorted and distinct, so that two equal values have one text (RFC 8785).
+/// A JSON value.  Numbers are integers, and names of members are ASCII.  Members are sorted and
+/// have different names, so equal values have the same text (RFC 8785).
 class Json {
   public:
     using Array = std::vector<Json>;
@@ -30,10 +30,11 @@ class Json {
     Json(const char* value);
     Json(Array value);
     static Json object(std::initializer_list<JsonMember> members = {});
-    /// In any order; `json_duplicate_member` when a name stands twice.
+    /// Makes an object of members in any order.  Returns `json_duplicate_member` if a name occurs
+    /// twice.
     static Result<Json> object_of(Object members);
 
-    /// Null when the value is of another type.
+    /// Each of these returns null if the value has another type.
     [[nodiscard]] const bool* boolean() const { return std::get_if<bool>(&value_); }
     [[nodiscard]] const std::int64_t* integer() const { return std::get_if<std::int64_t>(&value_); }
     [[nodiscard]] const std::string* string() const { return std::get_if<std::string>(&value_); }
@@ -42,11 +43,11 @@ class Json {
     [[nodiscard]] const Object* members() const { return std::get_if<Object>(&value_); }
     [[nodiscard]] bool is_null() const { return value_.index() == 0; }
 
-    /// The member's value; null when there is none or this is no object.
+    /// Returns the value of a member, or null if there is no such member or this is not an object.
     [[nodiscard]] const Json* find(std::string_view name) const;
-    /// Adds or replaces.  Requires: an object.
+    /// Adds a member or replaces its value.  Requires: this is an object.
     void set(std::string name, Json value);
-    /// Requires: an object.  True when there was such a member.
+    /// Removes a member.  Returns false if there was none.  Requires: this is an object.
     bool erase(std::string_view name);
 
     bool operator==(const Json& other) const;
@@ -61,7 +62,7 @@ struct JsonMember {
     bool operator==(const JsonMember&) const = default;
 };
 
-// Here and not in the class: a variant that holds JsonMembers wants them complete.
+// These are defined here because the variant needs the complete type JsonMember.
 inline Json::Json(bool value) : value_{value} {}
 inline Json::Json(std::int64_t value) : value_{value} {}
 inline Json::Json(int value) : value_{std::int64_t{value}} {}
@@ -73,25 +74,29 @@ inline Json::Json(Array value) : value_{std::move(value)} {}
 inline constexpr std::int64_t kJsonIntegerMax = (std::int64_t{1} << 53) - 1;
 inline constexpr int kJsonDepthMax = 32;
 
-/// Strict: one value, UTF-8, no duplicate member, integers `-?(0|[1-9][0-9]*)` within 53 bits and
-/// no -0, depth at most 32, no U+0000, no lone surrogate, nothing after the end.
+/// Parses exactly one value.  Refuses invalid UTF-8, U+0000 and unpaired surrogates, duplicate
+/// members, numbers that do not match `-?(0|[1-9][0-9]*)`, -0, integers of more than 53 bits, and
+/// more than 32 levels.
 Result<Json> parse_json(std::string_view text);
+/// Returns the number of bytes before the mistake in a text that `parse_json` refuses.
+std::size_t json_fault_position(std::string_view text);
 
-/// RFC 8785 for the values that `Json` can hold.
+/// Writes canonical JSON (RFC 8785).
 std::string write_json(const Json& value);
 
-/// The text as a JSON string with its quotes, spelled by RFC 8785.
+/// Returns the text as a canonical JSON string with its quotes.
 std::string quote_json(std::string_view text);
 
-/// An object with all of these members, perhaps the optional ones, and no other.
+/// Returns whether the value is an object that has all `required` members and no others than these
+/// and the `optional` ones.
 bool has_members(const Json& value, std::initializer_list<std::string_view> required,
                  std::initializer_list<std::string_view> optional = {});
 
-/// Unicode code points in valid UTF-8: how JSON Schema counts a string's length.
+/// Counts the code points of valid UTF-8, which is the length of a string in JSON Schema.
 std::size_t code_points(std::string_view utf8);
-/// Valid UTF-8 (no overlong form, no surrogate, at most U+10FFFF).
+/// Returns whether the bytes are valid UTF-8: no overlong forms, no surrogates, at most U+10FFFF.
 bool is_utf8(std::string_view bytes);
-/// Holds a control character: C0, U+007F or C1.  Requires: valid UTF-8.
+/// Returns whether the text contains a control character: C0, U+007F or C1.  Requires: valid UTF-8.
 bool has_control(std::string_view utf8);
 
 }  // namespace base

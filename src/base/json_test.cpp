@@ -7,7 +7,7 @@
 
 namespace base {
 
-TEST(Json, refuses_each_thing_that_two_readers_could_read_differently) {
+TEST(Json, refuses_text_that_parsers_could_read_differently) {
     struct Case {
         std::string text;
         Fault fault;
@@ -57,7 +57,17 @@ TEST(Json, refuses_each_thing_that_two_readers_could_read_differently) {
     }
 }
 
-TEST(Json, writes_what_rfc_8785_writes) {
+TEST(Json, finds_the_position_at_which_a_text_is_refused) {
+    struct Case {
+        const char* text;
+        std::size_t position;
+    };
+    for (const auto& [text, position] :
+         {Case{"", 0}, {"{\"a\":1,}", 7}, {"{a:1}", 1}, {"[1 2]", 3}, {"{\"a\":", 5}, {"1 x", 2}})
+        EXPECT_EQ(json_fault_position(text), position) << text;
+}
+
+TEST(Json, writes_canonical_json_as_defined_by_rfc_8785) {
     const auto value = parse_json(
         " { \"b\" : [ 1 , -2, true, false, null, {} , [] ], \"a\":\"\\u20ac\\/\\ud83d\\ude00\","
         "\"B\":\"\\b\\f\\n\\r\\t\\u000f\\\"\\\\\"}");
@@ -68,7 +78,7 @@ TEST(Json, writes_what_rfc_8785_writes) {
     EXPECT_EQ(write_json(*parse_json("9007199254740991")), "9007199254740991");
 }
 
-TEST(Json, objects_are_maps) {
+TEST(Json, sets_finds_and_erases_members) {
     auto object = Json::object({{"b", 2}, {"a", 1}});
     object.set("a", "new");
     EXPECT_EQ(write_json(object), "{\"a\":\"new\",\"b\":2}");

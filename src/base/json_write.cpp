@@ -8,10 +8,10 @@ namespace base {
 
 namespace {
 
-/// What stands for itself is copied in runs.
+/// Appends a JSON string.  Copies characters that need no escape in runs.
 void quote(std::string& out, std::string_view text) {
     constexpr std::string_view kDigits = "0123456789abcdef";
-    // By byte: the letter behind the backslash, 'u' for \u00xx, 0 for what stands for itself.
+    // For each byte, the letter after the backslash: `u` stands for \u00xx, and 0 for no escape.
     static constexpr auto kEscapes = [] {
         std::array<char, 256> letters{};
         for (std::size_t byte = 0; byte < 0x20; ++byte) letters.at(byte) = 'u';
@@ -26,7 +26,7 @@ void quote(std::string& out, std::string_view text) {
     }();
     const auto escape = [](char c) { return kEscapes[static_cast<unsigned char>(c)]; };
     out += '"';
-    std::size_t run = 0;  // where the run began
+    std::size_t run = 0;  // start of the characters that are not copied yet
     for (std::size_t at = 0; at < text.size(); ++at) {
         const char letter = escape(text[at]);
         if (letter == 0) continue;
@@ -52,7 +52,7 @@ void write(std::string& out, const Json& value) {
     } else if (const auto* flag = value.boolean()) {
         out += *flag ? "true" : "false";
     } else if (const auto* number = value.integer()) {
-        std::array<char, 20> digits;  // of 53 bits and a sign
+        std::array<char, 20> digits;  // enough for 53 bits and a sign
         const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), *number).ptr;
         out.append(digits.data(), end);
     } else if (const auto* text = value.string()) {
@@ -82,7 +82,7 @@ void write(std::string& out, const Json& value) {
 
 std::string write_json(const Json& value) {
     std::string out;
-    if (value.members() != nullptr) out.reserve(64);  // as long as most records
+    if (value.members() != nullptr) out.reserve(64);  // enough for most records
     write(out, value);
     return out;
 }

@@ -29,14 +29,14 @@ std::size_t distance(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-std::string nearest(std::string_view typed, const std::vector<std::string>& known) {
+std::string closest_match(std::string_view typed, const std::vector<std::string>& known) {
     std::string best;
-    // At least one letter of it is right.
-    std::size_t least = std::min(std::max(typed.size() / 3, std::size_t{1}) + 1, typed.size());
+    // Suggests nothing if no letter would be right.
+    std::size_t limit = std::min(std::max(typed.size() / 3, std::size_t{1}) + 1, typed.size());
     for (const auto& word : known) {
-        const auto far = distance(typed, word);
-        if (far >= least) continue;
-        least = far;
+        const auto edits = distance(typed, word);
+        if (edits >= limit) continue;
+        limit = edits;
         best = word;
     }
     return best;

@@ -6,8 +6,9 @@
 
 namespace base {
 
-/// The known word that a mistyped one was probably meant to be: the fewest letters that are
-/// changed, left out, added or swapped with their neighbour, at most a third of them; else empty.
-std::string nearest(std::string_view typed, const std::vector<std::string>& known);
+/// Returns the word of `known` that was probably meant by a mistyped one, or an empty string.  It
+/// is the one with the fewest letters changed, missing, added or swapped with a neighbour.  At most
+/// a third of the letters may be wrong, but always one.
+std::string closest_match(std::string_view typed, const std::vector<std::string>& known);
 
 }  // namespace base

@@ -8,13 +8,13 @@
 
 namespace base {
 
-/// A fault with the place or the words that a reader needs: the member, the JSON pointer, the
-/// action's name, the block's height.
+/// Why something was refused.  `detail` says where: the member, the JSON pointer, the action or the
+/// height.
 struct Refusal {
     Fault fault;
     std::string detail;
 
-    Refusal(Fault what) : fault{what} {}  // NOLINT: `return Fault::x` is how rules read
+    Refusal(Fault what) : fault{what} {}  // NOLINT: allows `return Fault::x`
     Refusal(Fault what, std::string where) : fault{what}, detail{std::move(where)} {}
     bool operator==(const Refusal&) const = default;
 };
@@ -22,21 +22,23 @@ struct Refusal {
 constexpr Fault fault_of(Fault fault) { return fault; }
 inline Fault fault_of(const Refusal& refusal) { return refusal.fault; }
 
-/// std::expected, but a refusal cannot be dropped and `return Fault::x` is enough.
-/// (g++ 12: no and_then/transform; std::expected itself is not [[nodiscard]].)
+/// Like std::expected, but the compiler warns if a result is ignored, and `return Fault::x` works.
+/// (The std::expected of g++ 12 is not [[nodiscard]] and lacks and_then and transform.)
 template <class T, class E = Fault>
 class [[nodiscard]] Result : public std::expected<T, E> {
   public:
     using std::expected<T, E>::expected;
-    constexpr Result(Fault fault) : std::expected<T, E>{std::unexpected<E>{E{fault}}} {}  // NOLINT
-    constexpr Result(Refusal refusal)                                                     // NOLINT
-        requires std::same_as<E, Refusal>
+    // Both constructors are implicit, so that a function can name only the rule that was broken:
+    // `return Fault::x`.
+    constexpr Result(Fault fault) : std::expected<T, E>{std::unexpected<E>{E{fault}}} {}
+    // With a detail: `return Refusal{Fault::x, "…"}`.
+    constexpr Result(Refusal refusal) requires std::same_as<E, Refusal>
         : std::expected<T, E>{std::unexpected<E>{std::move(refusal)}} {}
     [[nodiscard]] constexpr Fault fault() const { return fault_of(this->error()); }
 };
 
-/// What a function of ledger or contract answers: a value, or a fault and its place.
+/// The result of a consensus rule: a value, or a fault with a detail.
 template <class T>
-using Judged = Result<T, Refusal>;
+using RuleResult = Result<T, Refusal>;
 
 }  // namespace base

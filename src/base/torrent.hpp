@@ -12,52 +12,76 @@
 
 namespace base {
 
-/// Bytes per piece: 16 KiB below 4 MiB, else 256 KiB; the same on every node.
+/// Returns the piece length in bytes: 16 KiB if the content is smaller than 4 MiB, otherwise 256
+/// KiB.  All nodes must use the same.
 std::int64_t piece_length(std::uint64_t content_bytes);
 
 struct TorrentV2 {
     TorrentId id;      // SHA-256 of the info dictionary (BEP 52)
-    std::string text;  // the .torrent file: no announce, no date, so everywhere the same
+    std::string text;  // the .torrent file; the same on all nodes
 };
 struct TorrentV1 {
     Sha1 id{};  // SHA-1 of the info dictionary (BEP 3)
     std::string text;
 };
 
-/// Pure functions of a file's name and bytes.  Requires: a name without '/', content not empty.
+/// Requires: the name contains no '/', and the content is not empty.
 TorrentV2 torrent_v2(std::string_view name, std::string_view content);
-/// The twin for clients that cannot read v2 (aria2 1.36, transmission 3.00).
+/// Makes a v1 torrent of the same file, for clients that do not support v2 (aria2 1.36,
+/// transmission 3.00).
 TorrentV1 torrent_v1(std::string_view name, std::string_view content);
 
-/// The same id as `torrent_v2` gives, of content that comes in parts: keeps one leaf and a hash per
-/// level of the tree, not the content.
+/// Makes the v2 and the v1 torrent of content that arrives in parts.  Stores one piece and the
+/// hashes of the others, not the content.
+class TorrentBuilder {
+  public:
+    /// Requires: `content_bytes` is above 0.
+    explicit TorrentBuilder(std::uint64_t content_bytes);
+    /// Requires: the parts have at most `content_bytes` in total.
+    void add(std::string_view bytes);
+    /// Requires: the name contains no '/', and all of the content was added.
+    [[nodiscard]] TorrentV2 v2(std::string_view name) const;
+    [[nodiscard]] TorrentV1 v1(std::string_view name) const;
+
+  private:
+    std::uint64_t bytes_;
+    std::uint64_t remaining_;  // bytes that have not been added yet
+    std::vector<Hash> roots_;  // one for each piece
+    std::string v1_pieces_;
+    std::string buffer_;  // the start of the next piece
+};
+
+/// Computes the id of a v2 torrent of content that arrives in parts.  Unlike `TorrentBuilder`, it
+/// does not need to know the length before, and stores only one leaf and one hash per level of the
+/// tree.
 class TorrentHasher {
   public:
     void add(std::string_view bytes);
-    /// Requires: a name without '/', something added.
+    /// Requires: the name contains no '/', and something was added.
     [[nodiscard]] TorrentId id(std::string_view name) const;
 
   private:
-    std::vector<Hash> peaks_;  // of the full subtrees, largest first
+    std::vector<Hash> peaks_;  // roots of the complete subtrees, largest first
     std::uint64_t leaves_ = 0;
     std::uint64_t bytes_ = 0;
-    std::string tail_;  // less than a leaf
+    std::string buffer_;  // the start of the next leaf
 };
 
-/// What a `.torrent` of one file says, ours or another's; never both versions.  That its hashes
-/// are right is not judged: who holds the bytes compares.
-struct TorrentFacts {
+/// What a `.torrent` file for a single file says.  Exactly one of `v2` and `v1` is set.
+struct TorrentMetadata {
     std::string name;
     std::int64_t length = 0;
     std::optional<TorrentId> v2;
     std::optional<Sha1> v1;
 };
-/// `bad_torrent` for what is not canonical bencode, several files, names that would leave the
-/// folder or exceed 255 bytes, hybrids, an empty file, more than 4 MiB of text.
-Result<TorrentFacts> read_torrent(std::string_view text);
+/// Reads a `.torrent` file of any client.  Returns `bad_torrent` if it is not canonical bencode,
+/// has more than 4 MiB, describes several or empty files, is a hybrid of v1 and v2, or if the name
+/// is longer than 255 bytes or would leave the folder.  Does not check the hashes, because that
+/// needs the content.
+Result<TorrentMetadata> read_torrent(std::string_view text);
 
-/// The same torrent with a tracker named outside `info`, so that the info-hash is unchanged;
-/// `bad_torrent` when there is no `info`.
+/// Adds the URL of a tracker.  The id of the torrent does not change.  Returns `bad_torrent` if the
+/// text has no `info` dictionary.
 Result<std::string> with_announce(std::string_view torrent, std::string_view url);
 
 }  // namespace base

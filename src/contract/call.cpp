@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "contract/world.hpp"
+#include "contract/port_handler.hpp"
 
 namespace contract {
 
 namespace {
 
-constexpr std::int64_t kLoadGas = 20;  // and one more per eight cells and constants
+constexpr std::int64_t kLoadGas = 20;  // and 1 more for every 8 cells and constants
 
-/// The image's cells, and zero behind them.
 oisc::Memory<Word> load(const Function& function) {
     const auto& image = function.image;
     oisc::Memory<Word> memory;
@@ -18,58 +17,60 @@ oisc::Memory<Word> load(const Function& function) {
     return memory;
 }
 
+/// For example "division by zero (DIV, -30)".  `where` is the address or port of the trap.
+std::string trap_text(const Function& function, const std::string& reason, std::int64_t where) {
+    const PortRow* row = function.ports->find(where);
+    return (reason.empty() ? "address outside memory" : reason) + " (" +
+           (row == nullptr ? "" : std::string{row->name} + ", ") + std::to_string(where) + ")";
+}
+
 template <class Machine>
-Outcome run(const Function& function, const Call& call, const RecordView& before,
-            const Machine& machine) {
+CallResult run(const Function& function, const Call& call, const RecordView& records,
+               const Machine& machine) {
     const auto& image = function.image;
-    Outcome outcome;
+    CallResult result;
     std::int64_t gas = call.gas;
     const auto constants = static_cast<std::int64_t>(image.constants.size());
     if (!pay(kLoadGas + ((function.cells + constants + 7) / 8), gas))
         return {Status::out_of_gas, call.gas, image.entry, {}, {}, {}, {}};
     auto memory = load(function);
-    World world{function, call, before, memory};
-    const auto run = machine(memory, image.entry, gas, world);
-    outcome.pc = run.pc;
-    outcome.gas = call.gas - gas;
+    PortHandler ports{function, call, records, memory};
+    const auto run = machine(memory, image.entry, gas, ports);
+    result.pc = run.pc;
+    result.gas = call.gas - gas;
     switch (run.halt) {
         case oisc::Halt::done:
-            outcome.pc = 0;
-            outcome.events = std::move(world.events);
-            outcome.diff = std::move(world.diff);
+            result.pc = 0;
+            result.events = std::move(ports.events);
+            result.diff = std::move(ports.diff);
             break;
         case oisc::Halt::refused:
-            outcome.status = Status::refused;
-            outcome.message = std::move(world.message);
+            result.status = Status::refused;
+            result.message = std::move(ports.message);
             break;
         case oisc::Halt::out_of_gas:
-            outcome.status = Status::out_of_gas;
-            outcome.gas = call.gas;
+            result.status = Status::out_of_gas;
+            result.gas = call.gas;
             break;
-        case oisc::Halt::trapped: {
-            const PortRow* row = find_port(run.where);
-            outcome.status = Status::trapped;
-            outcome.trap = (world.why.empty() ? "an address outside memory" : world.why) + " (" +
-                           (row == nullptr ? "" : std::string{row->name} + ", ") +
-                           std::to_string(run.where) + ")";
+        case oisc::Halt::trapped:
+            result.status = Status::trapped;
+            result.trap = trap_text(function, ports.trap_reason, run.where);
             break;
-        }
     }
-    return outcome;
+    return result;
 }
 
 }  // namespace
 
-Outcome call(const Function& function, const Call& call, const RecordView& before) {
-    return run(function, call, before,
-               [](oisc::Memory<Word>& memory, std::int64_t entry, std::int64_t& gas, World& world) {
-                   return oisc::run(memory, entry, gas, world);
-               });
+CallResult call(const Function& function, const Call& call, const RecordView& records) {
+    return run(function, call, records,
+               [](oisc::Memory<Word>& memory, std::int64_t entry, std::int64_t& gas,
+                  PortHandler& ports) { return oisc::run(memory, entry, gas, ports); });
 }
 
-Outcome call(const Function& function, const Call& call, const RecordView& before,
-             const Engine& engine) {
-    return run(function, call, before, engine);
+CallResult call(const Function& function, const Call& call, const RecordView& records,
+                const Interpreter& interpreter) {
+    return run(function, call, records, interpreter);
 }
 
 }  // namespace contract

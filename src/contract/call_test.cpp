@@ -1,114 +1,102 @@
 // SPDX-License-Identifier: Apache-2.0
-// What holds for a whole call.
+// Calls as a whole: their gas, their changes, their limits.
 #include <random>
-#include <set>
 
 #include <gtest/gtest.h>
 
-#include "contract/moves_fixture.hpp"
+#include "contract/ports_fixture.hpp"
 #include "contract/values.hpp"
 
 namespace contract {
 
-TEST(Call, leaves_no_trace_unless_it_ends_well) {
+TEST(Call, returns_changes_and_events_only_if_it_succeeds) {
     const Moves writes{{"notes", X}, {"k", Y}, {"v", PUT}, {"t", X}, {"d", EMIT}};
-    const auto good = run(writes);
-    EXPECT_EQ(good.status, Status::applied);
-    EXPECT_EQ(good.diff, (RecordDiff{{{"notes", "k"}, R"("v")"}}));
-    EXPECT_EQ(good.events, (std::vector<Event>{{0, "t", Json{"d"}}}));
+    const auto applied = run(writes);
+    EXPECT_EQ(applied.status, Status::applied);
+    EXPECT_EQ(applied.diff, (RecordDiff{{{"notes", "k"}, R"("v")"}}));
+    EXPECT_EQ(applied.events, (std::vector<Event>{{0, "t", Json{"d"}}}));
     EXPECT_EQ(run({{"things", X}, {"a", DEL}}).diff, (RecordDiff{{{"things", "a"}, std::nullopt}}));
     for (const auto& end : {Move{"no", FAIL}, Move{1, ARGS}}) {
         const auto failed = run(writes + Moves{end});
         EXPECT_NE(failed.status, Status::applied);
         EXPECT_TRUE(failed.diff.empty());
         EXPECT_TRUE(failed.events.empty());
-        EXPECT_GT(failed.gas, good.gas);
+        EXPECT_GT(failed.gas, applied.gas);
     }
 }
 
-TEST(Call, costs_exactly_its_gas) {
-    const Moves all{
-        {ARGS, X},  {"id", FIELD},  {R, STK},   {"notes", X}, {STK, Y},    {"v", PUT}, {"k", HAS},
-        {"k", GET}, {"k", DEL},     {NEW, X},   {"n", Y},     {"v", SET},  {R, SAME},  {"a", X},
-        {"b", CAT}, {Json{5}, INT}, {R, MKINT}, {"r", ROLE},  {7, X},      {2, MUL},   {2, DIV},
-        {2, MOD},   {2, LT},        {2, ADD},   {2, SUB},     {2, EQ},     {2, AND},   {2, OR},
-        {2, XOR},   {2, SHL},       {2, SHR},   {1, MKBOOL},  {R, BOOL},   {LIST, X},  {"i", PUSH},
-        {R, X},     {0, ITEM},      {R, LEN},   {ARGS, TEXT}, {R, SHA256}, {"abc", X}, {1, Y},
-        {2, SLICE}, {"t", X},       {"d", EMIT}};
-    std::set<std::int64_t> used{
-        static_cast<std::int64_t>(MEM),    static_cast<std::int64_t>(PTR),
-        static_cast<std::int64_t>(CALLER), static_cast<std::int64_t>(HEIGHT),
-        static_cast<std::int64_t>(TIME),   static_cast<std::int64_t>(JMP),
-        static_cast<std::int64_t>(FAIL)};
-    for (const auto& [from, to] : all) {
-        used.insert(to);
-        if (const auto* port = std::get_if<Port>(&from))
-            used.insert(static_cast<std::int64_t>(*port));
+TEST(Call, runs_out_of_gas_with_any_limit_below_what_it_needs) {
+    const auto records = sample_records();
+    for (const auto& c : all_port_cases()) {
+        const auto function = make_function(c.moves);
+        const auto unlimited = call(function, sample_call(), records);
+        for (std::int64_t gas = 0; gas < unlimited.gas; ++gas) {
+            const auto result = call(function, sample_call(gas), records);
+            ASSERT_EQ(result.status, Status::out_of_gas) << c.name << ": " << gas;
+            ASSERT_EQ(result.gas, gas) << c.name;
+            ASSERT_TRUE(result.diff.empty() && result.events.empty()) << c.name;
+        }
+        const auto enough = call(function, sample_call(unlimited.gas), records);
+        EXPECT_EQ(enough.status, unlimited.status) << c.name;
+        EXPECT_EQ(enough.gas, unlimited.gas) << c.name;
     }
-    EXPECT_EQ(used.size(), port_table().size()) << "a port is missing above";
-    const auto needed = run(all).gas;
-    for (std::int64_t gas = 0; gas < needed; ++gas) {
-        const auto outcome = run(all, gas);
-        ASSERT_EQ(outcome.status, Status::out_of_gas) << gas;
-        ASSERT_EQ(outcome.gas, gas);
-        ASSERT_TRUE(outcome.diff.empty() && outcome.events.empty());
-    }
-    EXPECT_EQ(run(all, needed).status, Status::applied);
-    EXPECT_EQ(run(all, needed).gas, needed);
-    // One less: the last instruction, which only ends the program, is the one that fails.
-    EXPECT_EQ(run(all, needed - 1).pc, 3 * static_cast<std::int64_t>(all.size()));
 }
 
-TEST(Call, pays_for_loading_and_for_bytes) {
-    EXPECT_EQ(run({}).gas, 20 + 1 + 1);  // 4 cells, one instruction
+TEST(Call, charges_for_loading_and_for_bytes) {
+    EXPECT_EQ(run({}).gas, 20 + 1 + 1);  // 4 cells and 1 instruction
     const auto put = [](std::size_t length) {
         return run({{"notes", X}, {"k", Y}, {Json{std::string(length, 'v')}, PUT}}).gas;
     };
-    EXPECT_EQ(put(6 + 800) - put(6), 12 * 100) << "twelve gas per eight bytes";
-    auto function = program({});
-    const auto small = call(function, call_of(), before()).gas;
+    EXPECT_EQ(put(6 + 800) - put(6), 64 * 100) << "8 gas per byte";
+    auto function = make_function({});
+    const auto small = call(function, sample_call(), sample_records()).gas;
     function.cells += 800;
-    EXPECT_EQ(call(function, call_of(), before()).gas - small, 100);
-    // Whether a record is there costs the same for every size, for nobody looks at its bytes.
-    auto records = before();
-    const auto asked = [&] {
-        return call(program({{"things", X}, {"a", HAS}}), call_of(), records).gas;
+    EXPECT_EQ(call(function, sample_call(), sample_records()).gas - small, 100);
+    // HAS costs the same for every record, because it does not read the text.
+    auto records = sample_records();
+    const auto has = [&] {
+        return call(make_function({{"things", X}, {"a", HAS}}), sample_call(), records).gas;
     };
-    const auto least = asked();
+    const auto gas = has();
     records.texts[{"things", "a"}] = base::write_json(std::string(80'000, 'v'));
-    EXPECT_EQ(asked(), least);
-    // Reading is paid by the text or the value that it makes, whichever is larger.
-    const auto read = [&](const Json& value) {
+    EXPECT_EQ(has(), gas);
+    // GET and EMIT charge for the text or for the size of the value, whichever is more.
+    const auto get = [&](const Json& value) {
         records.texts[{"things", "a"}] = base::write_json(value);
-        return call(program({{"things", X}, {"a", GET}}), call_of(), records).gas;
+        return call(make_function({{"things", X}, {"a", GET}}), sample_call(), records).gas;
     };
-    const auto ones = Json{Json::Array(1'000, Json{1})};
-    EXPECT_EQ(read(ones) - read(Json{0}), 8 * 1'003) << "the size: 32, and 8 of each item";
-    const Json quotes{std::string(1'000, '"')};
-    EXPECT_EQ(read(quotes) - read(Json{0}), 8 * 250) << "the text: 2,002 letters";
-    const auto told = [&](const Json& value) { return run({{"", X}, {value, EMIT}}).gas; };
-    EXPECT_EQ(told(ones) - told(Json{0}), 8 * 1'003);
-    EXPECT_EQ(told(quotes) - told(Json{0}), 8 * 250);
-    const Json wide = Json::object({{"a\n", Json::Array{Json{true}, Json{-12}, Json{}}}});
-    EXPECT_EQ(text_length(wide), static_cast<std::int64_t>(base::write_json(wide).size()));
+    const auto emit = [&](const Json& value) { return run({{"", X}, {value, EMIT}}).gas; };
+    const auto ones = Json{Json::Array(1'000, Json{1})};  // its size is 32 + 8 * 1,000
+    EXPECT_EQ(get(ones) - get(Json{0}), 8 * 1'003);
+    EXPECT_EQ(emit(ones) - emit(Json{0}), 64 * 1'003);
+    const Json quotes{std::string(1'000, '"')};  // its text has 2,002 bytes
+    EXPECT_EQ(get(quotes) - get(Json{0}), 8 * 250);
+    EXPECT_EQ(emit(quotes) - emit(Json{0}), 64 * 250);
 }
 
-TEST(Call, keeps_and_tells_nothing_deeper_than_24) {
+TEST(Values, have_the_text_length_of_their_json) {
+    for (const auto& value :
+         {Json::object({{"a\n", Json::Array{Json{true}, Json{-12}, Json{}}}}), Json::object(),
+          Json{Json::Array()}, Json{false}, Json{"\"\\\x01学"}, Json{0}})
+        EXPECT_EQ(text_length(value), static_cast<std::int64_t>(base::write_json(value).size()));
+}
+
+TEST(Call, traps_if_it_stores_or_emits_a_value_nested_deeper_than_24_levels) {
     for (const int depth : {24, 25}) {
-        Json deep{1};
-        for (int i = 0; i < depth; ++i) deep = Json::Array{deep};
+        Json nested{1};
+        for (int i = 0; i < depth; ++i) nested = Json::Array{nested};
         for (const auto& moves :
-             {Moves{{"notes", X}, {"k", Y}, {deep, PUT}}, Moves{{"t", X}, {deep, EMIT}}}) {
-            const auto outcome = run(moves);
-            EXPECT_EQ(outcome.status, depth == 24 ? Status::applied : Status::trapped);
-            EXPECT_EQ(outcome.trap.contains("deeper than 24"), depth == 25) << outcome.trap;
+             {Moves{{"notes", X}, {"k", Y}, {nested, PUT}}, Moves{{"t", X}, {nested, EMIT}}}) {
+            const auto result = run(moves);
+            EXPECT_EQ(result.status, depth == 24 ? Status::applied : Status::trapped);
+            EXPECT_EQ(result.trap.contains("deeper than 24"), depth == 25) << result.trap;
         }
     }
 }
 
-TEST(Call, gives_one_outcome_for_any_program) {
+TEST(Call, has_the_same_result_each_time_for_random_programs) {
     std::mt19937_64 random{9};
-    const auto rows = port_table();
+    const auto& rows = latest_port_list().rows();
     std::map<Status, int> seen;
     for (int round = 0; round < 20'000; ++round) {
         Moves moves;
@@ -125,15 +113,15 @@ TEST(Call, gives_one_outcome_for_any_program) {
             }
         }
         const auto gas = static_cast<std::int64_t>(random() % 2'000);
-        const auto once = run(moves, gas), again = run(moves, gas);
-        ASSERT_EQ(once.status, again.status);
-        ASSERT_EQ(once.gas, again.gas);
-        ASSERT_EQ(once.pc, again.pc);
-        ASSERT_EQ(once.diff, again.diff);
-        ASSERT_LE(once.gas, gas);
-        ++seen[once.status];
+        const auto first = run(moves, gas), second = run(moves, gas);
+        ASSERT_EQ(first.status, second.status);
+        ASSERT_EQ(first.gas, second.gas);
+        ASSERT_EQ(first.pc, second.pc);
+        ASSERT_EQ(first.diff, second.diff);
+        ASSERT_LE(first.gas, gas);
+        ++seen[first.status];
     }
-    EXPECT_EQ(seen.size(), 4U);
+    EXPECT_EQ(seen.size(), 4U) << "each status must occur";
 }
 
 }  // namespace contract

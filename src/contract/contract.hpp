@@ -10,47 +10,52 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "contract/ports.hpp"
 #include "contract/schema.hpp"
 #include "oisc/image.hpp"
 
 namespace contract {
 
-/// Bounds that the network's parameters set for functions.
+/// Limits for functions, from the parameters of the network.
 struct Limits {
     std::int64_t cells_max = 65'536;
     std::int64_t gas_per_tx_max = 1'000'000;
 };
 
-/// A registered program with its manifest: the payload of a `function+jwt`, checked once.
+/// A function of a contract, from the valid payload of a `function+jwt` token.
 struct Function {
     std::string name;
     std::int64_t version = 1;
     Schema params;
     oisc::Image image;
-    std::int64_t cells = 100;
+    const PortList* ports = &latest_port_list();  // the list that the image names
+    std::int64_t cells = 100;                     // size of the memory
     std::int64_t gas_max = 0;
-    std::vector<std::string> collections;  // sorted; the only ones it may touch
-    std::vector<std::string> roles;        // sorted; empty: any wallet may call
+    std::vector<std::string> collections;  // sorted; the program can access only these
+    std::vector<std::string> roles;  // sorted; a caller needs one of them, or none if this is empty
 };
 
-/// From the payload of a `function+jwt` (its members and no other: name, version, params, image,
-/// cells, gas_max, collections, roles, [source], iat).  Refused: payload_members, payload_value,
-/// bad_schema, bad_image, bad_budget, reserved_name (a collection of the law).
-base::Judged<Function> parse_function(const base::Json& payload, const Limits& limits);
+/// Parses the payload of a `function+jwt` token, which has exactly these members: name, version,
+/// params, image, cells, gas_max, collections, roles, iat and optionally source.  Refuses it with
+/// payload_members, payload_value, bad_schema, bad_image, bad_budget, or reserved_name if it
+/// declares a collection of the protocol.
+base::RuleResult<Function> parse_function(const base::Json& payload, const Limits& limits);
 
-/// Whether a wallet with these roles may call; else the refusal's detail: the name and the roles of
-/// which it needs one.
+/// Returns nullopt if a wallet with these roles may call the function.  Otherwise returns the
+/// detail for the refusal: the name of the function and the roles of which the caller needs one.
 std::optional<std::string> missing_role(const Function& function,
                                         std::span<const std::string> roles);
 
-/// Names that only the law may use, as collections and as actions.
-bool is_law_collection(std::string_view name);
-/// [a-z][a-z0-9_]{0,63}
+/// Return true if the protocol uses or reserves the name.  Contracts cannot declare such a
+/// collection or action.
+bool is_protocol_collection(std::string_view name);
+bool is_reserved_action(std::string_view name);
+/// Returns true if the text matches [a-z][a-z0-9_]{0,63}.
 bool is_name(std::string_view name);
 
-/// An action as it stands in a transaction: {"action": NAME, …arguments}.  `bad_arguments` with the
-/// JSON pointer of the place.
-base::Judged<void> check_arguments(const Function& function, const base::Json& action);
+/// Checks the members of an action {"action": NAME, …} against the schema of the function.  Refuses
+/// them with `bad_arguments` and a JSON pointer to the first member that does not match.
+base::RuleResult<void> check_arguments(const Function& function, const base::Json& action);
 
 struct RecordKey {
     std::string collection;
@@ -58,15 +63,16 @@ struct RecordKey {
     auto operator<=>(const RecordKey&) const = default;
 };
 
-/// Records as the rules see them: the canonical text (RFC 8785), or nothing.  The text stands where
-/// it is until the view changes.
+/// Read access to the records of a state.
 class RecordView {
   public:
     virtual ~RecordView() = default;
+    /// Returns the canonical JSON of the record (RFC 8785), or nullopt if it does not exist.  The
+    /// text stays valid until the view changes.
     [[nodiscard]] virtual std::optional<std::string_view> get(const RecordKey& key) const = 0;
 };
 
-/// New texts, or nothing where a record is deleted.
+/// The new texts of changed records, and nullopt for deleted ones.
 using RecordDiff = std::map<RecordKey, std::optional<std::string>>;
 
 struct Event {
@@ -76,30 +82,32 @@ struct Event {
     bool operator==(const Event&) const = default;
 };
 
-/// How an action ended: numbers of the receipt (SPEC 5).
+/// How an action ended.  Receipts contain these numbers (SPEC 4).
 enum class Status { applied = 0, refused = 1, out_of_gas = 2, trapped = 3 };
 
-/// What it points to outlives the call.
+/// The action and the roles must outlive the call.
 struct Call {
-    const base::Json* action = nullptr;  // with the member "action"; arguments already checked
+    const base::Json* action = nullptr;  // has passed check_arguments()
     base::WalletId caller;
-    std::span<const std::string> roles;
-    base::Height height;   // of the block that is being executed
-    base::Time time;       // its iat
-    std::int64_t gas = 0;  // at most this much
+    std::span<const std::string> roles;         // of the caller
+    base::Height height;                        // of the block that is executed
+    base::Time time;                            // `iat` of this block
+    std::int64_t gas = 0;                       // limit
+    std::int64_t record_bytes_max = 16 * 1024;  // of the text of a record that the program writes
 };
 
-struct Outcome {
+struct CallResult {
     Status status = Status::applied;
-    std::int64_t gas = 0;  // charged; all of Call::gas when out of gas
-    std::int64_t pc = 0;   // of the failing instruction
-    std::string message;   // status refused: the contract's own words, at most 256 bytes
-    std::string trap;      // status trapped: why, for people; not part of a receipt
+    std::int64_t gas = 0;  // charged: all of Call::gas if the call ran out of gas
+    std::int64_t pc = 0;   // address of the instruction that failed
+    std::string message;   // the contract's reason for a refusal, at most 256 bytes
+    std::string trap;      // the cause of a trap, for people; receipts do not contain it
     std::vector<Event> events;
-    RecordDiff diff;  // empty unless applied
+    RecordDiff diff;  // empty unless the status is `applied`
 };
 
-/// Runs the program.  Pure: the same arguments give the same outcome everywhere.
-Outcome call(const Function& function, const Call& call, const RecordView& before);
+/// Runs the program of a function.  The result depends only on the arguments, so it is the same on
+/// all nodes.
+CallResult call(const Function& function, const Call& call, const RecordView& records);
 
 }  // namespace contract

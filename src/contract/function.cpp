@@ -13,13 +13,20 @@ using base::Refusal;
 
 namespace {
 
-constexpr std::array<std::string_view, 8> kLawCollections{
-    "epochs", "finality", "functions", "keys", "params", "roles", "seqs", "wallets"};
-constexpr std::size_t kListMax = 16;  // collections, roles
+constexpr std::array<std::string_view, 10> kProtocolCollections{
+    "changes",      "epochs", "finality", "functions", "keys",
+    "open_changes", "params", "roles",    "seqs",      "wallets"};
+constexpr std::array<std::string_view, 15> kReservedActions{
+    "approve_change",  "evidence",       "propose_change",  "register_function",
+    "register_wallet", "restore_wallet", "retire_function", "revoke_wallet",
+    "rotate_epoch",    "set_key",        "set_params",      "set_roles",
+    "share_key",       "vote",           "withdraw_change"};
+constexpr std::size_t kNamesMax = 16;  // in `collections`, and in `roles`
 
-base::Judged<std::vector<std::string>> names(const Json& payload, const char* member) {
+/// Parses a sorted list of different names.
+base::RuleResult<std::vector<std::string>> parse_names(const Json& payload, const char* member) {
     const auto* list = payload.find(member)->array();
-    if (list == nullptr || list->size() > kListMax) return Refusal{Fault::payload_value, member};
+    if (list == nullptr || list->size() > kNamesMax) return Refusal{Fault::payload_value, member};
     std::vector<std::string> sorted;
     for (const Json& item : *list) {
         const auto* name = item.string();
@@ -30,9 +37,8 @@ base::Judged<std::vector<std::string>> names(const Json& payload, const char* me
     return sorted;
 }
 
-base::Judged<oisc::Image> image_of(const Json& member) {
-    if (member.string() == nullptr) return Refusal{Fault::payload_value, "image"};
-    const auto bytes = base::base64url_decode(*member.string());
+base::RuleResult<oisc::Image> parse_image(std::string_view text) {
+    const auto bytes = base::base64url_decode(text);
     if (!bytes) return Refusal{Fault::bad_image, "base64url"};
     auto image = oisc::decode(*bytes);
     if (!image) return Refusal{image.fault(), "image"};
@@ -41,18 +47,24 @@ base::Judged<oisc::Image> image_of(const Json& member) {
 
 }  // namespace
 
-bool is_law_collection(std::string_view name) {
-    return std::ranges::find(kLawCollections, name) != kLawCollections.end();
+bool is_protocol_collection(std::string_view name) {
+    return std::ranges::find(kProtocolCollections, name) != kProtocolCollections.end();
+}
+
+bool is_reserved_action(std::string_view name) {
+    return std::ranges::find(kReservedActions, name) != kReservedActions.end();
 }
 
 bool is_name(std::string_view name) {
-    const auto small = [](char c) { return c >= 'a' && c <= 'z'; };
-    const auto fits = [&](char c) { return small(c) || (c >= '0' && c <= '9') || c == '_'; };
-    return !name.empty() && name.size() <= 64 && small(name.front()) &&
-           std::ranges::all_of(name, fits);
+    const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
+    const auto is_allowed = [&](char c) {
+        return is_letter(c) || (c >= '0' && c <= '9') || c == '_';
+    };
+    return !name.empty() && name.size() <= 64 && is_letter(name.front()) &&
+           std::ranges::all_of(name, is_allowed);
 }
 
-base::Judged<Function> parse_function(const Json& payload, const Limits& limits) {
+base::RuleResult<Function> parse_function(const Json& payload, const Limits& limits) {
     if (!base::has_members(payload,
                            {"cells", "collections", "gas_max", "iat", "image", "name", "params",
                             "roles", "version"},
@@ -64,34 +76,43 @@ base::Judged<Function> parse_function(const Json& payload, const Limits& limits)
     function.name = *name;
     if (const Json* source = payload.find("source"); source != nullptr && !source->string())
         return Refusal{Fault::payload_value, "source"};
+    const auto* image_text = payload.find("image")->string();
+    if (image_text == nullptr) return Refusal{Fault::payload_value, "image"};
     for (const char* member : {"cells", "gas_max", "iat", "version"})
         if (payload.find(member)->integer() == nullptr || *payload.find(member)->integer() < 0)
             return Refusal{Fault::payload_value, member};
     function.version = *payload.find("version")->integer();
     if (function.version < 1) return Refusal{Fault::payload_value, "version"};
-    auto collections = names(payload, "collections");
+    auto collections = parse_names(payload, "collections");
     if (!collections) return collections.error();
-    auto roles = names(payload, "roles");
+    auto roles = parse_names(payload, "roles");
     if (!roles) return roles.error();
     function.collections = std::move(*collections);
     function.roles = std::move(*roles);
     for (const auto& collection : function.collections)
-        if (is_law_collection(collection)) return Refusal{Fault::reserved_name, collection};
+        if (is_protocol_collection(collection)) return Refusal{Fault::reserved_name, collection};
     auto params = Schema::parse(*payload.find("params"));
     if (!params) return params.error();
-    if (const auto* type = params->text().find("type")->string(); *type != "object")
-        return Refusal{Fault::bad_schema, "arguments are an object"};
-    if (const Json* properties = params->text().find("properties");
+    if (const auto* type = params->document().find("type")->string(); *type != "object")
+        return Refusal{Fault::bad_schema, "/: the type must be object"};
+    if (const Json* properties = params->document().find("properties");
         properties != nullptr && properties->find("action") != nullptr)
-        return Refusal{Fault::bad_schema, "/properties/action: this member names the function"};
+        return Refusal{
+            Fault::bad_schema,
+            "/properties/action: the name `action` is reserved for the name of the function"};
     function.params = std::move(*params);
-    auto image = image_of(*payload.find("image"));
+    auto image = parse_image(*image_text);
     if (!image) return image.error();
     function.image = std::move(*image);
+    function.ports = port_list(function.image.ports);
+    if (function.ports == nullptr)
+        return Refusal{Fault::bad_image,
+                       "image: unknown list of ports " + std::to_string(function.image.ports)};
     function.cells = *payload.find("cells")->integer();
     function.gas_max = *payload.find("gas_max")->integer();
-    const auto least = static_cast<std::int64_t>(function.image.cells.size());
-    if (function.cells < std::max<std::int64_t>(least, 1) || function.cells > limits.cells_max)
+    const auto image_cells = static_cast<std::int64_t>(function.image.cells.size());
+    if (function.cells < std::max<std::int64_t>(image_cells, 1) ||
+        function.cells > limits.cells_max)
         return Refusal{Fault::bad_budget, "cells"};
     if (function.gas_max < 1 || function.gas_max > limits.gas_per_tx_max)
         return Refusal{Fault::bad_budget, "gas_max"};
@@ -110,7 +131,7 @@ std::optional<std::string> missing_role(const Function& function,
     return detail;
 }
 
-base::Judged<void> check_arguments(const Function& function, const Json& action) {
+base::RuleResult<void> check_arguments(const Function& function, const Json& action) {
     return function.params.check(action, "action");
 }
 

@@ -16,13 +16,16 @@ Json params() {
         "properties":{"id":{"type":"string","maxLength":3}}})");
 }
 
+std::string image_text(std::int64_t ports) {
+    return base::base64url(oisc::encode({ports, 0, 3, false, {3, 3, -1, 0}, {}}));
+}
+
 Json payload() {
-    const oisc::Image image{1, 0, 3, false, {3, 3, -1, 0}, {}};
     return Json::object({{"cells", 100},
                          {"collections", Json::Array{"a", "b"}},
                          {"gas_max", 1'000},
                          {"iat", 0},
-                         {"image", base::base64url(oisc::encode(image))},
+                         {"image", image_text(1)},
                          {"name", "store_it"},
                          {"params", params()},
                          {"roles", Json::Array{}},
@@ -37,7 +40,7 @@ Json with(const char* member, Json value) {
 
 }  // namespace
 
-TEST(Function, is_read_from_its_payload) {
+TEST(Function, is_parsed_from_a_valid_payload) {
     const auto function = parse_function(with("source", "text"), Limits{});
     ASSERT_TRUE(function.has_value());
     EXPECT_EQ(function->name, "store_it");
@@ -46,10 +49,10 @@ TEST(Function, is_read_from_its_payload) {
     EXPECT_EQ(function->gas_max, 1'000);
     EXPECT_EQ(function->collections, (std::vector<std::string>{"a", "b"}));
     EXPECT_EQ(function->image.cells.size(), 4U);
-    EXPECT_EQ(function->params.text(), params());
+    EXPECT_EQ(function->params.document(), params());
 }
 
-TEST(Function, is_refused_with_the_member) {
+TEST(Function, is_refused_with_the_name_of_the_invalid_member) {
     struct Case {
         const char* member;
         Json value;
@@ -76,15 +79,16 @@ TEST(Function, is_refused_with_the_member) {
         {"collections", seventeen, Fault::payload_value, "collections"},
         {"collections", Json::Array{"a", "wallets"}, Fault::reserved_name, "wallets"},
         {"roles", Json::Array{1}, Fault::payload_value, "roles"},
-        {"params", 5, Fault::bad_schema, "/: a schema is an object"},
+        {"params", 5, Fault::bad_schema, "/: a schema must be an object"},
         {"params", Json::object({{"type", "string"}}), Fault::bad_schema,
-         "arguments are an object"},
+         "/: the type must be object"},
         {"params",
          Json::object(
              {{"type", "object"},
               {"additionalProperties", false},
               {"properties", Json::object({{"action", Json::object({{"type", "string"}})}})}}),
-         Fault::bad_schema, "/properties/action: this member names the function"},
+         Fault::bad_schema,
+         "/properties/action: the name `action` is reserved for the name of the function"},
         {"image", 5, Fault::payload_value, "image"},
         {"image", "====", Fault::bad_image, "base64url"},
         {"image", "AAAA", Fault::bad_image, "image"},
@@ -100,16 +104,26 @@ TEST(Function, is_refused_with_the_member) {
         EXPECT_EQ(function.fault(), c.fault) << c.member << base::write_json(c.value);
         EXPECT_EQ(function.error().detail, c.detail);
     }
-    const Json whole = payload();
-    for (const auto& member : *whole.members()) {
-        Json less = whole;
-        less.erase(member.name);
-        EXPECT_EQ(parse_function(less, Limits{}).fault(), Fault::payload_members) << member.name;
+    const Json complete = payload();
+    for (const auto& member : *complete.members()) {
+        Json incomplete = complete;
+        incomplete.erase(member.name);
+        EXPECT_EQ(parse_function(incomplete, Limits{}).fault(), Fault::payload_members)
+            << member.name;
     }
     EXPECT_EQ(parse_function(Json{5}, Limits{}).fault(), Fault::payload_members);
 }
 
-TEST(Function, may_use_its_budget_to_the_edge) {
+TEST(Function, is_refused_if_its_image_names_an_unknown_list_of_ports) {
+    const auto latest = latest_port_list().number();
+    EXPECT_EQ(parse_function(with("image", image_text(latest)), Limits{})->ports,
+              &latest_port_list());
+    for (const std::int64_t unknown : {std::int64_t{0}, latest + 1})
+        EXPECT_EQ(parse_function(with("image", image_text(unknown)), Limits{}).fault(),
+                  Fault::bad_image);
+}
+
+TEST(Function, can_use_as_many_cells_and_as_much_gas_as_the_network_allows) {
     for (const auto& [member, value] :
          {std::pair{"cells", 4}, {"cells", 65'536}, {"gas_max", 1}, {"gas_max", 1'000'000}})
         EXPECT_TRUE(parse_function(with(member, value), Limits{}).has_value()) << member << value;
@@ -117,24 +131,24 @@ TEST(Function, may_use_its_budget_to_the_edge) {
     EXPECT_FALSE(parse_function(payload(), Limits{65'536, 999}).has_value());
 }
 
-TEST(Function, may_not_touch_what_the_law_keeps) {
+TEST(Function, cannot_declare_a_collection_of_the_protocol) {
     for (const char* name :
          {"wallets", "keys", "seqs", "functions", "params", "finality", "epochs"}) {
-        EXPECT_TRUE(is_law_collection(name));
+        EXPECT_TRUE(is_protocol_collection(name));
         EXPECT_EQ(parse_function(with("collections", Json::Array{name}), Limits{}).fault(),
                   Fault::reserved_name);
     }
-    EXPECT_FALSE(is_law_collection("students"));
+    EXPECT_FALSE(is_protocol_collection("students"));
 }
 
-TEST(Function, checks_arguments_without_the_member_action) {
+TEST(Function, checks_all_members_of_an_action_except_its_name) {
     const auto function = parse_function(payload(), Limits{});
     ASSERT_TRUE(function.has_value());
     EXPECT_TRUE(check_arguments(*function, Json::object({{"action", "store_it"}, {"id", "abc"}})));
-    const auto longer =
+    const auto too_long =
         check_arguments(*function, Json::object({{"action", "store_it"}, {"id", "abcd"}}));
-    EXPECT_EQ(longer.fault(), Fault::bad_arguments);
-    EXPECT_EQ(longer.error().detail, "/id: maxLength is 3");
+    EXPECT_EQ(too_long.fault(), Fault::bad_arguments);
+    EXPECT_EQ(too_long.error().detail, "/id: maxLength is 3");
     EXPECT_EQ(check_arguments(*function, Json::object({{"action", "store_it"}})).error().detail,
               "/id: is missing");
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Contracts that mean harm.  What a call costs a host is counted, not timed: the bytes that it
-// takes from the heap, in all and at once, stays within what its gas pays for, and each of them
-// ends.
+// Malicious functions.  Each call must end, and must not allocate more memory than its gas pays
+// for, neither in total nor at one time.  This program replaces `operator new` to count the bytes.
 #include <gtest/gtest.h>
 #include <malloc.h>
 
@@ -13,10 +12,10 @@
 
 namespace {
 
-struct Heap {
-    std::int64_t taken = 0;  // bytes in all
-    std::int64_t held = 0;   // now
-    std::int64_t most = 0;   // at once
+struct Heap {                // in bytes
+    std::int64_t total = 0;  // allocated since the last reset
+    std::int64_t used = 0;   // now
+    std::int64_t peak = 0;   // highest value of `used` since the last reset
 } heap;
 
 }  // namespace
@@ -25,13 +24,13 @@ void* operator new(std::size_t size) {
     void* memory = std::malloc(size);
     if (memory == nullptr) throw std::bad_alloc{};
     const auto bytes = static_cast<std::int64_t>(malloc_usable_size(memory));
-    heap.taken += bytes;
-    heap.held += bytes;
-    heap.most = std::max(heap.most, heap.held);
+    heap.total += bytes;
+    heap.used += bytes;
+    heap.peak = std::max(heap.peak, heap.used);
     return memory;
 }
 void operator delete(void* memory) noexcept {
-    heap.held -= static_cast<std::int64_t>(malloc_usable_size(memory));
+    heap.used -= static_cast<std::int64_t>(malloc_usable_size(memory));
     std::free(memory);
 }
 void operator delete(void* memory, std::size_t) noexcept { operator delete(memory); }
@@ -40,153 +39,166 @@ namespace contract {
 
 namespace {
 
-constexpr std::int64_t kGas = 20'000'000;  // the most that any network grants
-constexpr std::int64_t kCallBytes = 16 * 1024;
+constexpr std::int64_t kGas = 20'000'000;       // the highest limit that a network can set
+constexpr std::int64_t kCallBytes = 16 * 1024;  // every call may allocate these
 constexpr std::int64_t kBytesPerGas = 8;
-constexpr std::int64_t kBytesAtOnce = 8 << 20;
+constexpr std::int64_t kPeakBytes = 8 << 20;
 
-/// Goes on at the move with this index.
+/// Continues at the move with this index.
 Move jump(std::size_t index) { return {static_cast<int>(3 * index), JMP}; }
 
-struct Counted {
-    Outcome outcome;
-    std::int64_t taken = 0;
-    std::int64_t most = 0;
+struct Measurement {
+    CallResult result;
+    std::int64_t total = 0;  // allocated bytes
+    std::int64_t peak = 0;   // bytes in use at one time
 };
 
-Counted counted(const Function& function, std::int64_t gas) {
-    const auto records = before();
-    const auto asked = call_of(gas);
-    const auto at_start = heap.held;
-    heap.taken = 0;
-    heap.most = heap.held;
-    auto outcome = call(function, asked, records);
-    return {std::move(outcome), heap.taken, heap.most - at_start};
+Measurement measure(const Function& function, std::int64_t gas) {
+    const auto records = sample_records();
+    const auto request = sample_call(gas);
+    const auto used_before = heap.used;
+    heap.total = 0;
+    heap.peak = heap.used;
+    auto result = call(function, request, records);
+    return {std::move(result), heap.total, heap.peak - used_before};
 }
 
-struct Hostile {
-    const char* story;
+struct Attack {
+    const char* name;
     Moves moves;
     Status status;
-    const char* says;  // why it trapped
+    const char* trap;  // a part of the reason
 };
 
-std::vector<Hostile> hostile() {
+std::vector<Attack> attacks() {
     const std::string seed(64, 'a');
-    const Json wide{std::string(10'000, '\x01')};
-    const auto many = Status::trapped;
-    const char* const too_much = "more than 4096 values, or more than 1 MiB of them";
+    const Json escaped{std::string(10'000, '\x01')};  // its JSON is six times as long
+    const auto trapped = Status::trapped;
+    const char* const too_many_values = "more than 4096 values, or more than 1 MiB of them";
     return {
-        {"turns round and round", {jump(0)}, Status::out_of_gas, ""},
-        {"pushes words", {{1, STK}, jump(0)}, many, "the stack is full"},
+        {"loops without end", {jump(0)}, Status::out_of_gas, ""},
+        {"pushes words without end", {{1, STK}, jump(0)}, trapped, "the stack is full"},
         {"doubles a string",
          {{seed.c_str(), X}, {X, STK}, {STK, PTR}, {PTR, X}, {PTR, CAT}, {R, PTR}, jump(3)},
-         many,
-         too_much},
-        {"writes the text of a text", {{wide, TEXT}, {R, TEXT}, jump(1)}, many, too_much},
-        {"nests lists",
+         trapped,
+         too_many_values},
+        {"writes the JSON of the last JSON",
+         {{escaped, TEXT}, {R, TEXT}, jump(1)},
+         trapped,
+         too_many_values},
+        {"nests arrays",
          {{LIST, PTR}, {LIST, X}, {PTR, PUSH}, {R, PTR}, jump(1)},
-         many,
+         trapped,
          "nested deeper than 24"},
         {"nests objects",
          {{"n", Y}, {NEW, PTR}, {NEW, X}, {PTR, SET}, {R, PTR}, jump(2)},
-         many,
+         trapped,
          "nested deeper than 24"},
-        {"makes a list item by item", {{LIST, X}, {"v", PUSH}, {R, X}, jump(1)}, many, too_much},
-        {"doubles a list",
+        {"appends to an array",
+         {{LIST, X}, {"v", PUSH}, {R, X}, jump(1)},
+         trapped,
+         too_many_values},
+        {"appends an array to itself",
          {{LIST, X}, {Json{1}, PUSH}, {R, X}, {X, PUSH}, {R, X}, jump(3)},
-         many,
-         too_much},
-        {"asks for a million members", {{ARGS, X}, {"id", FIELD}, jump(1)}, many, too_much},
-        {"makes a million numbers", {{7, MKINT}, jump(0)}, many, too_much},
-        {"makes a million objects", {{NEW, X}, jump(0)}, many, too_much},
-        {"reads one record for ever", {{"things", X}, {"a", GET}, jump(1)}, many, too_much},
-        {"writes one record for ever",
-         {{"notes", X}, {"k", Y}, {wide, PUT}, jump(2)},
+         trapped,
+         too_many_values},
+        {"reads a member a million times",
+         {{ARGS, X}, {"id", FIELD}, jump(1)},
+         trapped,
+         too_many_values},
+        {"makes a million numbers", {{7, MKINT}, jump(0)}, trapped, too_many_values},
+        {"makes a million objects", {{NEW, X}, jump(0)}, trapped, too_many_values},
+        {"reads a record again and again",
+         {{"things", X}, {"a", GET}, jump(1)},
+         trapped,
+         too_many_values},
+        {"writes a record again and again",
+         {{"notes", X}, {"k", Y}, {escaped, PUT}, jump(2)},
          Status::out_of_gas,
          ""},
-        {"tells for ever", {{"t", X}, {wide, EMIT}, jump(1)}, many, "too many events"},
-        {"hashes for ever", {{"a", SHA256}, jump(0)}, many, too_much},
-        {"compares for ever", {{wide, X}, {wide, SAME}, jump(1)}, Status::out_of_gas, ""},
-        {"counts for ever", {{wide, LEN}, jump(0)}, Status::out_of_gas, ""},
-        {"names a collection of the law by halves",
+        {"emits events without end", {{"t", X}, {"a", EMIT}, jump(1)}, trapped, "too many events"},
+        {"computes hashes without end", {{"a", SHA256}, jump(0)}, trapped, too_many_values},
+        {"compares values without end",
+         {{escaped, X}, {escaped, SAME}, jump(1)},
+         Status::out_of_gas,
+         ""},
+        {"counts code points without end", {{escaped, LEN}, jump(0)}, Status::out_of_gas, ""},
+        {"builds the name of a protocol collection from two parts",
          {{"wal", X}, {"lets", CAT}, {R, X}, {"k", Y}, {"v", PUT}},
-         many,
+         trapped,
          "does not declare"},
-        {"names another's collection by halves",
+        {"builds the name of an undeclared collection from two parts",
          {{"sec", X}, {"ret", CAT}, {R, X}, {"a", GET}},
-         many,
+         trapped,
          "does not declare"},
-        {"jumps to the arguments' handle",
+        {"jumps to an address that a port gives",
          {{ARGS, JMP}, {1, X}, {1, Y}},
-         many,
-         "no such port to read (JMP"},
-        {"jumps before the code", {{-2, JMP}}, many, "outside memory"},
-        {"jumps to the last cell", {{7, JMP}}, many, "outside memory"},
-        {"jumps to the least of words", {{kMin, JMP}}, many, "outside memory"},
-        {"jumps to the greatest of words", {{kMax, JMP}}, many, "outside memory"},
+         trapped,
+         "this port cannot be read (JMP"},
+        {"jumps before the code", {{-2, JMP}}, trapped, "outside memory"},
+        {"jumps to the last cell", {{7, JMP}}, trapped, "outside memory"},
+        {"jumps to the smallest word", {{kMin, JMP}}, trapped, "outside memory"},
+        {"jumps to the largest word", {{kMax, JMP}}, trapped, "outside memory"},
     };
 }
 
 }  // namespace
 
-TEST(Hostile, ends_as_it_must_and_takes_what_it_pays_for) {
-    for (const auto& [story, moves, status, says] : hostile()) {
-        const auto [outcome, taken, most] = counted(program(moves), kGas);
-        EXPECT_EQ(outcome.status, status) << story << ": " << outcome.trap;
-        EXPECT_TRUE(outcome.trap.contains(says)) << story << ": " << outcome.trap;
-        EXPECT_TRUE(outcome.diff.empty() && outcome.events.empty()) << story;
-        EXPECT_LE(taken, kCallBytes + kBytesPerGas * outcome.gas) << story;
-        EXPECT_LE(most, kBytesAtOnce) << story;
+TEST(MaliciousFunction, ends_and_allocates_no_more_than_it_pays_for) {
+    for (const auto& [name, moves, status, trap] : attacks()) {
+        const auto [result, total, peak] = measure(make_function(moves), kGas);
+        EXPECT_EQ(result.status, status) << name << ": " << result.trap;
+        EXPECT_TRUE(result.trap.contains(trap)) << name << ": " << result.trap;
+        EXPECT_TRUE(result.diff.empty() && result.events.empty()) << name;
+        EXPECT_LE(total, kCallBytes + kBytesPerGas * result.gas) << name;
+        EXPECT_LE(peak, kPeakBytes) << name;
     }
 }
 
-TEST(Hostile, dies_of_its_gas_at_exactly_the_same_place) {
-    for (const auto& [story, moves, status, says] : hostile()) {
-        const auto function = program(moves);
+TEST(MaliciousFunction, fails_at_the_same_instruction_with_any_sufficient_gas) {
+    for (const auto& [name, moves, status, trap] : attacks()) {
+        const auto function = make_function(moves);
         if (status == Status::out_of_gas) {
             for (const std::int64_t gas : {99, 1'000, 54'321})
-                EXPECT_EQ(counted(function, gas).outcome.gas, gas) << story;
+                EXPECT_EQ(measure(function, gas).result.gas, gas) << name;
             continue;
         }
-        const auto needed = counted(function, kGas).outcome;
+        const auto first = measure(function, kGas).result;
         for (const std::int64_t more : {0, 1}) {
-            const auto same = counted(function, needed.gas + more).outcome;
-            EXPECT_EQ(same.status, status) << story;
-            EXPECT_EQ(same.gas, needed.gas) << story;
-            EXPECT_EQ(same.pc, needed.pc) << story;
+            const auto result = measure(function, first.gas + more).result;
+            EXPECT_EQ(result.status, status) << name;
+            EXPECT_EQ(result.gas, first.gas) << name;
+            EXPECT_EQ(result.pc, first.pc) << name;
         }
-        const auto less = counted(function, needed.gas - 1).outcome;
-        EXPECT_EQ(less.status, Status::out_of_gas) << story;
-        EXPECT_EQ(less.gas, needed.gas - 1) << story;
-        EXPECT_EQ(less.pc, needed.pc) << story;
+        const auto limited = measure(function, first.gas - 1).result;
+        EXPECT_EQ(limited.status, Status::out_of_gas) << name;
+        EXPECT_EQ(limited.gas, first.gas - 1) << name;
+        EXPECT_EQ(limited.pc, first.pc) << name;
     }
 }
 
-TEST(Hostile, sells_no_instruction_below_its_price) {
-    // A turn of this is one instruction: all that the gas allows, and not one more.
-    auto function = program({});
-    function.image.cells = {3, 3, 0, 0};
+TEST(MaliciousFunction, pays_for_each_instruction_of_an_endless_loop) {
+    auto function = make_function({});
+    function.image.cells = {3, 3, 0, 0};  // one instruction that branches to itself
     function.image.code = 3;
     function.cells = 4;
-    const auto load = 21;
-    for (const std::int64_t turns : {0, 1, 1'000}) {
-        const auto outcome = counted(function, load + turns).outcome;
-        EXPECT_EQ(outcome.status, Status::out_of_gas);
-        EXPECT_EQ(outcome.gas, load + turns);
+    const auto loading = 21;
+    for (const std::int64_t rounds : {0, 1, 1'000}) {
+        const auto result = measure(function, loading + rounds).result;
+        EXPECT_EQ(result.status, Status::out_of_gas);
+        EXPECT_EQ(result.gas, loading + rounds);
     }
 }
 
-TEST(Hostile, cannot_make_many_records_or_large_ones_for_little) {
-    // A record of a megabyte is asked for by who cannot pay: nothing of it is copied.
-    auto records = before();
+TEST(MaliciousFunction, cannot_make_a_node_copy_a_large_record_for_little_gas) {
+    auto records = sample_records();
     records.texts[{"things", "a"}] = base::write_json(std::string(1'000'000, 'v'));
-    const auto function = program({{"things", X}, {"a", GET}});
-    const auto asked = call_of(10'000);
-    heap.taken = 0;
-    const auto outcome = call(function, asked, records);
-    EXPECT_EQ(outcome.status, Status::out_of_gas);
-    EXPECT_LE(heap.taken, kCallBytes);
+    const auto function = make_function({{"things", X}, {"a", GET}});
+    const auto request = sample_call(10'000);
+    heap.total = 0;
+    const auto result = call(function, request, records);
+    EXPECT_EQ(result.status, Status::out_of_gas);
+    EXPECT_LE(heap.total, kCallBytes);
 }
 
 }  // namespace contract

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// For tests: programs that are a list of moves.
+// For tests: programs that are lists of moves, and what they run on.
 #pragma once
+#include <algorithm>
 #include <limits>
 #include <map>
 #include <optional>
@@ -20,7 +21,8 @@ using enum Port;
 inline constexpr auto kMin = std::numeric_limits<std::int64_t>::min();
 inline constexpr auto kMax = std::numeric_limits<std::int64_t>::max();
 
-/// From a port, a number, or a JSON constant, to a port.
+/// An instruction that writes a word to a port.  The word comes from another port, or is a number,
+/// or the handle of a JSON constant.
 struct Move {
     std::variant<Port, std::int64_t, Json> from;
     std::int64_t to;
@@ -32,8 +34,20 @@ struct Move {
 };
 using Moves = std::vector<Move>;
 
-/// The moves one after the other, then the end; their operands behind them.
-inline Function program(const Moves& moves) {
+/// The ports that the moves use, also those that do not exist.
+inline std::vector<std::int64_t> used_ports(const Moves& moves) {
+    std::vector<std::int64_t> ports;
+    for (const auto& [from, to] : moves) {
+        ports.push_back(to);
+        if (const auto* port = std::get_if<Port>(&from))
+            ports.push_back(static_cast<std::int64_t>(*port));
+    }
+    return ports;
+}
+
+/// A function that executes the moves and ends as done.  Its memory contains the instructions and
+/// then the words that they move.  It is made for the first list that has all its ports.
+inline Function make_function(const Moves& moves) {
     Function function;
     auto& image = function.image;
     const auto end = static_cast<std::int64_t>(3 * moves.size());
@@ -56,6 +70,10 @@ inline Function program(const Moves& moves) {
     image.cells.insert(image.cells.end(), {end + 3, end + 3, -1});
     image.code = end + 3;
     image.cells.insert(image.cells.end(), data.begin(), data.end());
+    for (const auto port : used_ports(moves))
+        if (const auto* row = latest_port_list().find(port))
+            image.ports = std::max(image.ports, row->first_list);
+    function.ports = port_list(image.ports);
     function.cells = static_cast<std::int64_t>(image.cells.size());
     function.collections = {"notes", "things"};
     return function;
@@ -70,38 +88,44 @@ struct Records : RecordView {
     }
 };
 
-inline Records before() {
+inline const std::string kRegisteredWallet(43, 'M');
+inline const std::string kRevokedWallet(43, 'R');
+
+inline Records sample_records() {
     Records records;
     records.texts[{"things", "a"}] = R"({"n":7,"name":"学生"})";
     records.texts[{"secret", "a"}] = "1";
+    records.texts[{"wallets", kRegisteredWallet}] = R"({"name":"bob","roles":["revoked"]})";
+    records.texts[{"wallets", kRevokedWallet}] = R"({"name":"eve","revoked":7,"roles":[]})";
     return records;
 }
 
-inline Call call_of(std::int64_t gas = 1'000'000) {
+inline Call sample_call(std::int64_t gas = 1'000'000) {
     static const Json action = Json::object({{"action", "f"}, {"id", "S1"}});
     static const std::vector<std::string> roles{"registrar"};
-    return {&action, {}, roles, {12}, {1'700'000'000}, gas};
+    return {&action, {}, roles, {12}, {1'700'000'000}, gas, 64 * 1024};
 }
 
-inline Outcome run(const Moves& moves, std::int64_t gas = 1'000'000) {
-    return call(program(moves), call_of(gas), before());
+inline CallResult run(const Moves& moves, std::int64_t gas = 1'000'000) {
+    return call(make_function(moves), sample_call(gas), sample_records());
 }
 
-/// The last event's data as text, or how it failed.
-inline std::string shown(const Moves& moves) {
-    const auto outcome = run(moves);
-    if (outcome.status == Status::trapped) return "trap: " + outcome.trap;
-    if (outcome.status == Status::refused) return "refused: " + outcome.message;
-    if (outcome.status == Status::out_of_gas) return "out of gas";
-    return outcome.events.empty() ? "-" : base::write_json(outcome.events.back().data);
+/// The data of the last event as JSON, "-" if there is none, or how the call failed.
+inline std::string result_text(const Moves& moves) {
+    const auto result = run(moves);
+    if (result.status == Status::trapped) return "trap: " + result.trap;
+    if (result.status == Status::refused) return "refused: " + result.message;
+    if (result.status == Status::out_of_gas) return "out of gas";
+    return result.events.empty() ? "-" : base::write_json(result.events.back().data);
 }
 
 inline Moves operator+(Moves first, const Moves& then) {
     first.insert(first.end(), then.begin(), then.end());
     return first;
 }
-inline const Moves kShow{{"shown", X}, {R, EMIT}};
-inline const Moves kShowNumber = Moves{{R, MKINT}} + kShow;
+/// Emits an event with the value in R, or with the number in R.
+inline const Moves kEmitResult{{"shown", X}, {R, EMIT}};
+inline const Moves kEmitNumber = Moves{{R, MKINT}} + kEmitResult;
 inline Moves slice(const char* text, std::int64_t from, std::int64_t count) {
     return {{text, X}, {from, Y}, {count, SLICE}};
 }

@@ -1,113 +1,178 @@
 // SPDX-License-Identifier: Apache-2.0
-// The one table of ports: the machine's world, the assembler's names and the price list.  Images
-// name the list that they were made for (this is list 1), and peers replay old blocks, so a row
-// never changes: a new price or meaning is a new list beside this one.
+// The table of ports.  The machine, the assembler and the price list all use it.
 //
-// Most ports are triggers: X (and Y) are set first, writing the last operand `v` does the work, and
-// R then holds what came of it.  So `kname X / id GET / in r R` is "r = name[id]".  Latches cost
-// nothing beyond the instruction that moves the word.
+// Most ports are triggers: a program sets X, and Y if the port needs it, and then writes the last
+// operand `v` to the port.  The result is in R.  For example, `kname X / id GET / in r R` stands
+// for "r = name[id]".  Registers such as X cost only the gas of the instruction that accesses them.
 //
-// Prices are measured (bench/ports.cpp): no port costs a peer more than three times as much time
-// per gas as the machine's own instruction, at any size and shape of value.  A trigger's price is a
-// fixed part for the host's work and a part for the bytes that it must look at or copy.  PUT and
-// DEL cost most: the record's path in the state is made anew and hashed.
+// Prices are measured with bench/ports.cpp: per gas, no port takes a node more than three times as
+// long as the instruction of the machine, whatever the size and shape of the values.  The price of
+// a trigger has a fixed part and a part for the bytes that it reads or copies.  PUT and DEL cost
+// most because they change the state, whose hashes must then be computed again.  Every node stores
+// what PUT and EMIT write, so they charge 8 gas per byte, the same as for a byte of a transaction.
 #include "contract/ports.hpp"
 
 #include <algorithm>
-#include <array>
+
+#include "base/assert.hpp"
 
 namespace contract {
 
 namespace {
 
 using enum Port;
-using enum Counts;
+using enum Access;
+using enum ChargedBytes;
 
-constexpr bool kYes = true;
-constexpr bool kNo = false;
+constexpr Price gas(std::int64_t fixed, std::int64_t per_8_bytes = 0, ChargedBytes charged = none) {
+    return {fixed, per_8_bytes, charged};
+}
 
-constexpr std::array kTable{
-    //  as A, as B, gas, gas per 8 bytes, whose
-    PortRow{R, "R", kYes, kNo, 0, 0, nothing, "what the last trigger gave"},
-    PortRow{X, "X", kYes, kYes, 0, 0, nothing, "first operand of the triggers"},
-    PortRow{Y, "Y", kYes, kYes, 0, 0, nothing, "second operand of the triggers"},
-    PortRow{PTR, "PTR", kYes, kYes, 0, 0, nothing, "the address that MEM stands for"},
-    PortRow{MEM, "MEM", kYes, kYes, 0, 0, nothing, "the cell at address PTR"},
-    PortRow{ARGS, "ARGS", kYes, kNo, 0, 0, nothing, "the action, checked against the schema"},
-    PortRow{CALLER, "CALLER", kYes, kNo, 0, 0, nothing, "the sender's wallet id, a string"},
-    PortRow{HEIGHT, "HEIGHT", kYes, kNo, 0, 0, nothing, "height of the block, a number"},
-    PortRow{TIME, "TIME", kYes, kNo, 0, 0, nothing, "iat of the block, a number"},
-    PortRow{NEW, "NEW", kYes, kNo, 15, 0, nothing, "an empty object"},
-    PortRow{JMP, "JMP", kNo, kYes, 0, 0, nothing, "go on at address v; -1 ends the call well"},
-    PortRow{STK, "STK", kYes, kYes, 0, 0, nothing, "v is pushed; reading pops"},
-    PortRow{FIELD, "FIELD", kNo, kYes, 40, 1, text_v, "R = member v of object X, 0 when absent"},
-    PortRow{INT, "INT", kNo, kYes, 5, 0, nothing, "R = the number in the JSON integer v"},
-    PortRow{MKINT, "MKINT", kNo, kYes, 15, 0, nothing, "R = JSON integer of the number v"},
-    PortRow{SAME, "SAME", kNo, kYes, 10, 2, size_xv,
-            "R = 1 when the values X and v are equal, else 0"},
-    PortRow{GET, "GET", kNo, kYes, 200, 8, written_record,
-            "R = record v of collection X, 0 when absent"},
-    PortRow{PUT, "PUT", kNo, kYes, 4'000, 12, written_v,
-            "record Y of collection X becomes the value v"},
-    PortRow{HAS, "HAS", kNo, kYes, 150, 0, nothing,
-            "R = 1 when collection X has a record v, else 0"},
-    PortRow{SET, "SET", kNo, kYes, 40, 6, size_xv_text_y,
-            "R = object X with member Y set to the value v"},
-    PortRow{CAT, "CAT", kNo, kYes, 30, 2, size_xv, "R = string X followed by string v"},
-    PortRow{EMIT, "EMIT", kNo, kYes, 60, 8, written_v_text_x, "an event: text X, data v"},
-    PortRow{FAIL, "FAIL", kNo, kYes, 10, 1, text_v, "the call is refused with the words v"},
-    PortRow{MUL, "MUL", kNo, kYes, 2, 0, nothing, "R = X * v; traps beyond 64 bits"},
-    PortRow{DIV, "DIV", kNo, kYes, 5, 0, nothing, "R = X / v towards zero; traps alike, and on 0"},
-    PortRow{MOD, "MOD", kNo, kYes, 5, 0, nothing, "R = remainder of X / v; traps like DIV"},
-    PortRow{LT, "LT", kNo, kYes, 2, 0, nothing, "R = 1 when X < v over all 64 bits, else 0"},
-    PortRow{ROLE, "ROLE", kNo, kYes, 20, 1, text_v, "R = 1 when the caller has role v, else 0"},
-    PortRow{DEL, "DEL", kNo, kYes, 4'000, 0, nothing,
-            "record v of collection X is deleted; R = 1 if it was there"},
-    PortRow{ADD, "ADD", kNo, kYes, 2, 0, nothing, "R = X + v; traps beyond 64 bits"},
-    PortRow{SUB, "SUB", kNo, kYes, 2, 0, nothing, "R = X - v; traps beyond 64 bits"},
-    PortRow{EQ, "EQ", kNo, kYes, 2, 0, nothing, "R = 1 when the numbers X and v are equal, else 0"},
-    PortRow{AND, "AND", kNo, kYes, 2, 0, nothing, "R = the bits that both X and v have"},
-    PortRow{OR, "OR", kNo, kYes, 2, 0, nothing, "R = the bits that X or v has"},
-    PortRow{XOR, "XOR", kNo, kYes, 2, 0, nothing, "R = the bits in which X and v differ"},
-    PortRow{SHL, "SHL", kNo, kYes, 2, 0, nothing, "R = bits of X moved up by v, 0 to 63"},
-    PortRow{SHR, "SHR", kNo, kYes, 2, 0, nothing, "R = bits of X moved down by v, zeros behind"},
-    PortRow{ITEM, "ITEM", kNo, kYes, 10, 0, nothing,
-            "R = item v (a number from 0) of array X, 0 beyond"},
-    PortRow{LEN, "LEN", kNo, kYes, 10, 2, text_v, "R = code points, items or members of v"},
-    PortRow{LIST, "LIST", kYes, kNo, 15, 0, nothing, "an empty array"},
-    PortRow{PUSH, "PUSH", kNo, kYes, 40, 6, size_xv, "R = array X with the value v behind"},
-    PortRow{TEXT, "TEXT", kNo, kYes, 30, 8, written_v, "R = canonical JSON text of the value v"},
-    PortRow{SHA256, "SHA256", kNo, kYes, 150, 4, text_v,
-            "R = SHA-256 of the bytes of string v, in hex"},
-    PortRow{BOOL, "BOOL", kNo, kYes, 5, 0, nothing, "R = 1 or 0 of the JSON boolean v"},
-    PortRow{MKBOOL, "MKBOOL", kNo, kYes, 15, 0, nothing, "R = JSON true when v > 0, else false"},
-    PortRow{SLICE, "SLICE", kNo, kYes, 30, 4, text_x,
-            "R = of string X the v code points from number Y on"},
-};
+/// The row of a port, or an empty row for an address that is not in `Port`.  The switch has no
+/// `default`, so that a port without a row does not compile.  If a later list changes a port, this
+/// function also needs the number of the list.
+constexpr PortRow describe(Port port) {
+    switch (port) {
+        case R: return {port, "R", read, gas(0), "result of the last trigger"};
+        case X: return {port, "X", read_write, gas(0), "first operand of triggers"};
+        case Y: return {port, "Y", read_write, gas(0), "second operand of triggers"};
+        case PTR: return {port, "PTR", read_write, gas(0), "address of the cell that MEM accesses"};
+        case MEM: return {port, "MEM", read_write, gas(0), "the cell at address PTR"};
+        case ARGS: return {port, "ARGS", read, gas(0), "the action, an object"};
+        case CALLER: return {port, "CALLER", read, gas(0), "id of the calling wallet, a string"};
+        case HEIGHT: return {port, "HEIGHT", read, gas(0), "height of the block, a number"};
+        case TIME: return {port, "TIME", read, gas(0), "iat of the block, a number"};
+        case NEW: return {port, "NEW", read, gas(15), "a new empty object"};
+        case JMP:
+            return {port, "JMP", write, gas(0), "continues at address v; -1 ends the call as done"};
+        case STK:
+            return {port, "STK", read_write, gas(0), "the stack: writing pushes v, reading pops"};
+        case FIELD:
+            return {port, "FIELD", write, gas(40, 1, text_v),
+                    "R = member v of object X, or 0 if it is missing"};
+        case INT: return {port, "INT", write, gas(5), "R = value of the JSON integer v"};
+        case MKINT: return {port, "MKINT", write, gas(15), "R = JSON integer with the value v"};
+        case SAME:
+            return {port, "SAME", write, gas(10, 2, size_xv),
+                    "R = 1 if the values X and v are equal, otherwise 0"};
+        case GET:
+            return {port, "GET", write, gas(200, 8, written_record),
+                    "R = record v of collection X, or 0 if it is missing"};
+        case PUT:
+            return {port, "PUT", write, gas(4'000, 64, written_v),
+                    "sets record Y of collection X to the value v"};
+        case HAS:
+            return {port, "HAS", write, gas(150),
+                    "R = 1 if collection X has a record v, otherwise 0"};
+        case SET:
+            return {port, "SET", write, gas(40, 6, size_xv_text_y),
+                    "R = object X with member Y set to the value v"};
+        case CAT:
+            return {port, "CAT", write, gas(30, 2, size_xv), "R = string X followed by string v"};
+        case EMIT:
+            return {port, "EMIT", write, gas(60, 64, written_v_text_x),
+                    "emits an event with the text X and the data v"};
+        case FAIL:
+            return {port, "FAIL", write, gas(10, 1, text_v),
+                    "refuses the call; the string v is the reason"};
+        case MUL: return {port, "MUL", write, gas(2), "R = X * v; traps on overflow"};
+        case DIV:
+            return {port, "DIV", write, gas(5),
+                    "R = X / v, rounded towards 0; traps on overflow and if v is 0"};
+        case MOD: return {port, "MOD", write, gas(5), "R = remainder of X / v; traps like DIV"};
+        case LT: return {port, "LT", write, gas(2), "R = 1 if X < v, otherwise 0"};
+        case ROLE:
+            return {port, "ROLE", write, gas(20, 1, text_v),
+                    "R = 1 if the calling wallet has role v, otherwise 0"};
+        case DEL:
+            return {port, "DEL", write, gas(4'000),
+                    "deletes record v of collection X; R = 1 if it existed, otherwise 0"};
+        case ADD: return {port, "ADD", write, gas(2), "R = X + v; traps on overflow"};
+        case SUB: return {port, "SUB", write, gas(2), "R = X - v; traps on overflow"};
+        case EQ:
+            return {port, "EQ", write, gas(2),
+                    "R = 1 if the numbers X and v are equal, otherwise 0"};
+        case AND: return {port, "AND", write, gas(2), "R = bitwise AND of X and v"};
+        case OR: return {port, "OR", write, gas(2), "R = bitwise OR of X and v"};
+        case XOR: return {port, "XOR", write, gas(2), "R = bitwise XOR of X and v"};
+        case SHL: return {port, "SHL", write, gas(2), "R = X shifted left by v bits"};
+        case SHR:
+            return {port, "SHR", write, gas(2), "R = X shifted right by v bits, filled with zeros"};
+        case ITEM:
+            return {port, "ITEM", write, gas(10),
+                    "R = item v of array X, counted from 0, or 0 if it is missing"};
+        case LEN:
+            return {port, "LEN", write, gas(10, 2, text_v),
+                    "R = number of code points, items or members of v"};
+        case LIST: return {port, "LIST", read, gas(15), "a new empty array"};
+        case PUSH:
+            return {port, "PUSH", write, gas(40, 6, size_xv),
+                    "R = array X with the value v added at the end"};
+        case TEXT:
+            return {port, "TEXT", write, gas(30, 8, written_v),
+                    "R = canonical JSON of the value v, a string"};
+        case SHA256:
+            return {port, "SHA256", write, gas(150, 4, text_v),
+                    "R = SHA-256 hash of the string v, in hexadecimal"};
+        case BOOL:
+            return {port, "BOOL", write, gas(5),
+                    "R = 1 if the JSON boolean v is true, otherwise 0"};
+        case MKBOOL:
+            return {port, "MKBOOL", write, gas(15), "R = JSON true if v > 0, otherwise JSON false"};
+        case SLICE:
+            return {port, "SLICE", write, gas(30, 4, text_x),
+                    "R = v code points of string X from number Y on, counted from 0"};
+        case WALLET:
+            return {port, "WALLET", write, gas(300),
+                    "R = 1 if v is the id of a registered wallet that is not revoked, otherwise 0"};
+    }
+    return {};
+}
 
-constexpr std::size_t kNumbers = 64;  // ports are -1 … -63
+std::vector<PortList> make_lists() {
+    constexpr std::int64_t kLowestAddress = -255;
+    std::vector<PortRow> all;
+    std::int64_t latest = 1;
+    for (std::int64_t address = -1; address >= kLowestAddress; --address) {
+        const auto row = describe(static_cast<Port>(address));
+        if (row.name.empty()) continue;
+        all.push_back(row);
+        latest = std::max(latest, row.first_list);
+    }
+    std::vector<PortList> lists;
+    for (std::int64_t number = 1; number <= latest; ++number) {
+        auto rows = all;
+        std::erase_if(rows, [&](const PortRow& row) { return row.first_list > number; });
+        lists.emplace_back(number, std::move(rows));
+    }
+    return lists;
+}
 
-/// The row of port -i: every second instruction asks.
-constexpr auto kRows = [] {
-    std::array<const PortRow*, kNumbers> rows{};
-    for (const PortRow& row : kTable)
-        rows.at(static_cast<std::size_t>(-static_cast<std::int64_t>(row.port))) = &row;
-    return rows;
-}();
+const std::vector<PortList>& all_lists() {
+    static const std::vector<PortList> lists = make_lists();
+    return lists;
+}
 
 }  // namespace
 
-std::span<const PortRow> port_table() { return kTable; }
-
-const PortRow* find_port(std::int64_t number) {
-    // In unsigned arithmetic the least of all words, which has no negative, is out of range too.
-    const auto index = std::uint64_t{0} - static_cast<std::uint64_t>(number);
-    return index < kNumbers ? kRows[static_cast<std::size_t>(index)] : nullptr;
+PortList::PortList(std::int64_t number, std::vector<PortRow> rows)
+    : number_{number}, rows_{std::move(rows)} {
+    JOT_ASSERT(rows_.size() < positions_.size());
+    for (std::size_t i = 0; i < rows_.size(); ++i)
+        positions_.at(static_cast<std::size_t>(-static_cast<std::int64_t>(rows_[i].port))) =
+            static_cast<std::uint8_t>(i + 1);
 }
 
-const PortRow* find_port(std::string_view name) {
-    const auto at = std::ranges::find(kTable, name, &PortRow::name);
-    return at == kTable.end() ? nullptr : &*at;
+const PortRow* PortList::find(std::string_view name) const {
+    const auto row = std::ranges::find(rows_, name, &PortRow::name);
+    return row == rows_.end() ? nullptr : &*row;
 }
+
+const PortList* port_list(std::int64_t number) {
+    const auto list = std::ranges::find(all_lists(), number, &PortList::number);
+    return list == all_lists().end() ? nullptr : &*list;
+}
+
+const PortList& latest_port_list() { return all_lists().back(); }
 
 }  // namespace contract

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <array>
+#include <cstddef>
 #include <cstdint>
-#include <span>
 #include <string_view>
+#include <vector>
 
 namespace contract {
 
-/// The world as a contract sees it (SPEC 7, table of ports, list 1).
+/// The addresses of all ports, from -2 to -255 (SPEC 7, Ports).
 enum class Port : std::int64_t {
     R = -2,
     X = -4,
@@ -54,13 +56,17 @@ enum class Port : std::int64_t {
     BOOL = -49,
     MKBOOL = -50,
     SLICE = -51,
+    WALLET = -52,
 };
 
-/// Whose bytes a port pays for: a `text` is the bytes of a string and none of anything else, a
-/// `size` that of any value (values.hpp), `written` the size or the length of the canonical text,
-/// whichever is more.
-enum class Counts {
-    nothing,
+/// How a program can use a port: it reads operand A and writes operand B.
+enum class Access { read, write, read_write };
+
+/// The operands whose bytes add to the price of a port.  There are three measures: `text` is the
+/// length of a string and 0 for other values, `size` is size_of() in values.hpp, and `written` is
+/// the size or the length of the canonical JSON, whichever is more.
+enum class ChargedBytes {
+    none,
     text_v,
     text_x,
     size_xv,
@@ -70,20 +76,61 @@ enum class Counts {
     written_record
 };
 
-struct PortRow {
-    Port port;
-    std::string_view name;
-    bool readable;             // as operand A
-    bool writable;             // as operand B
-    std::int64_t price;        // gas, charged before the effect
-    std::int64_t per_8_bytes;  // gas, on top, per 8 bytes that count, rounded up
-    Counts counts;
-    std::string_view says;
+/// In gas, charged before the effect.  Each 8 charged bytes cost `per_8_bytes`, rounded up.
+struct Price {
+    std::int64_t fixed = 0;
+    std::int64_t per_8_bytes = 0;
+    ChargedBytes charged_bytes = ChargedBytes::none;
+
+    [[nodiscard]] std::int64_t of_bytes(std::int64_t bytes) const {
+        return per_8_bytes * ((bytes + 7) / 8);
+    }
 };
 
-std::span<const PortRow> port_table();
-/// Null when there is no such port.
-const PortRow* find_port(std::int64_t number);
-const PortRow* find_port(std::string_view name);
+struct PortRow {
+    Port port{};
+    std::string_view name;
+    Access access = Access::read;
+    Price price;
+    std::string_view description;
+    std::int64_t first_list = 1;  // the first list that contains the port
+
+    [[nodiscard]] bool readable() const { return access != Access::write; }
+    [[nodiscard]] bool writable() const { return access != Access::read; }
+};
+
+/// A version of the ports: which ports exist and what they cost.  An image names the list for which
+/// it was made.  Nodes execute old blocks again, so a list must not change once a network uses it.
+class PortList {
+  public:
+    /// Each port must occur at most once.
+    PortList(std::int64_t number, std::vector<PortRow> rows);
+
+    [[nodiscard]] std::int64_t number() const { return number_; }
+    [[nodiscard]] const std::vector<PortRow>& rows() const { return rows_; }
+
+    /// Each of these returns null if the list does not contain the port.
+    [[nodiscard]] const PortRow* find(std::int64_t address) const {
+        // The arithmetic is unsigned because the smallest word has no positive counterpart.
+        const auto index = std::uint64_t{0} - static_cast<std::uint64_t>(address);
+        if (index >= positions_.size() || positions_[index] == 0) return nullptr;
+        return &rows_[positions_[index] - std::size_t{1}];
+    }
+    [[nodiscard]] const PortRow* find(Port port) const {
+        return find(static_cast<std::int64_t>(port));
+    }
+    [[nodiscard]] const PortRow* find(std::string_view name) const;
+
+  private:
+    std::int64_t number_;
+    std::vector<PortRow> rows_;
+    /// By address without sign: 1 + the index of the port in `rows_`, or 0 if it is missing.
+    std::array<std::uint8_t, 256> positions_{};
+};
+
+/// Returns null if this version of jotchain does not know the list.
+const PortList* port_list(std::int64_t number);
+/// The list for new programs.
+const PortList& latest_port_list();
 
 }  // namespace contract

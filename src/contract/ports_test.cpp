@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Ports one by one.
-#include <array>
+// Each port by itself, and the lists of ports.
 #include <fstream>
 #include <set>
 
@@ -12,84 +11,109 @@ namespace contract {
 
 namespace {
 
-void expect_shown(const PortCases& cases) {
-    for (const auto& c : cases) EXPECT_EQ(shown(c.moves), c.expected) << c.story;
-}
-
-/// The last move traps.
-void expect_traps(const PortCases& cases) {
-    for (const auto& c : cases) {
-        const auto outcome = run(c.moves);
-        EXPECT_EQ(outcome.status, Status::trapped) << c.story;
-        EXPECT_TRUE(outcome.trap.contains(c.expected)) << c.story << ": " << outcome.trap;
-        EXPECT_EQ(outcome.pc, 3 * static_cast<std::int64_t>(c.moves.size() - 1)) << c.story;
-    }
+/// The row of the table in SPEC 7.
+std::string specification_row(const PortRow& row) {
+    const auto charged = [&] {
+        switch (row.price.charged_bytes) {
+            case ChargedBytes::none: return "";
+            case ChargedBytes::text_v: return "text v";
+            case ChargedBytes::text_x: return "text X";
+            case ChargedBytes::size_xv: return "X, v";
+            case ChargedBytes::size_xv_text_y: return "X, v, text Y";
+            case ChargedBytes::written_v: return "written v";
+            case ChargedBytes::written_v_text_x: return "written v, text X";
+            case ChargedBytes::written_record: return "written record";
+        }
+        return "";
+    };
+    return "| " + std::to_string(static_cast<std::int64_t>(row.port)) + " | `" +
+           std::string{row.name} + "` | " + (row.readable() ? "yes" : "") + " | " +
+           (row.writable() ? "yes" : "") + " | " + std::to_string(row.price.fixed) + " | " +
+           std::to_string(row.price.per_8_bytes) + " | " + charged() + " | " +
+           std::string{row.description} +
+           (row.first_list > 1 ? " (from list " + std::to_string(row.first_list) + " on)" : "") +
+           " |";
 }
 
 }  // namespace
 
-TEST(Ports, give_what_the_table_says) { expect_shown(ports_give(std::string(43, 'A'))); }
+TEST(Ports, have_the_expected_results) {
+    for (const auto& c : all_port_cases()) EXPECT_EQ(result_text(c.moves), c.expected) << c.name;
+}
 
-TEST(Ports, trap_rather_than_guess) { expect_traps(ports_trap()); }
+TEST(Ports, trap_on_invalid_operands) {
+    for (const auto& cases :
+         {context_port_traps(), number_port_traps(), value_port_traps(), record_port_traps()})
+        for (const auto& c : cases) {
+            const auto result = run(c.moves);
+            EXPECT_EQ(result.status, Status::trapped) << c.name;
+            EXPECT_TRUE(result.trap.contains(c.expected)) << c.name << ": " << result.trap;
+            const auto last_move = static_cast<std::int64_t>(c.moves.size() - 1);
+            EXPECT_EQ(result.pc, 3 * last_move) << c.name;
+        }
+}
 
-TEST(Numbers, give_what_the_table_says) { expect_shown(numbers_give()); }
-
-TEST(Numbers, trap_rather_than_guess) { expect_traps(numbers_trap()); }
-
-TEST(Values, give_what_the_table_says) { expect_shown(values_give()); }
-
-TEST(Values, trap_rather_than_guess) { expect_traps(values_trap()); }
-
-TEST(Records, give_what_the_table_says) { expect_shown(records_give()); }
-
-TEST(Records, trap_rather_than_guess) { expect_traps(records_trap()); }
-
-TEST(Ports, take_the_longest_key_and_message) {
+TEST(Ports, accept_the_longest_key_and_reason) {
     EXPECT_EQ(run(put_at("notes", kLongestKey)).diff.count({"notes", kLongestKey}), 1U);
     EXPECT_EQ(run({{Json{kLongestMessage}, FAIL}}).message, kLongestMessage);
 }
 
-TEST(PortTable, is_the_one_in_the_specification) {
-    constexpr std::array<const char*, 8> kOf{"",
-                                             "text v",
-                                             "text X",
-                                             "X, v",
-                                             "X, v, text Y",
-                                             "written v",
-                                             "written v, text X",
-                                             "written record"};
-    std::vector<std::string> rows;
-    for (const auto& row : port_table())
-        rows.push_back("| " + std::to_string(static_cast<std::int64_t>(row.port)) + " | `" +
-                       std::string{row.name} + "` | " + (row.readable ? "yes" : "") + " | " +
-                       (row.writable ? "yes" : "") + " | " + std::to_string(row.price) + " | " +
-                       std::to_string(row.per_8_bytes) + " | " +
-                       kOf.at(static_cast<std::size_t>(row.counts)) + " | " +
-                       std::string{row.says} + " |");
-    std::ifstream file{JOT_SOURCE_DIR "/docs/SPEC.md"};
-    std::vector<std::string> written;
-    for (std::string line; std::getline(file, line);)
-        if (line.starts_with("| -")) written.push_back(line);
-    EXPECT_EQ(written, rows);
+TEST(Ports, each_have_a_test_case) {
+    std::set<std::int64_t> tested;
+    for (const auto& c : all_port_cases())
+        for (const auto port : used_ports(c.moves)) tested.insert(port);
+    for (const auto& row : latest_port_list().rows())
+        EXPECT_TRUE(tested.contains(static_cast<std::int64_t>(row.port))) << row.name;
 }
 
-/// Answered without a look at the table.
-const std::set kFree{R, X, Y, PTR, MEM, STK, JMP, ARGS, CALLER, HEIGHT, TIME};
+TEST(PortList, matches_the_table_in_the_specification) {
+    std::vector<std::string> rows;
+    for (const auto& row : latest_port_list().rows()) rows.push_back(specification_row(row));
+    std::ifstream file{JOT_SOURCE_DIR "/docs/SPEC.md"};
+    std::vector<std::string> specified;
+    for (std::string line; std::getline(file, line);)
+        if (line.starts_with("| -")) specified.push_back(line);
+    EXPECT_EQ(specified, rows);
+}
 
-TEST(PortTable, finds_by_number_and_by_name_and_has_each_once) {
-    for (const auto& row : port_table()) {
-        EXPECT_LT(static_cast<std::int64_t>(row.port), -1);  // -1 is "the end" as a branch
-        EXPECT_EQ(find_port(row.name)->port, row.port);
-        EXPECT_EQ(find_port(static_cast<std::int64_t>(row.port))->name, row.name);
-        EXPECT_TRUE(row.readable || row.writable);
-        EXPECT_EQ(row.per_8_bytes == 0, row.counts == Counts::nothing);
-        EXPECT_EQ(row.price == 0, kFree.contains(row.port)) << row.name;
+TEST(PortList, finds_each_port_by_address_and_by_name) {
+    const std::set free{R, X, Y, PTR, MEM, STK, JMP, ARGS, CALLER, HEIGHT, TIME};
+    const auto& list = latest_port_list();
+    for (const auto& row : list.rows()) {
+        EXPECT_LT(static_cast<std::int64_t>(row.port), -1);  // a branch to -1 ends the program
+        EXPECT_EQ(list.find(row.name), &row);
+        EXPECT_EQ(list.find(row.port), &row);
+        EXPECT_EQ(row.price.per_8_bytes == 0, row.price.charged_bytes == ChargedBytes::none);
+        EXPECT_EQ(row.price.fixed == 0, free.contains(row.port)) << row.name;
     }
-    EXPECT_EQ(find_port("GOTO"), nullptr);
-    for (const std::int64_t number :
-         {std::int64_t{0}, std::int64_t{1}, std::int64_t{-1}, std::int64_t{-3}, std::int64_t{-63},
-          std::int64_t{-64}, std::int64_t{-65}, kMin, kMax})
-        EXPECT_EQ(find_port(number), nullptr) << number;
+    EXPECT_EQ(list.find("GOTO"), nullptr);
+    for (const std::int64_t address :
+         {std::int64_t{0}, std::int64_t{1}, std::int64_t{-1}, std::int64_t{-3}, std::int64_t{-255},
+          std::int64_t{-256}, std::int64_t{-257}, kMin, kMax})
+        EXPECT_EQ(list.find(address), nullptr) << address;
+}
+
+TEST(PortList, is_found_by_its_number) {
+    const auto latest = latest_port_list().number();
+    for (std::int64_t number = 1; number <= latest; ++number)
+        EXPECT_EQ(port_list(number)->number(), number);
+    EXPECT_EQ(port_list(latest), &latest_port_list());
+    for (const std::int64_t unknown : {std::int64_t{0}, latest + 1, kMin, kMax})
+        EXPECT_EQ(port_list(unknown), nullptr) << unknown;
+}
+
+TEST(PortList, decides_which_ports_a_function_has_and_what_they_cost) {
+    const PortList& first = *port_list(1);
+    const PortList second{2, {{ADD, "ADD", Access::write, {first.find(ADD)->price.fixed + 5}, ""}}};
+    EXPECT_EQ(second.find(MUL), nullptr);
+    auto sum = make_function({{3, X}, {4, ADD}});
+    auto product = make_function({{3, X}, {4, MUL}});
+    const auto gas = call(sum, sample_call(), sample_records()).gas;
+    EXPECT_EQ(call(product, sample_call(), sample_records()).status, Status::applied);
+    sum.ports = product.ports = &second;
+    EXPECT_EQ(call(sum, sample_call(), sample_records()).gas, gas + 5);
+    EXPECT_EQ(call(product, sample_call(), sample_records()).trap,
+              "this port does not exist (-29)");
 }
 
 }  // namespace contract

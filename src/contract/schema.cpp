@@ -13,25 +13,33 @@ using base::Fault;
 using base::Json;
 using base::Refusal;
 
-std::string json_pointer_step(std::string at, std::string_view name) {
-    at += '/';
+std::string json_pointer_step(std::string pointer, std::string_view name) {
+    pointer += '/';
     for (const char c : name) {
         if (c == '~')
-            at += "~0";
+            pointer += "~0";
         else if (c == '/')
-            at += "~1";
+            pointer += "~1";
         else
-            at += c;
+            pointer += c;
     }
-    return at;
+    return pointer;
 }
 
 namespace {
 
-constexpr std::array<std::string_view, 5> kTypes{"array", "boolean", "integer", "object", "string"};
+struct TypeName {
+    std::string_view name;
+    Schema::Type type;
+};
+constexpr std::array<TypeName, 5> kTypes{{{"array", Schema::Type::array},
+                                          {"boolean", Schema::Type::boolean},
+                                          {"integer", Schema::Type::integer},
+                                          {"object", Schema::Type::object},
+                                          {"string", Schema::Type::string}}};
 struct Keyword {
     std::string_view name;
-    std::string_view type;  // the only one that it stands with; empty: all
+    std::string_view type;  // the only type that can have the keyword; if empty, all can
 };
 constexpr std::array<Keyword, 14> kKeywords{{{"additionalProperties", "object"},
                                              {"const", ""},
@@ -47,101 +55,104 @@ constexpr std::array<Keyword, 14> kKeywords{{{"additionalProperties", "object"},
                                              {"properties", "object"},
                                              {"required", "object"},
                                              {"title", ""}}};
-// Each item of an array may be compared with each value, and checking costs no gas.
+// An argument may have many items that are compared with each of these values, and checking
+// arguments costs no gas.
 constexpr std::size_t kEnumMax = 64;
 
-Refusal bad(const std::string& at, std::string_view what) {
-    return {Fault::bad_schema, (at.empty() ? "/" : at) + ": " + std::string{what}};
+/// `at` is a JSON pointer to the part of the schema that is wrong.
+Refusal bad(const std::string& at, std::string_view reason) {
+    return {Fault::bad_schema, (at.empty() ? "/" : at) + ": " + std::string{reason}};
 }
 
-base::Judged<void> check_schema(const Json& schema, const std::string& at);
+base::RuleResult<void> check_schema(const Json& schema, const std::string& at);
 
-base::Judged<void> check_object_schema(const Json& schema, const std::string& at) {
-    const Json* more = schema.find("additionalProperties");
-    if (more == nullptr || more->boolean() == nullptr || *more->boolean())
+base::RuleResult<void> check_object_schema(const Json& schema, const std::string& at) {
+    const Json* additional = schema.find("additionalProperties");
+    if (additional == nullptr || additional->boolean() == nullptr || *additional->boolean())
         return bad(at, "additionalProperties must be false");
     const Json* properties = schema.find("properties");
     if (properties != nullptr && properties->members() == nullptr)
-        return bad(at, "properties is an object");
+        return bad(at, "properties must be an object");
     if (properties != nullptr)
-        for (const auto& [name, inner] : *properties->members())
-            if (auto good = check_schema(inner, json_pointer_step(at + "/properties", name)); !good)
-                return good;
+        for (const auto& [name, property] : *properties->members())
+            if (auto result = check_schema(property, json_pointer_step(at + "/properties", name));
+                !result)
+                return result;
     const Json* required = schema.find("required");
     if (required == nullptr) return {};
-    if (required->array() == nullptr) return bad(at, "required is an array");
-    std::set<std::string_view> named;
+    if (required->array() == nullptr) return bad(at, "required must be an array");
+    std::set<std::string_view> names;
     for (const Json& name : *required->array())
         if (name.string() == nullptr || properties == nullptr ||
-            properties->find(*name.string()) == nullptr || !named.insert(*name.string()).second)
-            return bad(at, "required names properties, each once");
+            properties->find(*name.string()) == nullptr || !names.insert(*name.string()).second)
+            return bad(at, "required must list names of properties, each at most once");
     return {};
 }
 
-base::Judged<void> check_schema(const Json& schema, const std::string& at) {
-    if (schema.members() == nullptr) return bad(at, "a schema is an object");
+base::RuleResult<void> check_schema(const Json& schema, const std::string& at) {
+    if (schema.members() == nullptr) return bad(at, "a schema must be an object");
     const Json* type = schema.find("type");
     if (type == nullptr || type->string() == nullptr ||
-        std::ranges::find(kTypes, *type->string()) == kTypes.end())
-        return bad(at, "type is one of array, boolean, integer, object, string");
+        std::ranges::find(kTypes, *type->string(), &TypeName::name) == kTypes.end())
+        return bad(at, "type must be array, boolean, integer, object or string");
     for (const auto& member : *schema.members()) {
         if (member.name == "type") continue;
         const auto keyword = std::ranges::find(kKeywords, member.name, &Keyword::name);
         if (keyword == kKeywords.end())
-            return bad(at, "keyword " + member.name + " is not of the subset");
+            return bad(at, "keyword " + member.name + " is not supported");
         if (!keyword->type.empty() && keyword->type != *type->string())
-            return bad(at, "keyword " + member.name + " does not go with " + *type->string());
+            return bad(at,
+                       "keyword " + member.name + " cannot be used with type " + *type->string());
     }
     for (const char* name : {"maxItems", "maxLength", "minItems", "minLength"})
         if (const Json* n = schema.find(name);
             n != nullptr && (n->integer() == nullptr || *n->integer() < 0))
-            return bad(at, std::string{name} + " is a number from 0 on");
+            return bad(at, std::string{name} + " must be an integer from 0");
     for (const char* name : {"maximum", "minimum"})
         if (const Json* n = schema.find(name); n != nullptr && n->integer() == nullptr)
-            return bad(at, std::string{name} + " is an integer");
+            return bad(at, std::string{name} + " must be an integer");
     for (const char* name : {"title", "description"})
         if (const Json* n = schema.find(name); n != nullptr && n->string() == nullptr)
-            return bad(at, std::string{name} + " is a string");
+            return bad(at, std::string{name} + " must be a string");
     if (const Json* n = schema.find("enum");
         n != nullptr &&
         (n->array() == nullptr || n->array()->empty() || n->array()->size() > kEnumMax))
-        return bad(at, "enum is an array of 1 to 64 values");
+        return bad(at, "enum must be an array of 1 to 64 values");
     if (*type->string() == "object") return check_object_schema(schema, at);
     if (*type->string() != "array") return {};
     const Json* items = schema.find("items");
-    // Without them anything could stand in the array, objects with any member too.
-    return items == nullptr ? bad(at, "items are missing") : check_schema(*items, at + "/items");
+    // Without a schema for its items, an array could contain any value.
+    return items == nullptr ? bad(at, "items is missing") : check_schema(*items, at + "/items");
 }
 
-constexpr std::array<const char*, 3> kLow{"minItems", "minLength", "minimum"};
-constexpr std::array<const char*, 3> kHigh{"maxItems", "maxLength", "maximum"};
+constexpr std::array<const char*, 3> kMinimums{"minItems", "minLength", "minimum"};
+constexpr std::array<const char*, 3> kMaximums{"maxItems", "maxLength", "maximum"};
 
 }  // namespace
 
-base::Judged<Schema> Schema::parse(const Json& text) {
-    if (const auto good = check_schema(text, ""); !good) return good.error();
+base::RuleResult<Schema> Schema::parse(const Json& document) {
+    if (const auto result = check_schema(document, ""); !result) return result.error();
     Schema schema;
-    schema.text_ = text;
-    schema.root_ = compile(text);
+    schema.document_ = document;
+    schema.root_ = compile(document);
     return schema;
 }
 
-Schema::Node Schema::compile(const Json& text) {
+Schema::Node Schema::compile(const Json& document) {
     Node node;
-    node.type =
-        static_cast<Type>(std::ranges::find(kTypes, *text.find("type")->string()) - kTypes.begin());
-    for (const char* name : kLow)
-        if (const Json* bound = text.find(name)) node.low = *bound->integer();
-    for (const char* name : kHigh)
-        if (const Json* bound = text.find(name)) node.high = *bound->integer();
-    if (const Json* only = text.find("const")) node.only.push_back(*only);
-    if (const Json* list = text.find("enum")) node.allowed = *list->array();
-    if (const Json* items = text.find("items")) node.items.push_back(compile(*items));
-    const Json* properties = text.find("properties");
+    node.type = std::ranges::find(kTypes, *document.find("type")->string(), &TypeName::name)->type;
+    for (const char* name : kMinimums)
+        if (const Json* limit = document.find(name)) node.minimum = *limit->integer();
+    for (const char* name : kMaximums)
+        if (const Json* limit = document.find(name)) node.maximum = *limit->integer();
+    if (const Json* constant = document.find("const")) node.constant = *constant;
+    if (const Json* allowed = document.find("enum")) node.allowed = *allowed->array();
+    if (const Json* items = document.find("items")) node.items.push_back(compile(*items));
+    const Json* properties = document.find("properties");
     if (properties == nullptr) return node;
-    for (const auto& [name, inner] : *properties->members())
-        node.properties.push_back({name, false, compile(inner)});
-    if (const Json* required = text.find("required"))
+    for (const auto& [name, property] : *properties->members())
+        node.properties.push_back({name, false, compile(property)});
+    if (const Json* required = document.find("required"))
         for (const Json& name : *required->array())
             std::ranges::lower_bound(node.properties, *name.string(), {}, &Property::name)
                 ->required = true;

@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,40 +12,36 @@
 
 namespace contract {
 
-/// The supported subset of JSON Schema 2020-12: type (object, array, string, integer, boolean; one
-/// word), properties, required, additionalProperties (only false, and demanded on every object),
-/// items (demanded on every array), minItems, maxItems, minLength, maxLength (code points),
-/// minimum, maximum, enum (1 to 64 values), const; title and description are carried and mean
-/// nothing.  A keyword stands only with the type that it speaks of; pattern is not supported.
+/// A schema in the subset of JSON Schema 2020-12 that SPEC 5, Schemas, describes.
 class Schema {
   public:
     Schema() = default;
-    /// `bad_schema` with the JSON pointer of the place.
-    static base::Judged<Schema> parse(const base::Json& text);
-    /// `bad_arguments` with the JSON pointer of the place in the value, and what is expected.  The
-    /// outermost object's member `aside` is not looked at.
-    [[nodiscard]] base::Judged<void> check(const base::Json& value,
-                                           std::string_view aside = {}) const;
-    [[nodiscard]] const base::Json& text() const { return text_; }
+    /// Refuses other schemas with `bad_schema` and a JSON pointer to the part that is wrong.
+    static base::RuleResult<Schema> parse(const base::Json& document);
+    /// Refuses a value that does not match with `bad_arguments`, a JSON pointer to the first part
+    /// that is wrong, and the reason.  Ignores the member `ignored` of the outermost object.
+    [[nodiscard]] base::RuleResult<void> check(const base::Json& value,
+                                               std::string_view ignored = {}) const;
+    [[nodiscard]] const base::Json& document() const { return document_; }
 
-    /// In the order of the words in the text, which is that of the alphabet.
     enum class Type { array, boolean, integer, object, string };
     struct Property;
-    /// What one schema demands, so that judging a value reads no schema again.
+    /// A parsed schema, so that checking a value does not read the document again.
     struct Node {
         Type type = Type::object;
-        std::int64_t low = std::numeric_limits<std::int64_t>::min();  // items, code points, number
-        std::int64_t high = std::numeric_limits<std::int64_t>::max();
-        base::Json::Array only;            // one value at most
-        base::Json::Array allowed;         // any when empty
-        std::vector<Node> items;           // one at most
-        std::vector<Property> properties;  // in the order of their names
+        // Limits for the number of items, the number of code points, or the integer.
+        std::int64_t minimum = std::numeric_limits<std::int64_t>::min();
+        std::int64_t maximum = std::numeric_limits<std::int64_t>::max();
+        std::optional<base::Json> constant;
+        base::Json::Array allowed;         // if empty, all values are allowed
+        std::vector<Node> items;           // has one element if the type is `array`
+        std::vector<Property> properties;  // sorted by name
     };
 
   private:
-    static Node compile(const base::Json& text);
+    static Node compile(const base::Json& document);
 
-    base::Json text_;
+    base::Json document_;
     Node root_;
 };
 
@@ -54,7 +51,7 @@ struct Schema::Property {
     Node node;
 };
 
-/// RFC 6901: one more step of a pointer.
-std::string json_pointer_step(std::string at, std::string_view name);
+/// Appends one step to a JSON pointer (RFC 6901).
+std::string json_pointer_step(std::string pointer, std::string_view name);
 
 }  // namespace contract

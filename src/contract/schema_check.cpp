@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Judging a value, which every peer does for every action: it copies nothing, and the pointer to a
-// place is written only when something is wrong there.
+// Checks values against a schema.  Every node does this for every action, so it copies nothing, and
+// writes a JSON pointer only when a value does not match.
 #include <algorithm>
-#include <array>
 
 #include "contract/schema.hpp"
 
@@ -18,66 +17,67 @@ using Node = Schema::Node;
 using Property = Schema::Property;
 using Type = Schema::Type;
 
-/// A place in the value, told by the way to it.
+/// A part of the checked value.  The list of its parents leads to the whole value.
 struct Place {
-    const Place* above = nullptr;  // null: the whole value
-    std::string_view name;
-    std::size_t index = 0;  // within an array: `name` is empty
+    const Place* parent = nullptr;  // null for the whole value
+    std::string_view name;          // of a member
+    std::size_t index = 0;          // of an item
     bool is_item = false;
 };
 
 std::string pointer(const Place& place) {
-    if (place.above == nullptr) return {};
-    return json_pointer_step(pointer(*place.above),
+    if (place.parent == nullptr) return {};
+    return json_pointer_step(pointer(*place.parent),
                              place.is_item ? std::to_string(place.index) : std::string{place.name});
 }
 
-Refusal wrong(const Place& place, std::string_view what) {
+Refusal wrong(const Place& place, std::string_view reason) {
     const auto at = pointer(place);
-    return {Fault::bad_arguments, (at.empty() ? "/" : at) + ": " + std::string{what}};
+    return {Fault::bad_arguments, (at.empty() ? "/" : at) + ": " + std::string{reason}};
 }
 
-bool has_type(const Json& value, Type type) {
+/// Returns an empty text if the value has the type.
+std::string_view type_error(const Json& value, Type type) {
     switch (type) {
-        case Type::array: return value.array() != nullptr;
-        case Type::boolean: return value.boolean() != nullptr;
-        case Type::integer: return value.integer() != nullptr;
-        case Type::object: return value.members() != nullptr;
-        case Type::string: return value.string() != nullptr;
+        case Type::array: return value.array() != nullptr ? "" : "must be an array";
+        case Type::boolean: return value.boolean() != nullptr ? "" : "must be a boolean";
+        case Type::integer: return value.integer() != nullptr ? "" : "must be an integer";
+        case Type::object: return value.members() != nullptr ? "" : "must be an object";
+        case Type::string: return value.string() != nullptr ? "" : "must be a string";
     }
-    return false;
+    return "";
 }
 
-constexpr std::array<std::string_view, 5> kWords{"array", "boolean", "integer", "object", "string"};
-
-/// The bounds hold for `n`: items, the number itself, or code points.
-base::Judged<void> check_bounds(const Node& node, std::int64_t n, const Place& place) {
-    if (n >= node.low && n <= node.high) return {};
-    const bool low = n < node.low;
+/// `n` is the number of items or code points, or the integer itself.
+base::RuleResult<void> check_limits(const Node& node, std::int64_t n, const Place& place) {
+    if (n >= node.minimum && n <= node.maximum) return {};
+    const bool low = n < node.minimum;
     std::string_view name = low ? "minLength" : "maxLength";
     if (node.type == Type::array) name = low ? "minItems" : "maxItems";
     if (node.type == Type::integer) name = low ? "minimum" : "maximum";
-    return wrong(place, std::string{name} + " is " + std::to_string(low ? node.low : node.high));
+    return wrong(place,
+                 std::string{name} + " is " + std::to_string(low ? node.minimum : node.maximum));
 }
 
-base::Judged<void> check_value(const Node& node, const Json& value, const Place& place,
-                               std::string_view aside);
+base::RuleResult<void> check_value(const Node& node, const Json& value, const Place& place,
+                                   std::string_view ignored);
 
-/// Members and properties are both in the order of their names: one walk along both.
-base::Judged<void> check_members(const Node& node, const Json::Object& members, const Place& place,
-                                 std::string_view aside) {
+/// Members and properties are both sorted by name, so one pass over both is enough.
+base::RuleResult<void> check_members(const Node& node, const Json::Object& members,
+                                     const Place& place, std::string_view ignored) {
     auto property = node.properties.begin();
-    const auto skip_to = [&](std::string_view name) -> base::Judged<void> {
+    const auto skip_to = [&](std::string_view name) -> base::RuleResult<void> {
         for (; property != node.properties.end() && property->name < name; ++property)
             if (property->required) return wrong({&place, property->name}, "is missing");
         return {};
     };
     for (const auto& [name, member] : members) {
-        if (name == aside && !aside.empty()) continue;
-        if (auto good = skip_to(name); !good) return good;
+        if (name == ignored && !ignored.empty()) continue;
+        if (auto result = skip_to(name); !result) return result;
         if (property == node.properties.end() || property->name != name)
-            return wrong({&place, name}, "is not a member of this");
-        if (auto good = check_value(property->node, member, {&place, name}, {}); !good) return good;
+            return wrong({&place, name}, "unknown member");
+        if (auto result = check_value(property->node, member, {&place, name}, {}); !result)
+            return result;
         ++property;
     }
     for (; property != node.properties.end(); ++property)
@@ -85,34 +85,32 @@ base::Judged<void> check_members(const Node& node, const Json::Object& members, 
     return {};
 }
 
-base::Judged<void> check_value(const Node& node, const Json& value, const Place& place,
-                               std::string_view aside) {
-    if (!has_type(value, node.type))
-        return wrong(place,
-                     "type is " + std::string{kWords.at(static_cast<std::size_t>(node.type))});
-    if (!node.only.empty() && !(node.only.front() == value))
-        return wrong(place, "is not the one value allowed");
+base::RuleResult<void> check_value(const Node& node, const Json& value, const Place& place,
+                                   std::string_view ignored) {
+    if (const auto error = type_error(value, node.type); !error.empty()) return wrong(place, error);
+    if (node.constant && !(*node.constant == value))
+        return wrong(place, "is not the value that the schema requires");
     if (!node.allowed.empty() && std::ranges::find(node.allowed, value) == node.allowed.end())
-        return wrong(place, "is not one of the values allowed");
+        return wrong(place, "is not one of the allowed values");
     if (const auto* text = value.string())
-        return check_bounds(node, static_cast<std::int64_t>(base::code_points(*text)), place);
-    if (const auto* number = value.integer()) return check_bounds(node, *number, place);
-    if (const auto* members = value.members()) return check_members(node, *members, place, aside);
+        return check_limits(node, static_cast<std::int64_t>(base::code_points(*text)), place);
+    if (const auto* number = value.integer()) return check_limits(node, *number, place);
+    if (const auto* members = value.members()) return check_members(node, *members, place, ignored);
     const auto* items = value.array();
     if (items == nullptr) return {};
-    if (auto good = check_bounds(node, static_cast<std::int64_t>(items->size()), place); !good)
-        return good;
+    if (auto result = check_limits(node, static_cast<std::int64_t>(items->size()), place); !result)
+        return result;
     for (std::size_t i = 0; i < items->size(); ++i)
-        if (auto good = check_value(node.items.front(), (*items)[i], {&place, {}, i, true}, {});
-            !good)
-            return good;
+        if (auto result = check_value(node.items.front(), (*items)[i], {&place, {}, i, true}, {});
+            !result)
+            return result;
     return {};
 }
 
 }  // namespace
 
-base::Judged<void> Schema::check(const Json& value, std::string_view aside) const {
-    return check_value(root_, value, {}, aside);
+base::RuleResult<void> Schema::check(const Json& value, std::string_view ignored) const {
+    return check_value(root_, value, {}, ignored);
 }
 
 }  // namespace contract

@@ -15,16 +15,16 @@ base::Json json(std::string_view text) {
 
 }  // namespace
 
-TEST(Schema, outside_the_subset_is_refused_with_the_place) {
+TEST(Schema, is_refused_with_a_pointer_to_the_unsupported_part) {
     struct Case {
         const char* text;
-        const char* place;
+        const char* error;
     };
-    for (const auto& [text, place] : {
-             Case{R"(true)", "/: a schema is an object"},
-             Case{R"({})", "/: type is one of"},
-             Case{R"({"type":"number"})", "/: type is one of"},
-             Case{R"({"type":["string","integer"]})", "/: type is one of"},
+    for (const auto& [text, error] : {
+             Case{R"(true)", "/: a schema must be an object"},
+             Case{R"({})", "/: type must be"},
+             Case{R"({"type":"number"})", "/: type must be"},
+             Case{R"({"type":["string","integer"]})", "/: type must be"},
              Case{R"({"type":"string","pattern":"a*"})", "/: keyword pattern"},
              Case{R"({"type":"string","format":"date"})", "/: keyword format"},
              Case{R"({"type":"string","minLength":-1})", "/: minLength"},
@@ -39,27 +39,28 @@ TEST(Schema, outside_the_subset_is_refused_with_the_place) {
              Case{R"({"type":"object","additionalProperties":false,"properties":[]})",
                   "/: properties"},
              Case{R"({"type":"object","additionalProperties":false,"required":"a"})",
-                  "/: required is"},
+                  "/: required must be"},
              Case{R"({"type":"object","additionalProperties":false,"required":["a"]})",
-                  "/: required names"},
+                  "/: required must list"},
              Case{R"({"type":"object","additionalProperties":false,"properties":{"a/b":{}}})",
                   "/properties/a~1b: type"},
              Case{R"({"type":"array","items":{"type":"object"}})", "/items: additionalProperties"},
-             Case{R"({"type":"array"})", "/: items are missing"},
-             Case{R"({"type":"string","items":{"type":"string"}})", "/: keyword items does not go"},
+             Case{R"({"type":"array"})", "/: items is missing"},
+             Case{R"({"type":"string","items":{"type":"string"}})",
+                  "/: keyword items cannot be used"},
              Case{R"({"type":"object","additionalProperties":false,"items":7})",
-                  "/: keyword items does not go"},
-             Case{R"({"type":"integer","required":["a"]})", "/: keyword required does not go"},
+                  "/: keyword items cannot be used"},
+             Case{R"({"type":"integer","required":["a"]})", "/: keyword required cannot be used"},
              Case{R"({"type":"string","enum":[]})", "/: enum"},
          }) {
         const auto schema = Schema::parse(json(text));
         ASSERT_FALSE(schema.has_value()) << text;
         EXPECT_EQ(schema.fault(), base::Fault::bad_schema) << text;
-        EXPECT_TRUE(schema.error().detail.starts_with(place)) << schema.error().detail;
+        EXPECT_TRUE(schema.error().detail.starts_with(error)) << schema.error().detail;
     }
 }
 
-TEST(Schema, judges_values_and_names_the_place) {
+TEST(Schema, refuses_values_with_a_pointer_to_the_first_mismatch) {
     const auto schema = Schema::parse(json(R"({
         "type": "object", "additionalProperties": false, "title": "t", "description": "d",
         "required": ["name"],
@@ -68,7 +69,7 @@ TEST(Schema, judges_values_and_names_the_place) {
             "age": {"type": "integer", "minimum": 0, "maximum": 150},
             "on": {"type": "boolean"},
             "kind": {"type": "string", "enum": ["a", "b"]},
-            "law": {"type": "integer", "const": 1},
+            "format": {"type": "integer", "const": 1},
             "a~b": {"type": "boolean"},
             "tags": {"type": "array", "minItems": 1, "maxItems": 2, "items": {"type": "string"}},
             "inner": {"type": "object", "additionalProperties": false, "required": ["x"],
@@ -76,38 +77,38 @@ TEST(Schema, judges_values_and_names_the_place) {
     ASSERT_TRUE(schema.has_value());
     struct Case {
         const char* value;
-        const char* place;  // empty: fits
+        const char* error;  // empty if the value matches
     };
-    for (const auto& [value, place] : {
+    for (const auto& [value, error] : {
              Case{R"({"name":"学生学生"})", ""},
-             Case{R"({"name":"x","age":0,"on":true,"kind":"b","law":1,"tags":["a","b"],
+             Case{R"({"name":"x","age":0,"on":true,"kind":"b","format":1,"tags":["a","b"],
                       "inner":{"x":false},"a~b":true})",
                   ""},
-             Case{R"([])", "/: type is object"},
+             Case{R"([])", "/: must be an object"},
              Case{R"({})", "/name: is missing"},
              Case{R"({"name":""})", "/name: minLength is 1"},
              Case{R"({"name":"学生学生学"})", "/name: maxLength is 4"},
-             Case{R"({"name":5})", "/name: type is string"},
-             Case{R"({"name":null})", "/name: type is string"},
+             Case{R"({"name":5})", "/name: must be a string"},
+             Case{R"({"name":null})", "/name: must be a string"},
              Case{R"({"name":"x","age":-1})", "/age: minimum is 0"},
              Case{R"({"name":"x","age":151})", "/age: maximum is 150"},
-             Case{R"({"name":"x","age":"1"})", "/age: type is integer"},
-             Case{R"({"name":"x","on":1})", "/on: type is boolean"},
+             Case{R"({"name":"x","age":"1"})", "/age: must be an integer"},
+             Case{R"({"name":"x","on":1})", "/on: must be a boolean"},
              Case{R"({"name":"x","kind":"c"})", "/kind: "},
-             Case{R"({"name":"x","law":2})", "/law: "},
+             Case{R"({"name":"x","format":2})", "/format: "},
              Case{R"({"name":"x","a~b":0})", "/a~0b: "},
              Case{R"({"name":"x","tags":[]})", "/tags: minItems is 1"},
              Case{R"({"name":"x","tags":["a","b","c"]})", "/tags: maxItems is 2"},
-             Case{R"({"name":"x","tags":["a",5]})", "/tags/1: type is string"},
+             Case{R"({"name":"x","tags":["a",5]})", "/tags/1: must be a string"},
              Case{R"({"name":"x","inner":{}})", "/inner/x: is missing"},
-             Case{R"({"name":"x","inner":{"x":true,"y/z":1}})", "/inner/y~1z: is not a member"},
-             Case{R"({"name":"x","action":"f"})", "/action: is not a member"},
+             Case{R"({"name":"x","inner":{"x":true,"y/z":1}})", "/inner/y~1z: unknown member"},
+             Case{R"({"name":"x","action":"f"})", "/action: unknown member"},
          }) {
-        const auto judged = schema->check(json(value));
-        EXPECT_EQ(judged.has_value(), *place == '\0') << value;
-        if (judged.has_value()) continue;
-        EXPECT_EQ(judged.fault(), base::Fault::bad_arguments) << value;
-        EXPECT_TRUE(judged.error().detail.starts_with(place)) << judged.error().detail;
+        const auto result = schema->check(json(value));
+        EXPECT_EQ(result.has_value(), *error == '\0') << value;
+        if (result.has_value()) continue;
+        EXPECT_EQ(result.fault(), base::Fault::bad_arguments) << value;
+        EXPECT_TRUE(result.error().detail.starts_with(error)) << result.error().detail;
     }
 }
 

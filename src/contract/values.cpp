@@ -13,26 +13,26 @@ namespace {
 constexpr std::int64_t kContainerSize = 32;
 constexpr std::int64_t kMemberSize = 16;
 
-/// With the sign.
+/// Includes the sign.
 std::int64_t digits(std::int64_t number) {
     std::int64_t count = number < 0 ? 2 : 1;
     while ((number /= 10) != 0) ++count;
     return count;
 }
 
-/// How many letters a byte is within a JSON string.
-constexpr auto kLetters = [] {
-    std::array<std::uint8_t, 256> letters{};
-    letters.fill(1);
-    for (std::size_t byte = 0; byte < 0x20; ++byte) letters.at(byte) = 6;
+/// The length of each byte in a JSON string, where some are escaped.
+constexpr auto kEscapedLength = [] {
+    std::array<std::uint8_t, 256> lengths{};
+    lengths.fill(1);
+    for (std::size_t byte = 0; byte < 0x20; ++byte) lengths.at(byte) = 6;
     for (const char c : {'"', '\\', '\b', '\f', '\n', '\r', '\t'})
-        letters.at(static_cast<unsigned char>(c)) = 2;
-    return letters;
+        lengths.at(static_cast<unsigned char>(c)) = 2;
+    return lengths;
 }();
 
 std::int64_t quoted_length(std::string_view text) {
     std::int64_t length = 2;
-    for (const char c : text) length += kLetters[static_cast<unsigned char>(c)];
+    for (const char c : text) length += kEscapedLength[static_cast<unsigned char>(c)];
     return length;
 }
 
@@ -58,7 +58,7 @@ std::int64_t text_length(const Json& value) {
     if (const auto* flag = value.boolean()) return *flag ? 4 : 5;
     if (const auto* number = value.integer()) return digits(*number);
     if (const auto* text = value.string()) return quoted_length(*text);
-    std::int64_t sum = 1;  // brackets and commas: one more than there are parts, but two at least
+    std::int64_t sum = 1;  // n parts have 2 brackets and n - 1 commas; 0 parts have no comma
     if (const auto* items = value.array()) {
         for (const Json& item : *items) sum += 1 + text_length(item);
         return std::max<std::int64_t>(sum, 2);
@@ -77,17 +77,17 @@ int depth_of(const Json& value) {
     return deepest;
 }
 
-std::int64_t Values::refer(const Json& value) {
-    if (places_.size() >= kHandlesMax) return 0;
-    places_.push_back(&value);
-    return static_cast<std::int64_t>(constants_.size() + places_.size());
+std::int64_t Values::add_reference(const Json& value) {
+    if (others_.size() >= kHandlesMax) return 0;
+    others_.push_back(&value);
+    return static_cast<std::int64_t>(constants_.size() + others_.size());
 }
 
-std::int64_t Values::make(Json value) {
+std::int64_t Values::add(Json value) {
     const auto size = size_of(value);
     if (size > kMadeBytesMax - made_bytes_) return 0;
     made_bytes_ += size;
-    return refer(made_.emplace_back(std::move(value)));
+    return add_reference(made_.emplace_back(std::move(value)));
 }
 
 }  // namespace contract

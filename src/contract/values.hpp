@@ -12,59 +12,61 @@
 
 namespace contract {
 
-/// What a port pays for when it touches the value, in bytes: 8, plus those of a string; 32 for an
-/// array or object, plus the sizes of items, plus for each member 16, the bytes of its name and the
-/// size of its value.  (Near what a host holds in memory, not the length of the text: a list of
-/// small numbers costs far more than its letters.)
+/// The size of a value in bytes, as ports charge for it.  A number, a boolean or null has 8 bytes,
+/// a string 8 plus its length, and an array 32 plus the sizes of its items.  An object has 32 plus,
+/// for each member, 16, the length of its name and the size of its value.  The memory that a node
+/// needs depends on the number of values more than on the length of the JSON.
 std::int64_t size_of(const base::Json& value);
-/// The length of the canonical text, without writing it.
+/// The length of the canonical JSON in bytes, computed without writing it.
 std::int64_t text_length(const base::Json& value);
-/// 0 for what holds no other value.
+/// The number of levels below the value: 0 if it has no items or members.
 int depth_of(const base::Json& value);
 
-inline constexpr std::size_t kHandlesMax = 4'096;  // of one call, besides the constants
-inline constexpr std::size_t kHandlesUsual = 32;
-inline constexpr std::size_t kRoomUsual = 2'048;        // bytes
-inline constexpr std::int64_t kMadeBytesMax = 1 << 20;  // the sizes of what one call made
+inline constexpr std::size_t kHandlesMax = 4'096;  // in a call, besides the constants
+/// Limit for the total size of the values that a call makes.
+inline constexpr std::int64_t kMadeBytesMax = 1 << 20;
+// Most calls need no more than this, and so allocate no memory for handles.
+inline constexpr std::size_t kUsualHandles = 32;
+inline constexpr std::size_t kUsualBytes = 2'048;
 
-/// The JSON values of one call by their handles.  They never change, so a member or an item is a
-/// place within another value and costs no copy.
+/// The JSON values of one call, by handle.  Values never change, so a handle can refer to a member
+/// or an item of another value without a copy.
 class Values {
   public:
-    /// The constants are handles 1…n.  Requires: they outlive this.
+    /// The constants have the handles from 1 on.  They must outlive this object.
     explicit Values(const std::vector<base::Json>& constants)
-        : constants_{constants}, made_(&pool_), places_(&pool_) {
-        places_.reserve(kHandlesUsual);
+        : constants_{constants}, made_(&pool_), others_(&pool_) {
+        others_.reserve(kUsualHandles);
     }
     Values(const Values&) = delete;  // handles point into it
     Values& operator=(const Values&) = delete;
 
-    /// Null when there is no such handle.
+    /// Returns null if the handle is invalid.
     [[nodiscard]] const base::Json* find(std::int64_t handle) const {
         if (handle < 1) return nullptr;
         const auto index = static_cast<std::size_t>(handle - 1);
         if (index < constants_.size()) return &constants_[index];
-        const auto place = index - constants_.size();
-        return place < places_.size() ? places_[place] : nullptr;
+        const auto other = index - constants_.size();
+        return other < others_.size() ? others_[other] : nullptr;
     }
-    /// Null when it is no string's.
-    [[nodiscard]] const std::string* string(std::int64_t handle) const {
+    /// Returns null if the handle is invalid or the value is not a string.
+    [[nodiscard]] const std::string* find_string(std::int64_t handle) const {
         const base::Json* value = find(handle);
         return value == nullptr ? nullptr : value->string();
     }
 
-    /// The handle of a value that outlives this, or lies in one that `make` took; 0 when there are
-    /// too many.
-    std::int64_t refer(const base::Json& value);
-    /// The handle of a new value; 0 when there are too many, or their sizes sum to too much.
-    std::int64_t make(base::Json value);
+    /// Returns a new handle for a value that is not copied, or 0 if there are too many handles. The
+    /// value must outlive this object or be part of a value passed to `add`.
+    std::int64_t add_reference(const base::Json& value);
+    /// Stores the value and returns its handle, or 0 if there are too many handles or bytes.
+    std::int64_t add(base::Json value);
 
   private:
     const std::vector<base::Json>& constants_;
-    std::array<std::byte, kRoomUsual> room_;  // most calls' tables fit into it
-    std::pmr::monotonic_buffer_resource pool_{room_.data(), room_.size()};
-    std::pmr::deque<base::Json> made_;            // what stands in a deque does not move
-    std::pmr::vector<const base::Json*> places_;  // of the handles behind the constants
+    std::array<std::byte, kUsualBytes> buffer_;
+    std::pmr::monotonic_buffer_resource pool_{buffer_.data(), buffer_.size()};
+    std::pmr::deque<base::Json> made_;            // a deque, because its elements do not move
+    std::pmr::vector<const base::Json*> others_;  // by handle, after the constants
     std::int64_t made_bytes_ = 0;
 };
 

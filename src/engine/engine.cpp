@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// The node's mind.  Events come one at a time; each is answered by effects that the node performs
-// in order.  The order carries one promise: a block is persisted before anybody hears of it.
+// The events of a node.  messages.cpp contains what peers say.
 #include "engine/engine.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
-#include "ledger/genesis.hpp"
+#include "base/torrent.hpp"
+#include "engine/answers.hpp"
 
 namespace engine {
 
@@ -16,186 +16,432 @@ using base::Refusal;
 
 namespace {
 
-constexpr std::size_t kRefusedMax = 10'000;
-
-std::string name_of(const ledger::BlockToken& token) {
+std::string name_of(const chain::BlockToken& token) {
     return "block " + std::to_string(token.header.height.value);
+}
+
+std::string not_accepted(const std::string& what, Fault fault) {
+    return what + " is on the disk, but is not valid: rule " +
+           std::string{base::rule(fault).number} + ' ' + std::string{base::rule(fault).name};
+}
+
+/// The transactions of the blocks from `tip` down to `common`, oldest first.
+std::vector<std::string> reverted_transactions(const chain::ValidBlock& tip,
+                                               const chain::ValidBlock& common,
+                                               LostTransactions& lost) {
+    std::vector<std::string> reverted;
+    for (const auto* block = &tip; block != &common; block = block->parent.get()) {
+        std::vector<std::string> transactions;
+        for (std::size_t i = 0; i < block->receipts.size(); ++i) {
+            if (!ledger::is_transaction(block->receipts[i])) continue;
+            transactions.push_back(block->content.entries[i]);
+            lost.block_reverted(block->receipts[i].id, block->height());
+        }
+        reverted.insert(reverted.begin(), transactions.begin(), transactions.end());
+    }
+    return reverted;
 }
 
 }  // namespace
 
-Engine::Engine(Options options, ledger::LinkPtr genesis)
-    : options_{options},
-      chain_{genesis, options.chosen},
+Engine::Engine(Options options, chain::ValidBlockPtr genesis)
+    : chain_{genesis, options.pinned},
       pool_{std::move(genesis)},
-      voted_{options.voted} {}
+      voters_{options.witnesses.begin(), options.witnesses.end()},
+      miner_{options.miner, options.alone} {}
 
 Effects Engine::step(Event event, base::Time now) {
-    if (!started_) started_ = now;
-    if (now != now_) second_began_at_ = chain_.tip()->height();
     now_ = now;
-    effects_.clear();
-    // Files that are on the disk come last at start: none is written again before they are read.
-    const bool starting =
-        std::holds_alternative<Restored>(event) || std::holds_alternative<Kept>(event);
+    for (auto& voter : voters_) voter.begin_step(*chain_.tip(), now);
+    clock_.begin_step(now);
+    const auto* block = std::get_if<FileBlock>(&event);
+    const auto* file = std::get_if<FileEnd>(&event);
+    is_restoring_ = std::holds_alternative<BlockRestored>(event) || (block && !block->download) ||
+                    (file && !file->download);
+    is_reading_file_ = is_restoring_ || block || file;
     std::visit([this](auto&& what) { on(std::forward<decltype(what)>(what)); }, std::move(event));
-    if (!starting) seal();
-    plan_vote();
-    plan_mining();
-    tell_clock();
-    show();
-    // Whoever is answered may look at once: the picture comes before the answer.
+    // While the node starts, its own segments are read last.  None may be written again before
+    // that.
+    if (!is_restoring_) seed_final_segment();
+    for (auto& voter : voters_)
+        if (auto sign = voter.next_vote(chain_, sync_.is_catching_up(now_), cache_))
+            effects_.push_back(std::move(*sign));
+    const auto now_situation = situation();
+    mine(now_situation);
+    if (auto change = clock_.take_change()) log(std::move(*change));
+    publish_view(now_situation);
     std::ranges::move(replies_, std::back_inserter(effects_));
     replies_.clear();
     return std::exchange(effects_, {});
 }
 
-void Engine::on(const Submitted& event) {
+void Engine::on(const TokenSubmitted& event) {
     const auto outcome = pool_.add(event.token, now_, cache_);
+    const auto warning = describe_clock_error(clock_.error());
     if (const auto* added = std::get_if<Pool::Added>(&outcome)) {
-        replies_.push_back(Reply{event.ticket, Accepted{added->id}});
-        if (!added->fresh) return;
-        effects_.push_back(Say{"transaction " + added->id.hex() + " waits"});
-        for (const auto& [id, peer] : peers_)
-            if (peer.hello) send(id, wire::Inv{{added->id}});
+        replies_.push_back(Reply{event.ticket, Acceptance{added->id, warning}});
+        if (!added->is_new) return;
+        if (const auto tx = ledger::verify_tx(event.token, chain_.tip()->state, cache_))
+            lost_.transaction_seen(**tx, pool_.find(added->id)->wallet);
+        log("transaction " + added->id.hex() + " is pending");
+        send_all(wire::Inv{{added->id}});
     } else if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome)) {
         replies_.push_back(
-            Reply{event.ticket, RefusedByContract{chain_.tip(), event.token, *receipt}});
+            Reply{event.ticket, ContractRefusal{chain_.tip(), event.token, *receipt}});
     } else {
         auto why = std::get<Refusal>(outcome);
-        // Whoever sends a token twice learns that it stands in a block already, not only that its
-        // number is used.
-        remember(why, "transaction");
+        // The client then proposes the same actions as a change.
+        if (why.fault != Fault::needs_approval) remember_refusal(why, "transaction");
+        if (!warning.empty()) why.detail += (why.detail.empty() ? "" : "; ") + warning;
         replies_.push_back(Reply{event.ticket, std::move(why)});
     }
 }
 
-void Engine::on(Mined event) {
+void Engine::on(BlockMined event) {
     const auto name = name_of(event.block.token);
-    const bool stale = event.block.token.header.prev != chain_.tip()->id();
-    mining_on_.reset();
-    const auto link = accept(std::move(event.block), std::nullopt, false);
-    if (!link)
-        remember(link.error(), "our own " + name);
-    else if (stale)
-        effects_.push_back(Say{name + " was mined too late"});
+    const bool is_late = event.block.token.header.prev != chain_.tip()->id();
+    miner_.block_mined();
+    const auto added = add_block(std::move(event.block), {});
+    if (!added)
+        remember_refusal(added.error(), "our own " + name);
+    else if (is_late)
+        log(name + " was mined too late: another block has the same parent");
 }
 
-void Engine::on(Restored event) {
-    const auto name = name_of(event.block.token);
-    if (event.block.token.id == chain_.genesis()->id()) return;
-    if (const auto link = accept(std::move(event.block), std::nullopt, true); !link)
-        effects_.push_back(Say{"on disk, not accepted: " + name + ": " +
-                               std::string{base::rule(link.fault()).name}});
+void Engine::on(const VoteSigned& event) {
+    const auto added = add_vote(event.token);
+    if (!added) return remember_refusal(added.error(), "our own vote");
+    send_ids({base::EntryId{base::sha256(event.token)}});
 }
 
-void Engine::on(const Ticked&) {
-    pool_.expire(now_, cache_);
+void Engine::on(BlockRestored event) {
+    const auto& token = event.block.token;
+    const auto name = name_of(token);
+    if (token.id == chain_.genesis()->id()) return;
+    if (chain_.find(token.header.prev) == nullptr) return detached_.add(std::move(event.block));
+    if (const auto added = add_block(std::move(event.block), {.from_disk = true}); !added)
+        log(not_accepted(name, added.fault()));
+}
+
+void Engine::on(const TransactionRestored& event) {
+    if (chain_.tip()->find_entry({base::sha256(event.token)}) != nullptr) return;
+    auto outcome = pool_.add(event.token, now_, cache_);
+    std::vector<RemovedTransaction> removed;
+    if (auto* refusal = std::get_if<Refusal>(&outcome))
+        removed.push_back({event.token, std::move(*refusal)});
+    else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
+        removed.push_back({event.token, std::move(*receipt)});
+    keep_lost(std::move(removed), *chain_.tip());
+}
+
+void Engine::on(const ExportRequested& event) {
+    const auto& tip = *chain_.tip();
+    if (event.from.value < 0 || event.to < event.from || event.to > tip.height()) {
+        replies_.push_back(
+            Reply{event.ticket, Refusal{Fault::unknown_parent,
+                                        "the best chain does not have all of these blocks"}});
+        return;
+    }
+    const auto last = chain_.find(tip.ancestor(event.to)->id());
+    base::TorrentHasher hasher;
+    std::int64_t bytes = 0;
+    for (const auto* block : chain::blocks_between(event.from, *last)) {
+        const auto text = chain::block_text(block->content);
+        bytes += static_cast<std::int64_t>(text.size());
+        hasher.add(text);
+    }
+    const std::string name{base::kExportName};
+    const wire::FileOffer file{name, hasher.id(name), event.from, event.to};
+    replies_.push_back(Reply{event.ticket, ExportResult{file}});
+    seed({file, ShareFile::Source::chain, last}, bytes);
+}
+
+void Engine::on(const DownloadProgress& event) {
+    if (auto* file = sync_.file()) file->bytes_arrived(event.bytes, now_);
+}
+
+void Engine::on(const DownloadFailed& event) {
+    if (const auto* file = sync_.file(); file != nullptr && file->offer().id == event.id)
+        end_failed_file();
+}
+
+void Engine::on(FileBlock event) {
+    auto* file = sync_.file();
+    const bool is_download = event.download.has_value();
+    if (is_download && (file == nullptr || file->offer().id != *event.download)) return;
+    if (file_check_.has_failed()) return;  // the rest of an invalid file
+    const auto& token = event.block.token;
+    const bool is_other_network =
+        token.header.height.value == 0 && token.id != chain_.genesis()->id();
+    const auto old_tip = chain_.tip();
+    const auto added = is_other_network ? base::RuleResult<chain::ValidBlockPtr>{Fault::wrong_chain}
+                                        : add_block(std::move(event.block), {});
+    if (!added && is_download) return refuse_file(added.error());
+    if (!added) return file_check_.fail(added.error());
+    file_check_.add(*added);
+    if (!is_download) return;
+    file->block_read(now_);
+    if (chain_.tip() != old_tip) sync_.tip_advanced(file->from(), now_);
+}
+
+void Engine::on(const FileEnd& event) {
+    const auto* download = sync_.file();
+    if (event.download && (download == nullptr || download->offer().id != *event.download)) return;
+    const auto file = std::exchange(file_check_, {}).finish(event);
+    if (!event.download) {
+        if (file) return seed({*file, ShareFile::Source::disk, {}}, event.bytes);
+        return log(not_accepted(event.name, file.fault()));
+    }
+    if (!file) return refuse_file(file.error());
+    sync_.end_file(false);
+    if (files_.has_better_than(*file))
+        effects_.push_back(RemoveFile{*event.download});
+    else
+        seed({*file, ShareFile::Source::download, {}}, event.bytes);
+    continue_sync_with_all();
+}
+
+void Engine::refuse_file(const Refusal& why) {
+    const auto refused = *sync_.file();
+    effects_.push_back(RemoveFile{refused.offer().id});
+    remember_refusal(why, "file " + refused.offer().name);
+    if (!chain::may_pass_later(why.fault)) disconnect(refused.from(), why);
+    end_failed_file();
+}
+
+void Engine::end_failed_file() {
+    const auto failed = sync_.end_file(true);
+    file_check_ = {};
+    peers_.remove_offer(failed.offer());
+    continue_sync_with_all();
+}
+
+void Engine::on(const DraftAllowed& event) {
+    const auto now_situation = situation();
+    const auto& tip = chain_.tip();
+    if (!miner_.may_draft(*tip, now_situation, now_, cache_)) return;
+    auto entries = chain_.votes_for_next_block(*tip);
+    std::ranges::move(pool_.transactions_for_next_block(event.gas_max),
+                      std::back_inserter(entries));
+    effects_.push_back(
+        StartMining{miner_.draft(tip, entries, now_situation, event.gas_max, now_, cache_)});
+}
+
+void Engine::on(const Tick&) {
+    keep_lost(pool_.expire(now_, cache_), *chain_.tip());
+    lost_.clean_up(*chain_.tip(), now_);
     std::vector<wire::PeerId> late;
     std::vector<wire::PeerId> silent;
-    for (auto& [id, peer] : peers_) {
-        if (!peer.hello && now_.seconds > peer.since.seconds + kHelloSeconds) silent.push_back(id);
-        if (peer.asked != Peer::Asked::nothing &&
-            now_.seconds > peer.asked_at.seconds + kAnswerSeconds)
-            late.push_back(id);
-        else if (now_.seconds >= peer.greeted.seconds + kGreetSeconds)
-            greet(id);
-        // Whoever announced the block may lack an entry of it by now: another chain is its best.
-        if (peer.head && peer.asked == Peer::Asked::nothing &&
-            now_.seconds > peer.head_at.seconds + kHeadSeconds) {
-            peer.head.reset();
-            peer.found.clear();
-            ask_headers(id, locator());
+    for (const auto peer : peers_.all()) {
+        if (peers_.is_silent(peer, now_)) silent.push_back(peer);
+        if (sync_.is_late(peer, now_))
+            late.push_back(peer);
+        else if (peers_.needs_new_hello(peer, now_))
+            send_hello(peer);
+        // The peer that announced the block may no longer have its entries, if its tip has changed.
+        if (relay_.is_late(peer, now_) && !sync_.is_asking(peer)) {
+            relay_.remove_peer(peer);
+            sync_.want_headers(peer);
+            continue_sync(peer);
         }
     }
-    for (const auto id : silent) drop(id, Refusal{Fault::bad_message, "no hello"});
-    for (const auto id : late) {
-        stop_asking(peers_[id]);
-        bear(id, "no answer");
+    for (const auto peer : silent)
+        disconnect(peer, Refusal{Fault::bad_message, "the peer has not sent hello"});
+    for (const auto peer : late) {
+        sync_.stop(peer);
+        punish(peer, {{Fault::bad_message, "the peer has not answered"}, true});
     }
-    if (download_ && now_.seconds > download_->since.seconds + kFetchSeconds) {
-        effects_.push_back(Forget{download_->offer.id});
-        on(FetchFailed{download_->offer.id});
+    if (const auto* file = sync_.file(); file != nullptr && file->is_stuck(now_)) {
+        effects_.push_back(RemoveFile{file->offer().id});
+        end_failed_file();
     }
 }
 
-base::Judged<ledger::LinkPtr> Engine::accept(ledger::Block block, std::optional<wire::PeerId> from,
-                                             bool restored) {
+base::RuleResult<chain::ValidBlockPtr> Engine::add_block(chain::Block block, const Source& source) {
+    const auto old_tip = chain_.tip();
+    const bool is_new = chain_.find(block.token.id) == nullptr;
+    auto added = add_single_block(std::move(block), source.from_disk);
+    if (!added) return added;
+    if (source.peer && is_new) mark_useful(*source.peer);
+    while (auto next = detached_.take_next())
+        static_cast<void>(add_single_block(std::move(*next), true));
+    if (chain_.tip() != old_tip) tip_changed(old_tip, source);
+    return added;
+}
+
+base::RuleResult<chain::ValidBlockPtr> Engine::add_single_block(chain::Block block,
+                                                                bool from_disk) {
     const auto id = block.token.id;
     if (auto known = chain_.find(id)) return known;
-    if (refused_.contains(id)) return Refusal{Fault::block_shape, "refused before"};
+    if (chain_.was_refused(id)) return Refusal{Fault::block_shape, "the block was refused before"};
     const auto name = name_of(block.token);
+    auto added = chain_.add(std::move(block), now_, cache_);
+    if (!added) {
+        remember_refusal(added.error(), name);
+        return added;
+    }
+    if (!from_disk) effects_.push_back(StoreBlock{chain::block_text((*added)->content)});
+    for (const auto& receipt : (*added)->receipts)
+        if (const auto vote = chain_.votes().find(receipt.id); vote != chain_.votes().end())
+            vote_seen(vote->second.vote);
+    detached_.parent_added(id);
+    const auto early = early_votes_.take(id);
+    early_votes_.remove_up_to(chain_.final()->height());
+    std::vector<base::EntryId> fresh;
+    for (const auto& token : early)
+        if (const auto is_new = add_vote(token); is_new && *is_new)
+            fresh.push_back({base::sha256(token)});
+    send_ids(std::move(fresh));
+    return added;
+}
+
+base::RuleResult<bool> Engine::add_vote(const std::string& token) {
+    auto vote = ledger::parse_vote(token);
+    if (!vote) return vote.error();
+    if (vote->network != chain_.genesis()->id()) return Fault::wrong_network;
+    if (vote->target.height <= chain_.final()->height()) return false;
+    if (chain_.find(vote->target.id) == nullptr) return keep_early_vote(std::move(*vote));
+    const auto copy = *vote;
     const auto old_tip = chain_.tip();
-    auto link = chain_.add(std::move(block), now_, cache_);
-    if (!link) {
-        if (!ledger::may_pass_later(link.fault()) && refused_.size() < kRefusedMax)
-            refused_.insert(id);
-        remember(link.error(), name);
-        return link;
-    }
-    if (from) in_step();
-    if (!restored) effects_.push_back(Persist{ledger::lines((*link)->block)});
-    for (const auto& token : (*link)->block.entries)
-        if (const auto held = chain_.votes().find({base::sha256(token)});
-            held != chain_.votes().end())
-            remember_own_vote(held->second.vote);
-    retry_early_votes(id);
-    if (chain_.tip() != old_tip) tip_moved(old_tip, from);
-    return link;
+    const auto is_new = chain_.add_vote(std::move(*vote), cache_);
+    if (!is_new) return is_new;
+    if (*is_new) vote_seen(copy);
+    if (chain_.tip() != old_tip) tip_changed(old_tip, {});
+    return is_new;
 }
 
-void Engine::tip_moved(const ledger::LinkPtr& old_tip, std::optional<wire::PeerId> from) {
+void Engine::vote_seen(const ledger::Vote& vote) {
+    for (auto& voter : voters_) voter.vote_seen(vote);
+}
+
+base::RuleResult<bool> Engine::keep_early_vote(ledger::Vote vote) {
+    // Anyone can write a vote.  Looking up the signer first saves verifying most forged signatures.
+    const auto& tip = *chain_.tip();
+    const auto signer = ledger::find_voting_key(tip.state, vote.jws.kid, cache_);
+    if (!signer ||
+        (!signer->has_role && !std::ranges::binary_search(chain::voters_of(tip), vote.jws.kid)))
+        return false;
+    if (early_votes_.contains(vote)) return false;
+    if (const auto good = ledger::verify_vote(vote, signer->key, cache_); !good)
+        return good.error();
+    early_votes_.add(std::move(vote));
+    return false;
+}
+
+void Engine::tip_changed(const chain::ValidBlockPtr& old_tip, const Source& source) {
     const auto& tip = chain_.tip();
-    tip_at_ = now_;
-    std::vector<std::string> fallen_out;
-    const ledger::Link* common = old_tip.get();
-    for (; tip->ancestor(common->height()) != common; common = common->parent.get()) {
-        const auto& entries = common->block.entries;
-        fallen_out.insert(fallen_out.begin(), entries.begin(), entries.end());
-    }
-    if (common != old_tip.get())
-        effects_.push_back(Say{"another chain is better from block " +
-                               std::to_string(common->height().value + 1) + " on"});
-    pool_.move_to(tip, fallen_out, now_, cache_);
-    settle(*common);
-    effects_.push_back(Say{"block " + std::to_string(tip->height().value) + " " + tip->id().hex() +
-                           " entries " + std::to_string(tip->block.entries.size())});
-    announce(*tip, from);
+    const auto& common = chain::common_ancestor(*old_tip, *tip);
+    const auto reverted = reverted_transactions(*old_tip, common, lost_);
+    if (&common != old_tip.get())
+        log("reorganisation: replaced " +
+            std::to_string(old_tip->height().value - common.height().value) +
+            " blocks from block " + std::to_string(common.height().value + 1) + " on");
+    miner_.tip_changed(now_);
+    keep_lost(pool_.set_tip(tip, reverted, now_, cache_), *old_tip);
+    lost_.chain_changed(common, *tip, now_, cache_);
+    for (auto& voter : voters_) voter.tip_changed(common, *tip);
+    if (!is_restoring_)
+        log("block " + std::to_string(tip->height().value) + " " + tip->id().hex() + ", " +
+            std::to_string(tip->content.entries.size()) + " entries");
+    // Peers compare their clocks with announced blocks, so a node that is catching up announces
+    // only the last one.
+    if (is_reading_file_ || !source.announce) return;
+    send_all(announcement_of(*tip), source.peer);
+    // The sender has the entries.  It learns that its block is in our chain.
+    if (source.peer) send(*source.peer, wire::Head{tip->content.token.jws.token, {}});
 }
 
-void Engine::send(wire::PeerId peer, const wire::Message& message) {
-    effects_.push_back(Send{peer, wire::encode(message)});
+MinerPolicy::Situation Engine::situation() {
+    std::vector<base::KeyId> own_witnesses;
+    for (const auto& voter : voters_) own_witnesses.push_back(voter.key());
+    return {.is_catching_up = sync_.is_catching_up(now_),
+            .clock_is_wrong = clock_.error() != 0,
+            .has_peers = !peers_.empty(),
+            .finality_pending = is_finality_pending(chain_, own_witnesses, cache_),
+            .pending_gas = pool_.gas(),
+            .revision = {pool_.revision(), chain_.votes().size()}};
 }
 
-void Engine::remember(const Refusal& why, std::string what) {
-    last_refusal_ = {LastRefusal{why, std::move(what), now_}};
+void Engine::mine(const MinerPolicy::Situation& now_situation) {
+    auto decision = miner_.decide(*chain_.tip(), now_situation, now_, cache_);
+    if (const auto* stop = std::get_if<StopMining>(&decision)) effects_.push_back(*stop);
+    if (const auto* request = std::get_if<RequestDraft>(&decision)) effects_.push_back(*request);
 }
 
-void Engine::show() {
+void Engine::seed_final_segment() {
+    auto segment = files_.take_final_segment(chain_);
+    if (!segment) return;
+    if (segment->replaced) effects_.push_back(RemoveFile{*segment->replaced});
+    const auto bytes = segment->last->segments.bytes;
+    seed({segment->file, ShareFile::Source::chain, segment->last}, bytes);
+}
+
+void Engine::seed(ShareFile file, std::int64_t bytes) {
+    files_.add(file.file, bytes);
+    effects_.push_back(std::move(file));
+    for (const auto peer : peers_.all()) send_hello(peer);
+}
+
+void Engine::keep_lost(std::vector<RemovedTransaction> removed, const chain::ValidBlock& before) {
+    for (auto& line : lost_.add_removed(std::move(removed), before, *chain_.tip(), cache_))
+        if (!is_restoring_) log(std::move(line));
+}
+
+void Engine::remember_refusal(const Refusal& why, std::string what) {
+    last_refusal_ = LastRefusal{why, std::move(what), now_};
+}
+
+void Engine::publish_view(const MinerPolicy::Situation& now_situation) {
     auto view = std::make_shared<View>();
+    const auto& tip = *chain_.tip();
     view->genesis = chain_.genesis();
     view->tip = chain_.tip();
     view->blocks = chain_.blocks();
-    view->waiting = pool_.all();
-    view->waiting_count = pool_.size();
-    view->next_seq = pool_.next_seqs();
-    for (const auto& [id, peer] : peers_) {
-        if (!peer.hello) continue;
-        ++view->peers;
-        view->best_peer_height = std::max(view->best_peer_height, peer.hello->height);
+    view->pending = pool_.all();
+    view->pending_count = pool_.size();
+    view->lost = lost_.all();
+    view->next_seq = pool_.next_seq_by_wallet();
+    for (const auto peer : peers_.ready()) {
+        const auto& hello = *peers_.hello(peer);
+        ++view->ready_peers;
+        view->best_peer_height = std::max(view->best_peer_height, hello.height);
+        view->peer_heads.push_back(hello.head);
     }
-    const auto last = std::max(chain_.tip()->header().iat, pool_.waiting_since());
-    view->waiting_since = pool_.empty() ? now_ : last;
-    show_finality(*view);
-    if (options_.miner) read_licence();
-    view->may_mine = licence_.may_sign;
-    view->mining = mining_on_.has_value();
-    view->fetching = download_.has_value();
-    view->files = files_for(chain_.tip()->height());
+    // Nobody has proved these heights.  A chain that continues ours has at most one block per
+    // second.
+    const auto seconds = now_.seconds + tip.params().future_seconds_max - tip.header().iat.seconds;
+    view->best_peer_height =
+        std::min(view->best_peer_height,
+                 base::Height{tip.height().value + std::max<std::int64_t>(seconds, 0)});
+    view->pending_since = pool_.empty() ? now_ : std::max(tip.header().iat, pool_.pending_since());
+    const auto& checkpoint = newest_checkpoint(chain_);
+    view->final = chain_.final();
+    view->justified = chain_.justified();
+    view->checkpoint = chain_.find(checkpoint.id());
+    for (const auto& [id, leaf] : chain_.leaves()) view->leaves.push_back(leaf);
+    view->voters = chain::voters_of(checkpoint).size();
+    view->votes = chain_.count_votes(checkpoint);
+    view->finality_pending = now_situation.finality_pending;
+    view->has_conflict = chain_.has_conflict();
+    for (const auto& [key, votes] : chain_.equivocations()) {
+        const auto signer = ledger::find_voting_key(tip.state, key, cache_);
+        if (signer && signer->has_role) view->equivocations.push_back(votes);
+    }
+    if (!voters_.empty()) {
+        const auto& voter = voters_.front();
+        view->witness = voter.status(chain_);
+        if (voter.last_vote()) view->last_voted_height = voter.last_vote()->target;
+    }
+    const auto& allowed = miner_.permission(tip, now_, cache_);
+    view->may_mine = allowed.may_sign;
+    view->is_only_miner = allowed.is_only_miner;
+    view->is_mining = miner_.is_mining();
+    view->is_downloading = sync_.is_downloading_file();
+    view->files = files_.list(tip);
     view->last_refusal = last_refusal_;
-    view->clock_behind = clock_behind();
+    view->clock_error = clock_.error();
     view->now = now_;
-    effects_.push_back(Show{std::move(view)});
+    effects_.push_back(PublishView{std::move(view)});
 }
 
 }  // namespace engine

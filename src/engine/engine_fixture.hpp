@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// For tests: engines in one process, nonces and signatures found by the test.
+// For tests: engines in one process, connected by a swarm in memory.
 #pragma once
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <deque>
+#include <limits>
 #include <map>
 #include <memory>
 #include <optional>
@@ -13,160 +14,303 @@
 #include <vector>
 
 #include "base/torrent.hpp"
-#include "engine/engine.hpp"
-#include "ledger/ledger_fixture.hpp"
+#include "chain/test_network.hpp"
+#include "engine/driver.hpp"
+#include "engine/file_events.hpp"
 #include "wire/memory_swarm.hpp"
 
 namespace engine {
 
 using base::Fault;
-using ledger::TestNetwork;
+using chain::TestNetwork;
 
-/// Engines that hear each other through the swarm's twin in memory.
-class Office {
+/// What happened in a network, for tests to check.
+struct Observations {
+    std::vector<Fault> disconnect_reasons;
+    std::vector<std::string> written_files;
+    std::vector<std::string> fetched_files;
+    int votes_signed = 0;
+};
+
+/// One engine with its own swarm and files.  The test decides when it mines a block.
+class TestNode final : public Host {
   public:
-    explicit Office(TestNetwork& net) : net_{net} {}
+    struct Setup {
+        std::string miner = {};  // name of the wallet that mines; empty: the node does not mine
+        bool is_witness = false;
+        std::optional<VoteMemory> last_vote = std::nullopt;
+        bool alone = false;
+    };
+    /// The test may change `now` and `mines_empty_blocks` at any time.
+    TestNode(TestNetwork& net, wire::MemoryNetwork& swarm, const std::string& name,
+             const Setup& setup, const base::Time& now, const bool& mines_empty_blocks,
+             Observations& observed)
+        : net_{net},
+          files_{swarm},
+          now_{now},
+          mines_empty_blocks_{mines_empty_blocks},
+          observed_{observed},
+          folder_{'/' + name},
+          miner_{setup.miner},
+          driver_{options(net, setup), net.chain->genesis(), *this},
+          swarm_{swarm, name, [this](wire::SwarmEvent event) { receive(std::move(event)); }} {}
 
-    /// A node that mines with this person's key, and votes with it when it has a memory.
-    std::size_t open(std::optional<std::string> miner,
-                     std::optional<VoteMemory> voted = std::nullopt, bool witness = false) {
-        Options options;
-        if (miner) options.miner = net_.key(*miner).id();
-        if (miner && (voted || witness)) options.witness = net_.key(*miner).id();
-        options.voted = voted;
-        options.alone = alone;
-        engines_.emplace_back(options, net_.chain->genesis());
-        miners_.push_back(miner.value_or(""));
-        views_.emplace_back();
-        const auto me = engines_.size() - 1;
-        swarms_.push_back(std::make_unique<wire::MemorySwarm>(
-            swarm_, std::to_string(me), [this, me](wire::SwarmEvent event) { hear(me, event); }));
-        for (std::int64_t h = 1; h <= 2; ++h)
-            step(me, Restored{net_.chain->tip()->ancestor({h})->block});
-        return me;
+    /// Handles an event.  Returns all effects that follow from it.
+    Effects handle(Event event) {
+        effects_.clear();
+        driver_.handle(std::move(event));
+        return effects_;
     }
-    void link(std::size_t a, std::size_t b) { swarm_.connect(*swarms_[a], *swarms_[b]); }
-    void cut(std::size_t a, std::size_t b) { swarm_.disconnect(*swarms_[a], *swarms_[b]); }
-
-    Effects step(std::size_t who, Event event) {
-        auto effects = engines_[who].step(std::move(event), now);
-        for (const auto& effect : effects) {
-            if (const auto* sent = std::get_if<Send>(&effect))
-                swarms_[who]->send(sent->peer, sent->bytes);
-            if (const auto* shown = std::get_if<Show>(&effect)) views_[who] = shown->view;
-            if (const auto* mine = std::get_if<Mine>(&effect))
-                if (!mine->draft.entries.empty() || mines_empty) drafts_[who] = mine->draft;
-            if (std::holds_alternative<Rest>(effect)) drafts_.erase(who);
-            if (const auto* sign = std::get_if<Sign>(&effect))
-                votes_.push_back({who, sign->payload});
-            if (const auto* shared = std::get_if<Share>(&effect)) keep(who, *shared);
-            if (const auto* fetch = std::get_if<Fetch>(&effect))
-                swarms_[who]->fetch({fetch->offer.id, fetch->offer.name, folder(who), "",
-                                     static_cast<std::size_t>(kFileBytesMax), fetch->from});
-            if (const auto* forget = std::get_if<Forget>(&effect)) swarms_[who]->forget(forget->id);
-            if (const auto* drop = std::get_if<Drop>(&effect)) {
-                dropped.push_back(drop->why.fault);
-                swarms_[who]->drop(drop->peer);
-            }
+    /// Gives a file of blocks to the engine: the download with this id, or a file from the disk.
+    Effects read_file(const std::string& name, const std::string& text,
+                      std::optional<base::TorrentId> download = std::nullopt) {
+        files_.write(folder_, name, text);
+        Effects all;
+        for (auto& event : file_events(name, text, download)) {
+            auto effects = handle(std::move(event));
+            std::ranges::move(effects, std::back_inserter(all));
         }
-        while (!votes_.empty()) {
-            const auto [witness, payload] = votes_.front();
-            votes_.pop_front();
-            ++votes_signed;
-            step(witness,
-                 Signed{jose::sign_token(net_.signer(miners_[witness]), jose::Typ::vote, payload)});
-        }
-        return effects;
+        return all;
     }
-    /// This one finds a nonce if it searches.
-    void find_for(std::size_t who) {
-        const auto found = drafts_.extract(who);
-        if (!found) return;
-        const auto& draft = found.mapped();
-        step(who, Mined{net_.seal(draft.header, draft.entries, miners_[who])});
-        while (swarm_.deliver()) {
-        }
+    /// Mines the block for which the engine has made a draft, if there is one.
+    void mine_block() {
+        if (!draft) return;
+        const auto found = *std::exchange(draft, std::nullopt);
+        handle(BlockMined{net_.make_block(found.header, found.entries, miner_)});
     }
-    /// So many seconds, in each of which everybody ticks, hears, and the one whose turn it is finds
-    /// a nonce.
-    void pass(int seconds) {
-        for (int i = 0; i < seconds; ++i) {
-            now.seconds += 1;
-            for (std::size_t who = 0; who < engines_.size(); ++who) step(who, Ticked{});
-            while (swarm_.deliver()) {
-            }
-            auto turn =
-                drafts_.lower_bound(static_cast<std::size_t>(now.seconds) % engines_.size());
-            if (turn == drafts_.end()) turn = drafts_.begin();
-            if (turn == drafts_.end()) continue;
-            const auto [who, draft] = *turn;
-            drafts_.erase(turn);
-            step(who, Mined{net_.seal(draft.header, draft.entries, miners_[who])});
-            while (swarm_.deliver()) {
-            }
-        }
-    }
-    /// Delivers and mines until nothing is left to do.
-    void run(bool mining = true) {
-        while (swarm_.deliver() || (mining && !drafts_.empty())) {
-            if (swarm_.waiting() > 0 || !mining || drafts_.empty()) continue;
-            const auto [who, draft] = *drafts_.begin();
-            drafts_.erase(drafts_.begin());
-            now.seconds = std::max(now.seconds, draft.header.iat.seconds);
-            step(who, Mined{net_.seal(draft.header, draft.entries, miners_[who])});
-        }
-    }
-    const View& view(std::size_t who) { return *views_[who]; }
-    /// The text of a file that this one seeds.
-    std::string file(std::size_t who, const std::string& name) {
-        const auto* text = swarm_.read(folder(who), name);
+    /// Returns the content of a file of this node, or an empty text.
+    [[nodiscard]] std::string file(const std::string& name) const {
+        const auto* text = files_.read(folder_, name);
         return text == nullptr ? "" : *text;
     }
+    [[nodiscard]] const View& view() const { return *view_; }
+    [[nodiscard]] wire::MemorySwarm& swarm() { return swarm_; }
 
-    base::Time now{ledger::kStart + 100};
-    std::vector<Fault> dropped;
-    int votes_signed = 0;
-    std::vector<std::string> written;  // files, by whomever
-    std::vector<std::string> fetched;
-    bool alone = false;        // those who come mine without peers, too
-    bool mines_empty = false;  // blocks without entries, for votes to come to
+    std::optional<chain::Draft> draft;  // for which the miner searches a nonce
+
+    [[nodiscard]] base::Time now() const override { return now_; }
+    void perform(Reply effect) override { keep(std::move(effect)); }
+    void perform(SendMessage effect) override {
+        swarm_.send(effect.peer, effect.bytes);
+        keep(std::move(effect));
+    }
+    void perform(const Disconnect& effect) override {
+        observed_.disconnect_reasons.push_back(effect.why.fault);
+        swarm_.disconnect(effect.peer);
+        keep(effect);
+    }
+    void perform(const ExemptPeer& effect) override { keep(effect); }
+    void perform(const DownloadFile& effect) override {
+        swarm_.fetch({effect.offer.id, effect.offer.name, folder_, "",
+                      static_cast<std::size_t>(effect.bytes_max), effect.from});
+        keep(effect);
+    }
+    void perform(const RemoveFile& effect) override {
+        swarm_.forget(effect.id);
+        keep(effect);
+    }
+    void perform(const ShareFile& effect) override {
+        const auto& name = effect.file.name;
+        if (effect.source != ShareFile::Source::disk) observed_.written_files.push_back(name);
+        if (effect.source == ShareFile::Source::chain) files_.write(folder_, name, text_of(effect));
+        const auto torrent = base::torrent_v2(name, file(name));
+        EXPECT_EQ(torrent.id, effect.file.id);
+        swarm_.share({name, folder_, torrent.text});
+        keep(effect);
+    }
+    void perform(const RequestDraft& effect) override {
+        draft_requested_ = true;
+        keep(effect);
+    }
+    void perform(StartMining effect) override {
+        if (!effect.draft.entries.empty() || mines_empty_blocks_) draft = effect.draft;
+        keep(std::move(effect));
+    }
+    void perform(const StopMining& effect) override {
+        draft.reset();
+        keep(effect);
+    }
+    void perform(const StoreBlock& effect) override { keep(effect); }
+    void perform(PublishView effect) override {
+        view_ = effect.view;
+        keep(std::move(effect));
+    }
+    void perform(const LogLine& effect) override { keep(effect); }
+    std::string sign(const SignVote& vote) override {
+        ++observed_.votes_signed;
+        keep(vote);
+        return jose::sign_token(net_.signer(miner_), jose::Typ::vote, vote.payload);
+    }
+
+    void after_step() override {
+        if (std::exchange(draft_requested_, false))
+            driver_.handle(DraftAllowed{std::numeric_limits<std::int64_t>::max()});
+    }
 
   private:
-    void hear(std::size_t who, const wire::SwarmEvent& event) {
-        if (const auto* up = std::get_if<wire::PeerUp>(&event)) step(who, PeerUp{up->peer});
-        if (const auto* down = std::get_if<wire::PeerDown>(&event)) step(who, PeerDown{down->peer});
-        if (const auto* arrived = std::get_if<wire::MessageArrived>(&event)) {
-            auto message = wire::decode(arrived->bytes);
-            ASSERT_TRUE(message.has_value());
-            step(who, Arrived{arrived->peer, std::move(*message)});
-        }
-        if (const auto* file = std::get_if<wire::Fetched>(&event)) {
-            fetched.push_back(file->name);
-            step(who, Fetched{file->id, *swarm_.read(file->folder, file->name)});
-        }
+    static Options options(TestNetwork& net, const Setup& setup) {
+        Options options;
+        options.alone = setup.alone;
+        if (setup.miner.empty()) return options;
+        options.miner = net.key(setup.miner).id();
+        if (setup.last_vote || setup.is_witness)
+            options.witnesses = {{*options.miner, setup.last_vote}};
+        return options;
     }
-    static std::string folder(std::size_t who) { return '/' + std::to_string(who); }
-    void keep(std::size_t who, const Share& file) {
-        if (!file.written) written.push_back(file.name);
-        swarm_.write(folder(who), file.name, file.text);
-        swarms_[who]->share({file.name, folder(who), base::torrent_v2(file.name, file.text).text});
+    void keep(Effect effect) { effects_.push_back(std::move(effect)); }
+    void receive(wire::SwarmEvent event) {
+        if (const auto* fetched = std::get_if<wire::FileFetched>(&event)) {
+            observed_.fetched_files.push_back(fetched->name);
+            swarm_.forget(fetched->id);  // a node does not seed the file before it is validated
+            read_file(fetched->name, *files_.read(fetched->folder, fetched->name), fetched->id);
+        } else {
+            handle(*event_of(std::move(event)));
+        }
     }
 
     TestNetwork& net_;
-    wire::MemoryNet swarm_;
-    std::deque<Engine> engines_;
-    std::vector<std::unique_ptr<wire::MemorySwarm>> swarms_;
-    std::vector<std::string> miners_;
-    std::vector<std::shared_ptr<const View>> views_;
-    std::map<std::size_t, ledger::Draft> drafts_;
-    std::deque<std::pair<std::size_t, std::string>> votes_;
+    wire::MemoryNetwork& files_;
+    const base::Time& now_;
+    const bool& mines_empty_blocks_;
+    Observations& observed_;
+    std::string folder_;
+    std::string miner_;
+    std::shared_ptr<const View> view_;
+    Effects effects_;
+    bool draft_requested_ = false;
+    Driver driver_;
+    wire::MemorySwarm swarm_;
 };
 
-template <class What>
-std::ptrdiff_t place_of(const Effects& effects) {
-    const auto at = std::ranges::find_if(
-        effects, [](const Effect& effect) { return std::holds_alternative<What>(effect); });
-    return at == effects.end() ? -1 : at - effects.begin();
+/// The `hello` of a peer that has the chain of `net`.
+inline wire::Hello hello_of(TestNetwork& net) {
+    const auto& tip = *net.chain->tip();
+    return {net.network(), tip.height(), tip.work(), tip.id(), {}, {}, {}};
+}
+/// The `hello` of a peer whose chain is worse than that of any node, so nobody downloads it.
+inline wire::Hello weak_hello(TestNetwork& net) { return {net.network(), {2}, 0, {}, {}, {}, {}}; }
+
+/// Nodes that share a clock and a swarm in memory.  Nodes are identified by their index.
+class EngineNetwork {
+  public:
+    explicit EngineNetwork(TestNetwork& net) : net_{net} {}
+
+    /// Adds a node that has blocks 0 to 2.
+    std::size_t add_node(const std::optional<std::string>& miner = std::nullopt,
+                         std::optional<VoteMemory> last_vote = std::nullopt,
+                         bool is_witness = false) {
+        const auto index = nodes_.size();
+        nodes_.push_back(std::make_unique<TestNode>(
+            net_, swarm_, std::to_string(index),
+            TestNode::Setup{miner.value_or(""), is_witness, last_vote, alone}, now,
+            mines_empty_blocks, observed));
+        restore_blocks(index, 1, 2);
+        return index;
+    }
+    /// Gives blocks of the test's chain to this node, as if it read them from its disk.
+    void restore_blocks(std::size_t index, std::int64_t first, std::int64_t last) {
+        for (auto height = first; height <= last; ++height)
+            handle(index, BlockRestored{net_.chain->tip()->ancestor({height})->content});
+    }
+    void restore_blocks(std::size_t index, std::int64_t first) {
+        restore_blocks(index, first, net_.chain->tip()->height().value);
+    }
+    void connect(std::size_t a, std::size_t b) { swarm_.connect(node(a).swarm(), node(b).swarm()); }
+    void disconnect(std::size_t a, std::size_t b) {
+        swarm_.disconnect(node(a).swarm(), node(b).swarm());
+    }
+    TestNode& node(std::size_t index) { return *nodes_.at(index); }
+    Effects handle(std::size_t index, Event event) { return node(index).handle(std::move(event)); }
+    const View& view(std::size_t index) { return node(index).view(); }
+
+    // Peers that are not nodes: the test itself sends their messages.
+    Effects receive(std::size_t index, wire::PeerId from, wire::Message message) {
+        return handle(index, PeerMessage{from, std::move(message)});
+    }
+    /// Returns the effects of `hello`.
+    Effects connect_peer(std::size_t index, wire::PeerId peer, wire::Hello hello) {
+        handle(index, PeerUp{peer});
+        return receive(index, peer, std::move(hello));
+    }
+
+    /// Lets this node mine a block, then delivers all messages.
+    void mine_block(std::size_t index) {
+        node(index).mine_block();
+        deliver();
+    }
+    /// In each second, every node gets a tick, and one of those that mine finds a block.
+    void run_seconds(int seconds) {
+        for (int i = 0; i < seconds; ++i) {
+            now.seconds += 1;
+            for (const auto& node : nodes_) node->handle(Tick{});
+            deliver();
+            if (const auto miner =
+                    next_miner(static_cast<std::size_t>(now.seconds) % nodes_.size()))
+                mine_block(*miner);
+        }
+    }
+    /// Delivers messages and mines blocks until there is nothing left to do.
+    void run_until_idle(bool mining = true) {
+        deliver();
+        while (const auto miner = mining ? next_miner(0) : std::nullopt) {
+            now.seconds = std::max(now.seconds, node(*miner).draft->header.iat.seconds);
+            mine_block(*miner);
+        }
+    }
+    Effects read_file(std::size_t index, const std::string& name, const std::string& text,
+                      std::optional<base::TorrentId> download = std::nullopt) {
+        return node(index).read_file(name, text, download);
+    }
+    std::string file(std::size_t index, const std::string& name) { return node(index).file(name); }
+
+    Observations observed;
+    base::Time now{chain::kStart + 100};
+    bool alone = false;               // nodes that are added from now on mine without peers too
+    bool mines_empty_blocks = false;  // otherwise drafts without entries are ignored
+
+  private:
+    void deliver() {
+        while (swarm_.deliver()) {
+        }
+    }
+    /// The first node from `start` on that has a draft.
+    std::optional<std::size_t> next_miner(std::size_t start) {
+        for (std::size_t i = 0; i < nodes_.size(); ++i) {
+            const auto index = (start + i) % nodes_.size();
+            if (node(index).draft) return index;
+        }
+        return std::nullopt;
+    }
+
+    TestNetwork& net_;
+    wire::MemoryNetwork swarm_;
+    std::vector<std::unique_ptr<TestNode>> nodes_;
+};
+
+/// Returns the first effect of this type, or null.
+template <class Type>
+const Type* find_effect(const Effects& effects) {
+    for (const auto& effect : effects)
+        if (const auto* found = std::get_if<Type>(&effect)) return found;
+    return nullptr;
+}
+template <class Type>
+bool has_effect(const Effects& effects) {
+    return find_effect<Type>(effects) != nullptr;
+}
+/// Returns the position of the first effect of this type.  Requires: there is one.
+template <class Type>
+std::size_t position_of(const Effects& effects) {
+    std::size_t position = 0;
+    while (!std::holds_alternative<Type>(effects.at(position))) ++position;
+    return position;
+}
+inline std::vector<wire::Message> sent_messages(const Effects& effects) {
+    std::vector<wire::Message> messages;
+    for (const auto& effect : effects)
+        if (const auto* sent = std::get_if<SendMessage>(&effect))
+            messages.push_back(*wire::decode(sent->bytes));
+    return messages;
 }
 
 }  // namespace engine

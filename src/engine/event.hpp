@@ -2,127 +2,199 @@
 #pragma once
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
+#include "chain/draft.hpp"
 #include "engine/view.hpp"
-#include "ledger/compose.hpp"
 #include "wire/messages.hpp"
 #include "wire/swarm.hpp"
 
 namespace engine {
 
-/// Whoever waits for an answer; numbered by the node.
+/// Connects a request with its Reply.  The node chooses the number.
 using Ticket = std::uint64_t;
 
-// What happens to a node, the complete list.
-struct Submitted {  // a token from the node's own door
+// Events: everything that can happen to a node.
+
+/// A client has submitted a transaction.  The engine sends a Reply.
+struct TokenSubmitted {
     Ticket ticket = 0;
     std::string token;
 };
-struct Mined {  // our draft, its nonce found and signed
-    ledger::Block block;
+/// The miner has found a nonce for our draft, and the node has signed the block.
+struct BlockMined {
+    chain::Block block;
 };
-struct Signed {  // our vote
+/// The node has signed the vote that SignVote requested.
+struct VoteSigned {
     std::string token;
 };
-struct Arrived {
+/// A peer has sent a message.
+struct PeerMessage {
     wire::PeerId peer;
     wire::Message message;
 };
-struct Garbled {  // a message that is none
+/// A peer has sent bytes that are not a message.
+struct InvalidMessage {
     wire::PeerId peer;
 };
+/// A connection to a peer is open.
 struct PeerUp {
     wire::PeerId peer;
 };
+/// The connection to a peer is closed.
 struct PeerDown {
     wire::PeerId peer;
 };
-struct Fetched {  // a file of blocks, whole
+/// The metadata of the file that is being downloaded has arrived, and `bytes` of its content.
+struct DownloadProgress {
+    std::int64_t bytes = 0;
+};
+/// A file could not be downloaded.
+struct DownloadFailed {
     base::TorrentId id;
-    std::string text;
 };
-struct FetchFailed {
-    base::TorrentId id;
+/// The node has read the next block of a file.
+struct FileBlock {
+    std::optional<base::TorrentId> download;  // nullopt: the file was on the disk at start
+    chain::Block block;
 };
-struct Restored {  // a block from the disk at start: enters by the same door as any other
-    ledger::Block block;
-};
-struct Kept {  // a file of blocks from the disk at start
+/// The node has read all blocks of a file.
+struct FileEnd {
+    std::optional<base::TorrentId> download;  // as in FileBlock
     std::string name;
-    std::string text;
+    base::TorrentId id;  // of the bytes that were read
+    std::int64_t bytes = 0;
+    std::optional<base::Refusal> fault;  // set if the rest of the file does not consist of blocks
 };
-struct Export {  // write and seed the blocks FROM to TO of the best chain
+/// The node has read a block of its own block log, at start.
+struct BlockRestored {
+    chain::Block block;
+};
+/// The node has read a transaction that was pending when it stopped, at start.
+struct TransactionRestored {
+    std::string token;
+};
+/// The operator wants a file with the blocks `from` to `to` of the best chain.  The engine sends a
+/// Reply.
+struct ExportRequested {
     Ticket ticket = 0;
     base::Height from;
     base::Height to;
 };
-struct Ticked {};
-using Event = std::variant<Submitted, Mined, Signed, Arrived, Garbled, PeerUp, PeerDown, Fetched,
-                           FetchFailed, Restored, Kept, Export, Ticked>;
-
-// What the node has to do, in order: the complete list.
-struct Accepted {
-    base::EntryId id;
+/// The node has time for the draft that RequestDraft requested.
+struct DraftAllowed {
+    std::int64_t gas_max = 0;  // for all transactions in the draft
 };
-struct RefusedByContract {
-    ledger::LinkPtr tip;  // on which it was tried
+/// Happens once per second.
+struct Tick {};
+using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, PeerMessage, InvalidMessage,
+                           PeerUp, PeerDown, DownloadProgress, DownloadFailed, FileBlock, FileEnd,
+                           BlockRestored, TransactionRestored, ExportRequested, DraftAllowed, Tick>;
+
+// Answers to requests.
+
+/// The transaction is pending.
+struct Acceptance {
+    base::EntryId id;
+    std::string warning = {};  // why this node does not mine it; empty if it does
+};
+/// A contract refused the transaction in a dry run.
+struct ContractRefusal {
+    chain::ValidBlockPtr tip;  // after which the transaction was executed
     std::string token;
     ledger::Receipt receipt;
 };
-struct Exported {
+/// The node seeds the exported file.
+struct ExportResult {
     wire::FileOffer offer;
 };
-using Answer = std::variant<Accepted, RefusedByContract, base::Refusal, Exported>;
+using Answer = std::variant<Acceptance, ContractRefusal, base::Refusal, ExportResult>;
 
+// Effects: everything that the engine can tell the node to do.
+
+/// Answer the request with this ticket.
 struct Reply {
     Ticket ticket = 0;
     Answer answer;
 };
-struct Send {
+/// Send a message to a peer.
+struct SendMessage {
     wire::PeerId peer;
     std::string bytes;
 };
-struct Drop {
+/// Close the connection to a peer that broke a rule.
+struct Disconnect {
     wire::PeerId peer;
     base::Refusal why;
 };
-struct Fetch {
+/// No longer count this peer for the limit of connections per address, because it has delivered a
+/// valid block or transaction that was missing here.
+struct ExemptPeer {
+    wire::PeerId peer;
+};
+/// Download a file, then read its blocks to the engine (FileBlock, FileEnd).  It must not replace a
+/// file of this node before ShareFile.
+struct DownloadFile {
     wire::FileOffer offer;
     wire::PeerId from;
-    std::string folder;  // within the node's own; empty: that itself
+    std::int64_t bytes_max = 0;  // refuse a longer file before downloading its content
 };
-struct Forget {
+/// Stop seeding a file, or cancel its download and delete it.
+struct RemoveFile {
     base::TorrentId id;
 };
-struct Share {  // write the file, make its torrents, seed them
-    std::string name;
-    std::string text;
-    bool written = false;  // the file is on the disk already
-    std::string folder;    // as Fetch has it
+/// Store a valid file under its name and seed it.
+struct ShareFile {
+    enum class Source {
+        chain,     // write the blocks from `file.first` to `last`
+        download,  // move the downloaded file
+        disk,      // the file is already there
+    };
+    wire::FileOffer file;
+    Source source = Source::chain;
+    chain::ValidBlockPtr last;  // only with Source::chain
 };
-struct Mine {
-    ledger::Draft draft;
+/// Send DraftAllowed when there is time for a draft.  The engine cannot measure how long drafts
+/// take, so the node decides when to make one and how large it may be.  A request replaces the
+/// previous one.
+struct RequestDraft {
+    bool new_tip = false;               // true: the miner has nothing useful to do until then
+    std::int64_t gas = 0;               // of the transactions that the draft could contain
+    std::int64_t interval_seconds = 0;  // between blocks
 };
-struct Rest {};
-struct Sign {  // remember on the disk what is voted for, then sign the vote and say Signed
+/// Search for a nonce for this draft instead of the previous one.
+struct StartMining {
+    chain::Draft draft;
+};
+/// Stop searching for a nonce.
+struct StopMining {};
+/// Write both heights to the disk, then sign the vote with this key and send VoteSigned.
+struct SignVote {
+    base::KeyId key;
     std::string payload;
     base::Height source;
     base::Height target;
 };
-struct Persist {  // on disk before anything after it leaves
+/// Append a block to the block log.  It must be on the disk before the next effect is performed.
+struct StoreBlock {
     std::string lines;
 };
-struct Show {
+/// Show this snapshot to the other threads.
+struct PublishView {
     std::shared_ptr<const View> view;
 };
-struct Say {  // one line for the log
+/// Write a line to the log.
+struct LogLine {
     std::string text;
 };
 using Effect =
-    std::variant<Reply, Send, Drop, Fetch, Forget, Share, Mine, Rest, Sign, Persist, Show, Say>;
+    std::variant<Reply, SendMessage, Disconnect, ExemptPeer, DownloadFile, RemoveFile, ShareFile,
+                 RequestDraft, StartMining, StopMining, SignVote, StoreBlock, PublishView, LogLine>;
+/// The node performs effects in order.
 using Effects = std::vector<Effect>;
 
 }  // namespace engine

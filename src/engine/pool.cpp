@@ -3,90 +3,204 @@
 
 #include <algorithm>
 
+#include "ledger/limits.hpp"
+
 namespace engine {
 
 using base::Fault;
 using base::Refusal;
 
-Pool::Pool(ledger::LinkPtr tip, std::size_t max)
-    : tip_{std::move(tip)}, state_{std::make_unique<ledger::Overlay>(&tip_->state)}, max_{max} {}
+namespace {
 
-ledger::Place Pool::place(base::Time now) const {
-    // The next block's iat lies after the tip's, however our clock stands.
-    const base::Time next{std::max(now.seconds, tip_->header().iat.seconds + 1)};
-    return {tip_->network, tip_->height().next(), next, tip_->params(), tip_->state};
+constexpr const char* kAllowanceUsedUp =
+    "a wallet without roles can store 8 MiB at once, then 1 MiB per hour";
+constexpr const char* kTooManyFailed =
+    "too many transactions of this wallet have failed; it can send again after some seconds";
+
+/// Returns true if the transaction broke a rule that depends on its actions.
+bool is_about_actions(const Refusal& why) {
+    return base::rule(why.fault).chapter == base::Chapter::actions;
 }
 
-Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::Cache& cache) {
+}  // namespace
+
+Pool::Pool(chain::ValidBlockPtr tip, std::size_t transactions_max)
+    : tip_{std::move(tip)},
+      state_{std::make_unique<ledger::Overlay>(&tip_->state)},
+      transactions_max_{transactions_max} {}
+
+ledger::TxContext Pool::next_block_context(base::Time now) const {
+    // The time of a block is later than that of its parent, even if our clock is behind.
+    const base::Time next{std::max(now.seconds, tip_->header().iat.seconds + 1)};
+    const auto& params = tip_->params();
+    return {tip_->network, tip_->height().next(),
+            next,          params,
+            tip_->state,   chain::next_difficulty(chain::header_parent(*tip_), params)};
+}
+
+Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::ValidationCache& cache) {
+    return insert(token, now, cache, true);
+}
+
+Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::ValidationCache& cache,
+                           bool is_charged) {
     const base::EntryId id{base::sha256(token)};
-    if (waiting_.find(id.hash) != nullptr) return Added{id, false};
-    if (size() >= max_ || bytes_ + token.size() > kPoolBytesMax) return Refusal{Fault::pool_full};
-    const auto tx = ledger::open_entry(token, tip_->state, cache);
+    if (pending_.find(id.hash) != nullptr) return Added{id, false};
+    const auto tx = ledger::verify_tx(token, tip_->state, cache);
     if (!tx) return tx.error();
-    const auto sender = cache.wallets.of_key(tip_->state, (*tx)->jws.kid);
-    if (sender == nullptr) return Refusal{Fault::unknown_wallet};  // checked on another branch
-    if (const auto mine = wallets_.find(sender->id);
-        mine != wallets_.end() && mine->second.size() >= kPoolWalletMax)
+    const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
+    // The cache may have verified the token on a branch that contains the wallet.
+    if (sender == nullptr) return Refusal{Fault::unknown_wallet};
+    if (const auto own = wallets_.find(sender->id);
+        own != wallets_.end() && own->second.size() >= kPoolWalletMax)
         return Refusal{Fault::pool_wallet_full};
+    if (blocked_wallets_.contains(sender->id))
+        return Refusal{Fault::pool_wallet_full, "the wallet can send again after the next block"};
+    if (is_charged && !failed_.may_execute(sender->id, now))
+        return Refusal{Fault::pool_wallet_full, kTooManyFailed};
+    // For a transaction that was executed and is not kept.
+    const auto charge_and_remember = [&](std::int64_t gas) {
+        if (is_charged) failed_.charge(sender->id, gas, now);
+        failed_.add(id, now);
+    };
+    const bool is_limited = sender->roles.empty() && is_charged;
+    const auto token_bytes = static_cast<std::int64_t>(token.size());
+    if (is_limited && !allowance_.covers(sender->id, token_bytes, now))
+        return Refusal{Fault::pool_wallet_full, kAllowanceUsedUp};
     ledger::Overlay attempt{state_.get()};
-    auto receipt = ledger::apply_tx(*tx, place(now), attempt, cache);
-    if (!receipt) return receipt.error();
-    if (receipt->status != contract::Status::applied) return *receipt;
-    state_->take(attempt.diff());
-    waiting_ = waiting_.put(id.hash, Waiting{std::string{token}, id, sender->id, (*tx)->seq,
-                                             (*tx)->exp, next_arrival_});
-    if (arrivals_.empty()) oldest_ = now;
+    auto receipt = ledger::apply_tx(*tx, next_block_context(now), attempt, cache);
+    if (!receipt) {
+        // An action of the protocol can refuse after contracts have run.
+        if (is_about_actions(receipt.error()))
+            charge_and_remember((*tx)->actions.size() > 1 ? tip_->params().tx_gas_max : 0);
+        return receipt.error();
+    }
+    if (receipt->status != contract::Status::applied) {
+        charge_and_remember(receipt->gas);
+        return *receipt;
+    }
+    // A byte that nodes store costs the same gas in a token and in a record of a contract.
+    const auto stored = receipt->gas / ledger::kTokenByteGas;
+    if (is_limited && !allowance_.covers(sender->id, stored, now)) {
+        charge_and_remember(receipt->gas);
+        return Refusal{Fault::pool_wallet_full, kAllowanceUsedUp};
+    }
+    if (!has_space(token.size()) && !make_space(sender->id, token.size())) {
+        charge_and_remember(receipt->gas);
+        return Refusal{Fault::pool_full};
+    }
+    if (is_limited) allowance_.spend(sender->id, stored, now);
+    state_->apply(attempt.diff());
+    pending_ =
+        pending_.put(id.hash, PendingTransaction{std::string{token}, id, sender->id, (*tx)->seq,
+                                                 receipt->gas, (*tx)->exp, next_arrival_});
+    if (arrivals_.empty()) pending_since_ = now;
     arrivals_.emplace(next_arrival_++, id);
     wallets_[sender->id].emplace((*tx)->seq, id);
-    bytes_ += token.size();
+    bytes_.add(sender->id, token.size());
+    gas_ += receipt->gas;
     return Added{id, true};
 }
 
-void Pool::rebuild(const std::vector<std::string>& tokens, base::Time now, ledger::Cache& cache) {
+bool Pool::has_space(std::size_t token_bytes) const {
+    return size() < transactions_max_ && bytes_.total() + token_bytes <= kPoolBytesMax;
+}
+
+bool Pool::make_space(const base::WalletId& sender, std::size_t token_bytes) {
+    while (!has_space(token_bytes)) {
+        const auto largest = bytes_.largest();
+        if (largest == sender || bytes_.of(largest) <= bytes_.of(sender) + token_bytes)
+            return false;
+        remove_newest(largest);
+    }
+    return true;
+}
+
+/// `state_` still contains the changes of the removed transaction, because it would take too long
+/// to execute all others again.  The next block brings a new state.  Until then, the wallet must
+/// not send: its next `seq` in `state_` is too high.
+void Pool::remove_newest(const base::WalletId& wallet) {
+    auto& queue = wallets_.at(wallet);
+    const auto newest = std::prev(queue.end());
+    const auto& removed = *pending_.find(newest->second.hash);
+    bytes_.remove(wallet, removed.token.size());
+    gas_ -= removed.gas;
+    arrivals_.erase(removed.arrival);
+    pending_ = pending_.erase(newest->second.hash);
+    queue.erase(newest);
+    if (queue.empty()) wallets_.erase(wallet);
+    blocked_wallets_.insert(wallet);
+}
+
+std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& tokens,
+                                              base::Time now, ledger::ValidationCache& cache) {
     state_ = std::make_unique<ledger::Overlay>(&tip_->state);
-    waiting_ = {};
+    pending_ = {};
     arrivals_.clear();
     wallets_.clear();
-    bytes_ = 0;
-    for (const auto& token : tokens) (void)add(token, now, cache);
+    bytes_.clear();
+    gas_ = 0;
+    blocked_wallets_.clear();
+    failed_.tip_changed();
+    std::vector<RemovedTransaction> removed;
+    for (const auto& token : tokens) {
+        auto outcome = insert(token, now, cache, false);
+        if (auto* refusal = std::get_if<Refusal>(&outcome))
+            removed.push_back({token, std::move(*refusal)});
+        else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
+            removed.push_back({token, std::move(*receipt)});
+    }
+    return removed;
 }
 
-void Pool::move_to(ledger::LinkPtr tip, const std::vector<std::string>& fallen_out, base::Time now,
-                   ledger::Cache& cache) {
+std::vector<RemovedTransaction> Pool::set_tip(chain::ValidBlockPtr tip,
+                                              const std::vector<std::string>& reverted,
+                                              base::Time now, ledger::ValidationCache& cache) {
     tip_ = std::move(tip);
-    std::vector<std::string> tokens = fallen_out;
+    std::vector<std::string> tokens;
+    for (const auto& token : reverted)
+        if (tip_->find_entry({base::sha256(token)}) == nullptr) tokens.push_back(token);
     for (const auto& [arrival, id] : arrivals_)
-        if (tip_->find_entry(id) == nullptr) tokens.push_back(waiting_.find(id.hash)->token);
-    rebuild(tokens, now, cache);
+        if (tip_->find_entry(id) == nullptr) tokens.push_back(pending_.find(id.hash)->token);
+    return rebuild(tokens, now, cache);
 }
 
-void Pool::expire(base::Time now, ledger::Cache& cache) {
-    const auto when = place(now).time;
-    const auto expired = [&](const auto& arrival) {
-        return waiting_.find(arrival.second.hash)->exp < when;
+std::vector<RemovedTransaction> Pool::expire(base::Time now, ledger::ValidationCache& cache) {
+    const auto time = next_block_context(now).time;
+    const auto has_expired = [&](const auto& arrival) {
+        return pending_.find(arrival.second.hash)->exp < time;
     };
-    if (std::ranges::none_of(arrivals_, expired)) return;
+    if (std::ranges::none_of(arrivals_, has_expired)) return {};
     std::vector<std::string> tokens;
     tokens.reserve(arrivals_.size());
-    for (const auto& [arrival, id] : arrivals_) tokens.push_back(waiting_.find(id.hash)->token);
-    rebuild(tokens, now, cache);
+    for (const auto& [arrival, id] : arrivals_) tokens.push_back(pending_.find(id.hash)->token);
+    return rebuild(tokens, now, cache);
 }
 
-std::vector<std::string> Pool::in_turns() const {
+std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max) const {
     std::vector<std::string> tokens;
-    for (std::size_t turn = 0; tokens.size() < size(); ++turn) {
-        for (const auto& [wallet, queue] : wallets_) {
-            if (turn >= queue.size()) continue;
-            const auto& id = std::next(queue.begin(), static_cast<std::ptrdiff_t>(turn))->second;
-            tokens.push_back(waiting_.find(id.hash)->token);
+    using Queue = std::map<std::int64_t, base::EntryId>;
+    std::vector<std::pair<Queue::const_iterator, Queue::const_iterator>> queues;
+    for (const auto& [wallet, queue] : wallets_) queues.emplace_back(queue.begin(), queue.end());
+    std::int64_t gas = 0;
+    while (!queues.empty()) {
+        for (auto& [next, end] : queues) {
+            const auto& transaction = *pending_.find(next->second.hash);
+            gas += transaction.gas;
+            if (gas > gas_max) return tokens;
+            tokens.push_back(transaction.token);
+            ++next;
         }
+        std::erase_if(queues, [](const auto& queue) { return queue.first == queue.second; });
     }
     return tokens;
 }
 
-const Waiting* Pool::find(const base::EntryId& id) const { return waiting_.find(id.hash); }
+const PendingTransaction* Pool::find(const base::EntryId& id) const {
+    return pending_.find(id.hash);
+}
 
-std::map<base::WalletId, std::int64_t> Pool::next_seqs() const {
+std::map<base::WalletId, std::int64_t> Pool::next_seq_by_wallet() const {
     std::map<base::WalletId, std::int64_t> next;
     for (const auto& [wallet, queue] : wallets_) next[wallet] = queue.rbegin()->first + 1;
     return next;

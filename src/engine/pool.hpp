@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <cstddef>
+#include <cstdint>
+#include <limits>
 #include <map>
 #include <memory>
 #include <set>
@@ -8,61 +9,103 @@
 #include <variant>
 #include <vector>
 
+#include "engine/failed_transactions.hpp"
+#include "engine/lost_transactions.hpp"
 #include "engine/view.hpp"
-#include "ledger/rules.hpp"
+#include "engine/wallet_bytes.hpp"
+#include "ledger/apply.hpp"
 
 namespace engine {
 
 inline constexpr std::size_t kPoolMax = 10'000;         // transactions
 inline constexpr std::size_t kPoolBytesMax = 64 << 20;  // of their tokens
-inline constexpr std::size_t kPoolWalletMax = 256;      // of one wallet
+inline constexpr std::size_t kPoolWalletMax = 256;      // transactions of one wallet
 
-/// Transactions that wait for a block, each of which applies to the tip after those before it.
+/// The pending transactions of this node.  Together, in the order of their arrival, they are valid
+/// after the tip.
+///
+/// When the pool is full, a transaction of a small wallet replaces the newest ones of the wallet
+/// whose pending transactions have the most bytes.  So nobody can keep others out by filling the
+/// pool.
 class Pool {
   public:
-    explicit Pool(ledger::LinkPtr tip, std::size_t max = kPoolMax);
+    explicit Pool(chain::ValidBlockPtr tip, std::size_t transactions_max = kPoolMax);
 
     struct Added {
         base::EntryId id;
-        bool fresh = false;  // false: it waited already
+        bool is_new = false;  // false: it was already pending
     };
-    /// Added, a contract's refusal (a dry run failed; nothing is kept), or a fault.
+    /// If a contract refuses the transaction, the outcome is the receipt.  A transaction that is
+    /// refused leaves no trace in the pool.
     using Outcome = std::variant<Added, ledger::Receipt, base::Refusal>;
-    Outcome add(std::string_view token, base::Time now, ledger::Cache& cache);
+    Outcome add(std::string_view token, base::Time now, ledger::ValidationCache& cache);
 
-    /// What fell out of the chain waits again if it still applies; what entered it or no longer
-    /// applies is gone.
-    void move_to(ledger::LinkPtr tip, const std::vector<std::string>& fallen_out, base::Time now,
-                 ledger::Cache& cache);
-    /// Takes out what has expired.
-    void expire(base::Time now, ledger::Cache& cache);
+    /// Updates the pool for a new tip.  Transactions in `reverted`, from blocks that left the
+    /// chain, return to the pool if they are still valid.  Returns the transactions of both kinds
+    /// that are now neither valid nor in the chain.
+    [[nodiscard]] std::vector<RemovedTransaction> set_tip(chain::ValidBlockPtr tip,
+                                                          const std::vector<std::string>& reverted,
+                                                          base::Time now,
+                                                          ledger::ValidationCache& cache);
+    /// Removes and returns the transactions that have expired, and those that are no longer valid
+    /// without them.
+    [[nodiscard]] std::vector<RemovedTransaction> expire(base::Time now,
+                                                         ledger::ValidationCache& cache);
 
-    /// In the order in which a miner takes them: wallets take turns, each by its `seq`.
-    [[nodiscard]] std::vector<std::string> in_turns() const;
-    [[nodiscard]] const Waiting* find(const base::EntryId& id) const;
-    [[nodiscard]] const ledger::Trie<Waiting>& all() const { return waiting_; }
+    /// Returns the tokens for the next block in the order in which a miner takes them.  Wallets
+    /// take turns, and each wallet's transactions are in the order of `seq`.  Together they use at
+    /// most `gas_max`.
+    [[nodiscard]] std::vector<std::string> transactions_for_next_block(
+        std::int64_t gas_max = std::numeric_limits<std::int64_t>::max()) const;
+    /// Returns the gas that all pending transactions use.
+    [[nodiscard]] std::int64_t gas() const { return gas_; }
+    /// Returns true if `add` has lately executed this transaction and refused it.  Then a node does
+    /// not execute it again for a peer (see FailedTransactions).
+    [[nodiscard]] bool has_failed(const base::EntryId& id, base::Time now) const {
+        return failed_.contains(id, now);
+    }
+    /// Returns null if the transaction is not pending.
+    [[nodiscard]] const PendingTransaction* find(const base::EntryId& id) const;
+    [[nodiscard]] const ledger::Trie<PendingTransaction>& all() const { return pending_; }
     [[nodiscard]] std::size_t size() const { return arrivals_.size(); }
     [[nodiscard]] bool empty() const { return arrivals_.empty(); }
-    /// Rises with every transaction that comes.
+    /// A number that increases with each transaction that is added.
     [[nodiscard]] std::uint64_t revision() const { return next_arrival_; }
-    /// When the oldest of those that wait came in.
-    [[nodiscard]] base::Time waiting_since() const { return oldest_; }
-    /// For each wallet with waiting transactions the number after the last of them.
-    [[nodiscard]] std::map<base::WalletId, std::int64_t> next_seqs() const;
+    /// Returns when the pool last became non-empty, got a new tip or removed expired transactions.
+    /// Requires: the pool is not empty.
+    [[nodiscard]] base::Time pending_since() const { return pending_since_; }
+    /// Returns the next free `seq` of each wallet that has pending transactions.
+    [[nodiscard]] std::map<base::WalletId, std::int64_t> next_seq_by_wallet() const;
 
   private:
-    void rebuild(const std::vector<std::string>& tokens, base::Time now, ledger::Cache& cache);
-    [[nodiscard]] ledger::Place place(base::Time now) const;
+    /// Transactions that were accepted before are not charged to their wallet again.
+    Outcome insert(std::string_view token, base::Time now, ledger::ValidationCache& cache,
+                   bool is_charged);
+    [[nodiscard]] bool has_space(std::size_t token_bytes) const;
+    /// Removes transactions of larger wallets until a token of this length fits in.  Returns false
+    /// if the sender itself would become the largest wallet.
+    bool make_space(const base::WalletId& sender, std::size_t token_bytes);
+    void remove_newest(const base::WalletId& wallet);
+    /// Fills the pool again with those of the transactions that are valid.  Returns the others.
+    std::vector<RemovedTransaction> rebuild(const std::vector<std::string>& tokens, base::Time now,
+                                            ledger::ValidationCache& cache);
+    [[nodiscard]] ledger::TxContext next_block_context(base::Time now) const;
 
-    ledger::LinkPtr tip_;
-    std::unique_ptr<ledger::Overlay> state_;  // the tip's state and all that waits
-    ledger::Trie<Waiting> waiting_;
+    chain::ValidBlockPtr tip_;
+    std::unique_ptr<ledger::Overlay> state_;  // after the tip and all pending transactions
+    ledger::Trie<PendingTransaction> pending_;
     std::map<std::uint64_t, base::EntryId> arrivals_;
-    std::map<base::WalletId, std::map<std::int64_t, base::EntryId>> wallets_;
-    std::size_t max_;
+    std::map<base::WalletId, std::map<std::int64_t, base::EntryId>> wallets_;  // by seq
+    std::size_t transactions_max_;
     std::uint64_t next_arrival_ = 0;
-    std::size_t bytes_ = 0;
-    base::Time oldest_;
+    std::int64_t gas_ = 0;
+    WalletBytes bytes_;
+    ByteAllowance allowance_;
+    FailedTransactions failed_;
+    /// Wallets of which `remove_newest` has removed transactions.  They cannot send until the next
+    /// block.
+    std::set<base::WalletId> blocked_wallets_;
+    base::Time pending_since_;
 };
 
 }  // namespace engine

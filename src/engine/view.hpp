@@ -1,70 +1,89 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "ledger/chain.hpp"
+#include "chain/chain.hpp"
+#include "engine/lost_transactions.hpp"
 #include "wire/messages.hpp"
 
 namespace engine {
 
-/// A transaction that waits for a block.
-struct Waiting {
+/// A transaction in the pool.
+struct PendingTransaction {
     std::string token;
     base::EntryId id;
     base::WalletId wallet;
     std::int64_t seq = 0;
+    std::int64_t gas = 0;  // that it used when the pool executed it
     base::Time exp;
-    std::uint64_t arrival = 0;
+    std::uint64_t arrival = 0;  // transactions with lower numbers arrived earlier
 };
 
+/// The last token, block, message or file that this node refused.
 struct LastRefusal {
     base::Refusal why{base::Fault::bad_message};
-    std::string what;  // "transaction", "block 7", "message"
+    std::string what;  // for example "transaction", "block 7" or "message"
     base::Time when;
 };
 
-/// What this node does as a witness.
-enum class Witness {
-    none,     // it has no such key
-    no_seat,  // its wallet is no witness, or nobody has heard it yet
+/// Whether this node votes for checkpoints.
+enum class WitnessStatus {
+    none,        // it was started without a key for votes
+    not_active,  // its wallet is not in the list of witnesses
     votes,
-    forgot,            // silent until a block younger than its start is final
-    waits_for_height,  // silent until the chain is higher than its last vote
+    no_vote_history,   // it does not vote until a block that is younger than its start is final
+    waits_for_height,  // it does not vote until the chain is higher than its last vote
 };
 
-/// The engine as other threads may see it: immutable.
+/// A snapshot of the engine.  It is immutable, so all threads may read it.
 struct View {
-    ledger::LinkPtr genesis;
-    ledger::LinkPtr tip;
-    ledger::Trie<ledger::LinkPtr> blocks;  // by id, other branches too
-    ledger::Trie<Waiting> waiting;         // by entry id
-    std::size_t waiting_count = 0;
-    std::map<base::WalletId, std::int64_t> next_seq;  // of wallets with waiting transactions
-    std::size_t peers = 0;                            // that greeted us
+    base::Time now;  // when the snapshot was made
+
+    chain::ValidBlockPtr genesis;
+    chain::ValidBlockPtr tip;
+    ledger::Trie<chain::ValidBlockPtr> blocks;  // of all branches, by id
+    std::vector<chain::ValidBlockPtr> leaves;   // see chain::Chain::leaves
+
+    ledger::Trie<PendingTransaction> pending;  // by entry id
+    std::size_t pending_count = 0;
+    /// The node has had pending transactions and no new block since this time.  `now` if no
+    /// transaction is pending.
+    base::Time pending_since;
+    std::map<base::WalletId, std::int64_t> next_seq;  // of wallets with pending transactions
+    std::shared_ptr<const LostList> lost = std::make_shared<const LostList>();
+
+    std::size_t ready_peers = 0;  // peers that have sent `hello`
+    /// The greatest height that one of them has announced, but at most what is possible by now.
     base::Height best_peer_height;
-    base::Time waiting_since;    // a transaction waits and no block came; now when none waits
-    ledger::LinkPtr final;       // our last final block
-    ledger::LinkPtr justified;   // highest checkpoint for which votes of two thirds are here
-    ledger::LinkPtr checkpoint;  // the newest of the chain
-    std::vector<ledger::LinkPtr> leaves;  // of all branches that hold our last final block
-    std::size_t voters = 0;               // of that one
-    std::size_t heard = 0;                // of whom we have votes for it
-    bool finishing = false;  // something in the chain is not final, and votes could make it so
-    Witness witness = Witness::none;
-    base::Height silent_until;  // with Witness::waits_for_height
-    bool split = false;         // two thirds voted for a chain without our last final block
-    std::vector<std::pair<std::string, std::string>> crimes;  // votes that convict, a pair each
-    bool may_mine = false;                                    // by the tip's state
-    bool mining = false;
-    bool fetching = false;
-    std::vector<wire::FileOffer> files;
-    std::vector<LastRefusal> last_refusal;  // none or one
-    std::int64_t clock_behind = 0;  // seconds, when all that peers offer is refused as future
-    base::Time now;                 // when this picture was taken
+    std::vector<base::BlockId> peer_heads;  // the last block that each of them has announced
+
+    chain::ValidBlockPtr final;       // the last final block
+    chain::ValidBlockPtr justified;   // the highest justified checkpoint
+    chain::ValidBlockPtr checkpoint;  // the newest checkpoint of the best chain
+    std::size_t voters = 0;           // of `checkpoint`
+    std::size_t votes = 0;            // of these voters for `checkpoint`
+    bool finality_pending = false;    // further blocks could make something final
+    bool has_conflict = false;        // see chain::Chain::has_conflict
+    /// For each witness that has equivocated and still has its role, the two votes that prove it.
+    std::vector<std::pair<std::string, std::string>> equivocations;
+    WitnessStatus witness = WitnessStatus::none;
+    base::Height last_voted_height;  // of the last checkpoint for which this node voted
+
+    bool may_mine = false;       // the rules allow this node to sign the next block
+    bool is_only_miner = false;  // it may mine, and no other wallet has the role `miner`
+    bool is_mining = false;
+    std::int64_t clock_error = 0;  // see ClockCheck::error
+
+    bool is_downloading = false;         // a file of blocks
+    std::vector<wire::FileOffer> files;  // that this node seeds
+    std::optional<LastRefusal> last_refusal;
 };
 
 }  // namespace engine

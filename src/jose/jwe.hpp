@@ -10,21 +10,24 @@ namespace jose {
 inline constexpr int kPbes2IterationsMin = 600'000;
 inline constexpr int kPbes2IterationsMax = 2'000'000;
 
-/// What chance must supply: jose draws none itself.
-struct JweChance {
-    std::string salt;         // 16 bytes, PBES2's p2s
+/// Random bytes for one JWE.  The caller provides them, because this module has no source of
+/// randomness.
+struct JweRandomness {
+    std::string salt;         // 16 bytes, the header member p2s
     std::string content_key;  // 32 bytes
     std::string iv;           // 12 bytes
 };
 
-/// RFC 7516 compact JWE, PBES2-HS512+A256KW and A256GCM (RFC 7518 sections 4.8, 5.3); header
-/// members alg, cty, enc, p2c, p2s.  Requires: chance of the sizes above, iterations in the range.
+/// Encrypts a text with a passphrase as compact JWE (RFC 7516), with PBES2-HS512+A256KW and A256GCM
+/// (RFC 7518 sections 4.8 and 5.3).  The header has the members alg, cty, enc, p2c and p2s.
+/// Requires: `random` has the sizes above, and `iterations` is within the limits above.
 std::string encrypt_with_passphrase(std::string_view plaintext, std::string_view passphrase,
                                     int iterations, std::string_view content_type,
-                                    const JweChance& chance);
+                                    const JweRandomness& random);
 
-/// `bad_jwe` (shape, algorithm, p2c outside the range) or `wrong_passphrase` (which a changed
-/// ciphertext cannot be told from).
+/// Decrypts a JWE.  Returns `bad_jwe` if it is malformed, uses other algorithms or has iterations
+/// outside the limits.  Returns `wrong_passphrase` also if the ciphertext was changed, which cannot
+/// be distinguished.
 base::Result<std::string> decrypt_with_passphrase(std::string_view jwe,
                                                   std::string_view passphrase);
 

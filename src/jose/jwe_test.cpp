@@ -18,31 +18,31 @@ using jose::kPbes2IterationsMin;
 
 const std::string kPassphrase = "correct horse battery stäple";
 
-jose::JweChance chance() {
+jose::JweRandomness fixed_bytes() {
     return {.salt = std::string(16, 's'),
             .content_key = std::string(32, 'k'),
             .iv = std::string(12, 'i')};
 }
 
-std::string sealed(std::string_view plaintext) {
+std::string encrypted(std::string_view plaintext) {
     return encrypt_with_passphrase(plaintext, kPassphrase, kPbes2IterationsMin, "jwk+json",
-                                   chance());
+                                   fixed_bytes());
 }
 
-// Made by npm jose 6 (CompactEncrypt), which chose another order of the header.
-constexpr std::string_view kForeign =
+// Made by CompactEncrypt of npm jose 6, which writes the header members in another order.
+constexpr std::string_view kFromNpmJose =
     "eyJhbGciOiJQQkVTMi1IUzUxMitBMjU2S1ciLCJlbmMiOiJBMjU2R0NNIiwiY3R5IjoiandrK2pzb24iLCJwMmMiOj"
     "YwMDAwMCwicDJzIjoic1JHaG5ONGlGNnQ5bFN5cmRTU1lKdyJ9.k7gH4XcsNWUtrrMYqPhnNcRHR0inL9DugPWp4Cmt"
     "A6LcnEn99h_dOQ.8Qp4LnYod5xgJEzT.QqGOtuS_2hoWSKgWnjy9FB7CdCETOlEQ.eMl0_T2GrTwKW45EFmpfhw";
 
-/// The text with another protected header; the derivation is not reached.
+/// Returns a JWE with another protected header.
 std::string with_header(std::string_view header) {
-    static const std::string kGood = sealed("text");
+    static const std::string kGood = encrypted("text");
     return base::base64url(header) + kGood.substr(kGood.find('.'));
 }
 
-TEST(Jwe, opens_what_it_sealed) {
-    const std::string jwe = sealed("the plaintext");
+TEST(Jwe, decrypts_what_it_encrypted) {
+    const std::string jwe = encrypted("the plaintext");
     EXPECT_EQ(std::ranges::count(jwe, '.'), 4);
     EXPECT_EQ(base::base64url_decode(jwe.substr(0, jwe.find('.'))),
               R"({"alg":"PBES2-HS512+A256KW","cty":"jwk+json","enc":"A256GCM","p2c":600000,)"
@@ -50,40 +50,40 @@ TEST(Jwe, opens_what_it_sealed) {
     EXPECT_EQ(decrypt_with_passphrase(jwe, kPassphrase), "the plaintext");
 }
 
-TEST(Jwe, stays_shut_for_another_passphrase) {
-    const std::string jwe = sealed("text");
+TEST(Jwe, refuses_a_wrong_passphrase) {
+    const std::string jwe = encrypted("text");
     for (const std::string_view other : {"", "correct horse battery staple"})
         EXPECT_EQ(decrypt_with_passphrase(jwe, other).fault(), Fault::wrong_passphrase);
     EXPECT_EQ(ERR_peek_error(), 0U);
 }
 
 TEST(Jwe, refuses_a_changed_byte_in_any_part) {
-    const std::string jwe = sealed("text of some length");
+    const std::string jwe = encrypted("text of some length");
     std::size_t from = 0;
     for (int part = 0; part < 5; ++part) {
         const auto end = std::min(jwe.find('.', from), jwe.size());
         std::string changed = jwe;
         char& byte = changed[(from + end) / 2];
         byte = byte == 'A' ? 'E' : 'A';
-        const auto opened = decrypt_with_passphrase(changed, kPassphrase);
-        ASSERT_FALSE(opened) << part;
-        EXPECT_EQ(opened.fault(), part == 0 ? Fault::bad_jwe : Fault::wrong_passphrase) << part;
+        const auto decrypted = decrypt_with_passphrase(changed, kPassphrase);
+        ASSERT_FALSE(decrypted) << part;
+        EXPECT_EQ(decrypted.fault(), part == 0 ? Fault::bad_jwe : Fault::wrong_passphrase) << part;
         from = end + 1;
     }
 }
 
-TEST(Jwe, opens_what_another_library_sealed) {
-    EXPECT_EQ(decrypt_with_passphrase(kForeign, kPassphrase), R"({"sealed":"by npm jose"})");
+TEST(Jwe, decrypts_a_jwe_of_another_library) {
+    EXPECT_EQ(decrypt_with_passphrase(kFromNpmJose, kPassphrase), R"({"sealed":"by npm jose"})");
 }
 
-TEST(Jwe, authenticates_the_header_as_it_is_spelled) {
-    const auto respelled = with_header(
+TEST(Jwe, refuses_a_header_whose_members_were_reordered) {
+    const auto reordered = with_header(
         R"({"p2s":"c3Nzc3Nzc3Nzc3Nzc3Nzcw","p2c":600000,"enc":"A256GCM","cty":"jwk+json",)"
         R"("alg":"PBES2-HS512+A256KW"})");
-    EXPECT_EQ(decrypt_with_passphrase(respelled, kPassphrase).fault(), Fault::wrong_passphrase);
+    EXPECT_EQ(decrypt_with_passphrase(reordered, kPassphrase).fault(), Fault::wrong_passphrase);
 }
 
-TEST(Jwe, refuses_every_other_header) {
+TEST(Jwe, refuses_headers_with_other_algorithms_members_or_values) {
     const std::string start = R"({"alg":"PBES2-HS512+A256KW","cty":"jwk+json","enc":"A256GCM",)";
     const std::string salt = R"("p2s":"c3Nzc3Nzc3Nzc3Nzc3Nzcw")";
     const std::vector<std::string> headers{
@@ -118,8 +118,8 @@ TEST(Jwe, refuses_every_other_header) {
             << header;
 }
 
-TEST(Jwe, refuses_parts_of_another_shape) {
-    const std::string jwe = sealed("text");
+TEST(Jwe, refuses_malformed_parts) {
+    const std::string jwe = encrypted("text");
     const auto cut = jwe.rfind('.');
     const std::vector<std::string> texts{
         "",

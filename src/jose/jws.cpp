@@ -25,15 +25,15 @@ constexpr std::array<std::pair<Typ, std::string_view>, 8> kTyps{{
     {Typ::access, "at+jwt"},
 }};
 
-struct Header {
+struct JwsHeader {
     bool has_alg = false;
     std::optional<base::KeyId> kid;
     std::optional<Typ> typ;
 };
 
-/// Takes what follows `start` up to the closing quotation mark off the front of `rest`; of the
-/// values that we know none has an escape.
-std::optional<std::string_view> take_member(std::string_view& rest, std::string_view start) {
+/// If `rest` begins with `start`, removes the member from it and returns the text up to the next
+/// quotation mark.  None of the valid values contains an escape.
+std::optional<std::string_view> read_string_member(std::string_view& rest, std::string_view start) {
     if (!rest.starts_with(start)) return std::nullopt;
     const auto end = rest.find('"', start.size());
     if (end == std::string_view::npos) return std::nullopt;
@@ -53,20 +53,21 @@ std::optional<Typ> typ_of(std::string_view value) {
     return known == kTyps.end() ? std::nullopt : std::optional{known->first};
 }
 
-/// Reads one member; false when it is none of the three, stands again or has no good value.
-bool read_member(std::string_view& rest, Header& header) {
-    if (const auto alg = take_member(rest, R"("alg":")"))
+/// Reads one member.  Returns false if it is not one of the three, occurs twice or has an invalid
+/// value.
+bool read_member(std::string_view& rest, JwsHeader& header) {
+    if (const auto alg = read_string_member(rest, R"("alg":")"))
         return !std::exchange(header.has_alg, true) && *alg == "RS256";
-    if (const auto kid = take_member(rest, R"("kid":")"))
+    if (const auto kid = read_string_member(rest, R"("kid":")"))
         return !header.kid && (header.kid = kid_of(*kid)).has_value();
-    if (const auto typ = take_member(rest, R"("typ":")"))
+    if (const auto typ = read_string_member(rest, R"("typ":")"))
         return !header.typ && (header.typ = typ_of(*typ)).has_value();
     return false;
 }
 
-/// The six orders: three distinct members of three, and not a byte more.
-base::Result<Header> read_header(std::string_view text) {
-    Header header;
+/// Reads a header of exactly three members, in any order, without whitespace.
+base::Result<JwsHeader> read_jws_header(std::string_view text) {
+    JwsHeader header;
     for (const char before : {'{', ',', ','}) {
         if (!text.starts_with(before)) return Fault::protected_header;
         text.remove_prefix(1);
@@ -82,8 +83,10 @@ std::string_view name(Typ typ) {
     return std::ranges::find(kTyps, typ, &std::pair<Typ, std::string_view>::first)->second;
 }
 
-base::Result<Jws> parse_jws(std::string_view token) {
-    if (token.size() > kTokenBytesMax) return Fault::token_too_large;
+namespace {
+
+base::Result<Jws> parse_jws(std::string_view token, std::size_t bytes_max) {
+    if (token.size() > bytes_max) return Fault::token_too_large;
     if (std::ranges::count(token, '.') != 2) return Fault::token_parts;
     const auto first = token.find('.');
     const auto second = token.rfind('.');
@@ -95,7 +98,7 @@ base::Result<Jws> parse_jws(std::string_view token) {
     auto payload = base::base64url_decode(parts[1]);
     auto signature = base::base64url_decode(parts[2]);
     if (!header || !payload || !signature) return Fault::bad_base64url;
-    const auto read = read_header(*header);
+    const auto read = read_jws_header(*header);
     if (!read) return read.fault();
     return Jws{.token = std::string{token},
                .signed_size = second,
@@ -106,8 +109,12 @@ base::Result<Jws> parse_jws(std::string_view token) {
                .header = std::move(*header)};
 }
 
+}  // namespace
+
+base::Result<Jws> parse_jws(std::string_view token) { return parse_jws(token, kTokenBytesMax); }
+
 base::Result<Jws> parse_jws(std::string_view token, Typ typ) {
-    auto jws = parse_jws(token);
+    auto jws = parse_jws(token, typ == Typ::proof ? kProofBytesMax : kTokenBytesMax);
     if (jws && jws->typ != typ) return Fault::wrong_typ;
     return jws;
 }

@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "../../tests/keys/test_keys.hpp"
 #include "base/base64url.hpp"
 #include "jose/openssl_call.hpp"
+#include "tests/keys/test_keys.hpp"
 
 namespace {
 
@@ -30,7 +30,7 @@ std::string good_token() {
     return jose::sign_token(*test_keys::signer("alice"), Typ::transaction, R"({"seq":1})");
 }
 
-TEST(Jws, splits_what_sign_token_wrote) {
+TEST(Jws, splits_a_signed_token) {
     const auto alice = test_keys::signer("alice");
     const auto jws = parse_jws(good_token());
     ASSERT_TRUE(jws);
@@ -57,7 +57,7 @@ TEST(Jws, knows_eight_types) {
             << typ;
 }
 
-TEST(Jws, takes_the_header_in_each_of_six_orders) {
+TEST(Jws, accepts_the_header_members_in_any_order) {
     const std::string alg = R"("alg":"RS256")";
     const std::string kid = R"("kid":")" + kKid + '"';
     const std::string typ = R"("typ":"vote+jwt")";
@@ -142,14 +142,14 @@ TEST(Jws, refuses_a_token_signed_with_the_public_key_as_secret) {
     EXPECT_EQ(parse_jws(input + '.' + base::base64url(mac)).fault(), Fault::protected_header);
 }
 
-TEST(Jws, refuses_another_type_than_expected) {
+TEST(Jws, refuses_a_token_of_another_type) {
     EXPECT_TRUE(parse_jws(good_token(), Typ::transaction));
     for (const auto typ :
          {Typ::block, Typ::wallet, Typ::function, Typ::vote, Typ::proof, Typ::login, Typ::access})
         EXPECT_EQ(parse_jws(good_token(), typ).fault(), Fault::wrong_typ) << name(typ);
 }
 
-TEST(Jws, has_three_parts_that_are_not_empty) {
+TEST(Jws, refuses_tokens_without_three_non_empty_parts) {
     const std::string token = good_token();
     const auto first = token.find('.');
     const auto second = token.rfind('.');
@@ -171,7 +171,7 @@ TEST(Jws, has_three_parts_that_are_not_empty) {
     for (const auto& text : texts) EXPECT_EQ(parse_jws(text).fault(), Fault::token_parts) << text;
 }
 
-TEST(Jws, has_one_spelling_of_its_signature) {
+TEST(Jws, accepts_only_one_text_of_a_signature) {
     const std::string token = good_token();
     const std::string_view alphabet =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -188,7 +188,7 @@ TEST(Jws, has_one_spelling_of_its_signature) {
     EXPECT_EQ(accepted, 1) << "the 4 spare bits of 342 characters are zero";
 }
 
-TEST(Jws, is_canonical_base64url_and_nothing_else) {
+TEST(Jws, refuses_characters_outside_base64url) {
     const std::string token = good_token();
     const auto first = token.find('.');
     const auto second = token.rfind('.');
@@ -201,7 +201,7 @@ TEST(Jws, is_canonical_base64url_and_nothing_else) {
     EXPECT_EQ(parse_jws(token + '\0').fault(), Fault::bad_base64url);
 }
 
-TEST(Jws, is_at_most_64_kib) {
+TEST(Jws, refuses_tokens_above_64_kib) {
     const auto token_of = [](std::size_t size) {
         const auto head =
             base::base64url(R"({"alg":"RS256","kid":")" + kKid + R"(","typ":"wallet+jwt"})") + '.';
@@ -216,7 +216,7 @@ TEST(Jws, is_at_most_64_kib) {
     EXPECT_EQ(parse_jws(std::string(1'000'000, '.')).fault(), Fault::token_too_large);
 }
 
-TEST(Jws, signs_an_input_made_elsewhere) {
+TEST(Jws, signs_a_given_signing_input) {
     const auto alice = test_keys::signer("alice");
     const auto input = jose::signing_input(Typ::block, alice->key().id(), R"({"nonce":"x"})");
     EXPECT_EQ(jose::sign_input(*alice, input),

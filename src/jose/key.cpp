@@ -18,10 +18,11 @@ using base::Fault;
 
 constexpr std::string_view kExponent = "AQAB";  // 65537
 
-/// The primes below 168 modulo which 65537 does not generate every residue.  Infineon's library
-/// (ROCA, CVE-2017-15361) made primes of the form k M + (65537^a mod M), M a product of small
-/// primes: modulo each of these its moduli lie in the subgroup of 65537.  Of other keys one in
-/// some 2^27 does.
+/// Finds keys of Infineon's library (ROCA, CVE-2017-15361), which can be factored.  It made primes
+/// of the form k M + (65537^a mod M), where M is a product of small primes.  So modulo each of
+/// these small primes, the modulus is a power of 65537.  For other keys, this is true with a
+/// probability of about 2^-27.  The list contains the primes below 168 for which not every residue
+/// is a power of 65537.
 constexpr std::array<std::uint32_t, 17> kRocaPrimes{11, 13, 17,  19,  37,  53,  61,  71, 73,
                                                     79, 97, 103, 107, 109, 127, 151, 157};
 
@@ -47,7 +48,7 @@ bool has_roca_fingerprint(std::string_view modulus) {
     });
 }
 
-bool has_allowed_shape(std::string_view modulus) {
+bool has_allowed_form(std::string_view modulus) {
     if (modulus.size() != 256 && modulus.size() != 384 && modulus.size() != 512) return false;
     return (static_cast<unsigned char>(modulus.front()) & 0x80U) != 0 &&
            (static_cast<unsigned char>(modulus.back()) & 1U) != 0;
@@ -90,7 +91,7 @@ std::string base64(std::string_view bytes) {
 }  // namespace
 
 base::Result<PublicKey> PublicKey::from_modulus(std::string big_endian) {
-    if (!has_allowed_shape(big_endian) || has_roca_fingerprint(big_endian)) return Fault::weak_key;
+    if (!has_allowed_form(big_endian) || has_roca_fingerprint(big_endian)) return Fault::weak_key;
     PublicKey key;
     key.id_ = thumbprint(big_endian);
     key.modulus_ = std::move(big_endian);

@@ -8,22 +8,22 @@
 
 namespace jose {
 
-/// An RSA public key that this profile accepts: e = 65537, 2048, 3072 or 4096 bits, odd modulus
-/// with its top bit set, not of the ROCA family (CVE-2017-15361).  Only the functions below make
-/// one, so whoever holds one need not ask.
+/// An RSA public key that the protocol accepts: the exponent is 65537, the modulus has 2048, 3072
+/// or 4096 bits with the highest and the lowest bit set, and the key does not have the ROCA
+/// weakness (CVE-2017-15361).  Every object of this class has been checked.
 class PublicKey {
   public:
-    /// Big-endian, no leading zero.
+    /// The modulus in big-endian order, without leading zeros.
     [[nodiscard]] const std::string& modulus() const { return modulus_; }
     [[nodiscard]] int bits() const { return static_cast<int>(modulus_.size()) * 8; }
-    /// RFC 7638 SHA-256 thumbprint.
+    /// The SHA-256 thumbprint of the key (RFC 7638).
     [[nodiscard]] const base::KeyId& id() const { return id_; }
     bool operator==(const PublicKey& other) const { return modulus_ == other.modulus_; }
 
-    /// `weak_key` when the key is not acceptable.
+    /// Returns `weak_key` if the key is not accepted.
     static base::Result<PublicKey> from_modulus(std::string big_endian);
-    /// RFC 7517: exactly the members `kty`, `n`, `e`; else `payload_members`, `payload_value`,
-    /// `bad_base64url` or `weak_key`.
+    /// Reads a JWK (RFC 7517) with exactly the members `kty`, `n` and `e`.  Returns
+    /// `payload_members`, `payload_value`, `bad_base64url` or `weak_key` for any other.
     static base::Result<PublicKey> from_jwk(const base::Json& jwk);
 
   private:
@@ -32,9 +32,10 @@ class PublicKey {
     base::KeyId id_;
 };
 
-/// {"e":"AQAB","kty":"RSA","n":…}
+/// Returns the JWK {"e":"AQAB","kty":"RSA","n":…}.
 base::Json to_jwk(const PublicKey& key);
-/// PKCS#1 RSAPublicKey as PEM ("BEGIN RSA PUBLIC KEY"), lines of 64, as the prototype printed it.
+/// Returns the key in PKCS#1 PEM ("BEGIN RSA PUBLIC KEY") with lines of 64 characters, the format
+/// of the prototype.
 std::string to_pem(const PublicKey& key);
 
 }  // namespace jose

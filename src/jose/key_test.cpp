@@ -8,9 +8,9 @@
 
 #include <vector>
 
-#include "../../tests/keys/test_keys.hpp"
 #include "base/base64url.hpp"
 #include "jose/openssl_call.hpp"
+#include "tests/keys/test_keys.hpp"
 
 namespace {
 
@@ -26,7 +26,8 @@ constexpr std::string_view kRfcModulus =
     "pbISD08qNLyrdkt-bFTWhAI4vMQFh6WeZu0fM4lFd2NcRwr3XPksINHaQ-G_xBniIqbw0Ls1jF44-csF"
     "Cur-kEgU8awapJzKnqDKgw";
 
-// Product of two primes k M + (65537^a mod M), M the product of the first 126 primes.
+// The product of two primes of the form k M + (65537^a mod M), where M is the product of the first
+// 126 primes.
 constexpr std::string_view kRocaModulus =
     "lGLhF6VrU9ug--_IB5aLcT3f6dVJKWEqFgz2yd2MpWjPZ8SerJagkMSfcIm2hrdQVrFPAI3P-LowfEMA"
     "F9Ussfub0k0_j4UI56g2DCLtoufMCCcwuXGdkUwUtYp6bXoj8d6v6tsMr5f_4imnRhrGe-lBLSWuYkzr"
@@ -38,7 +39,8 @@ std::string modulus_of_alice() { return test_keys::signer("alice")->key().modulu
 
 Json jwk(std::string_view n) { return Json::object({{"e", "AQAB"}, {"kty", "RSA"}, {"n", n}}); }
 
-/// Of the wished size, odd, top bit set; not a product of two primes, which nobody can see.
+/// Returns an odd number of this size with the highest bit set.  It is not a product of two primes,
+/// but PublicKey cannot know that.
 std::string modulus_of_bytes(std::size_t size) {
     std::string modulus;
     while (modulus.size() < size) modulus += modulus_of_alice();
@@ -60,7 +62,7 @@ TEST(Key, is_written_as_the_jwk_that_it_was_read_from) {
     EXPECT_EQ(jose::to_jwk(*key), jwk(kRfcModulus));
 }
 
-TEST(Key, takes_exactly_three_sizes) {
+TEST(Key, accepts_only_2048_3072_and_4096_bits) {
     for (const std::size_t bits : {2048U, 3072U, 4096U}) {
         const auto key = PublicKey::from_modulus(modulus_of_bytes(bits / 8));
         ASSERT_TRUE(key) << bits;
@@ -71,7 +73,7 @@ TEST(Key, takes_exactly_three_sizes) {
     EXPECT_EQ(PublicKey::from_modulus("").fault(), Fault::weak_key);
 }
 
-TEST(Key, refuses_a_modulus_of_another_shape) {
+TEST(Key, refuses_a_malformed_modulus) {
     std::string even = modulus_of_alice();
     even.back() = static_cast<char>(even.back() & ~1);
     std::string top_bit_clear = modulus_of_alice();
@@ -83,26 +85,26 @@ TEST(Key, refuses_a_modulus_of_another_shape) {
         EXPECT_EQ(PublicKey::from_modulus(modulus).fault(), Fault::weak_key);
 }
 
-TEST(Key, refuses_the_roca_family) {
+TEST(Key, refuses_keys_with_the_roca_weakness) {
     EXPECT_EQ(PublicKey::from_jwk(jwk(kRocaModulus)).fault(), Fault::weak_key);
-    std::string near = *base::base64url_decode(kRocaModulus);
-    near.back() = static_cast<char>(near.back() ^ 2);
-    EXPECT_TRUE(PublicKey::from_modulus(near)) << "a neighbour has other residues";
+    std::string neighbour = *base::base64url_decode(kRocaModulus);
+    neighbour.back() = static_cast<char>(neighbour.back() ^ 2);
+    EXPECT_TRUE(PublicKey::from_modulus(neighbour)) << "a neighbour has other residues";
 }
 
-TEST(Key, refuses_a_jwk_of_another_shape) {
+TEST(Key, refuses_a_malformed_jwk) {
     const std::string n{kRfcModulus};
     struct Case {
-        const char* story;
+        const char* description;
         std::string text;
         Fault fault;
     };
     const std::vector<Case> cases{
-        {"no object", "[]", Fault::payload_value},
+        {"not an object", "[]", Fault::payload_value},
         {"n is missing", R"({"e":"AQAB","kty":"RSA"})", Fault::payload_members},
-        {"kid besides", R"({"e":"AQAB","kid":"1","kty":"RSA","n":")" + n + "\"}",
+        {"an additional member", R"({"e":"AQAB","kid":"1","kty":"RSA","n":")" + n + "\"}",
          Fault::payload_members},
-        {"the private half besides", R"({"d":"AQAB","e":"AQAB","kty":"RSA","n":")" + n + "\"}",
+        {"a private key", R"({"d":"AQAB","e":"AQAB","kty":"RSA","n":")" + n + "\"}",
          Fault::payload_members},
         {"kid instead of kty", R"({"e":"AQAB","kid":"RSA","n":")" + n + "\"}",
          Fault::payload_members},
@@ -125,10 +127,10 @@ TEST(Key, refuses_a_jwk_of_another_shape) {
          R"({"e":"AQAB","kty":"RSA","n":")" + base::base64url(modulus_of_bytes(128)) + "\"}",
          Fault::weak_key},
     };
-    for (const auto& [story, text, fault] : cases) {
+    for (const auto& [description, text, fault] : cases) {
         const auto key = PublicKey::from_jwk(*base::parse_json(text));
-        ASSERT_FALSE(key) << story;
-        EXPECT_EQ(key.fault(), fault) << story;
+        ASSERT_FALSE(key) << description;
+        EXPECT_EQ(key.fault(), fault) << description;
     }
 }
 
@@ -137,9 +139,9 @@ TEST(Key, is_written_as_pem_that_openssl_reads) {
         const auto key = PublicKey::from_modulus(modulus_of_bytes(bytes));
         ASSERT_TRUE(key);
         const std::string pem = jose::to_pem(*key);
-        const jose::Freed<BIO, BIO_free> bio{
+        const jose::OpenSslPtr<BIO, BIO_free> bio{
             BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size()))};
-        const jose::Freed<EVP_PKEY, EVP_PKEY_free> read{
+        const jose::OpenSslPtr<EVP_PKEY, EVP_PKEY_free> read{
             PEM_read_bio_PUBKEY(bio.get(), nullptr, nullptr, nullptr)};
         ASSERT_TRUE(read);
         EXPECT_EQ(EVP_PKEY_get_bits(read.get()), key->bits());

@@ -8,25 +8,26 @@
 namespace jose {
 
 template <auto kFree>
-struct FreeWith {
+struct OpenSslDeleter {
     template <class T>
-    void operator()(T* owned) const {
-        kFree(owned);
+    void operator()(T* object) const {
+        kFree(object);
     }
 };
-/// Owns what OpenSSL made and frees it with OpenSSL's own function.  (This header names nothing of
-/// OpenSSL: its headers stay in .cpp files.)
+/// Owns an object of OpenSSL and frees it with the function `kFree`.  This header includes no
+/// header of OpenSSL, so that only .cpp files depend on them.
 template <class T, auto kFree>
-using Freed = std::unique_ptr<T, FreeWith<kFree>>;
+using OpenSslPtr = std::unique_ptr<T, OpenSslDeleter<kFree>>;
 
-/// For calls that fail only when the machine does (memory, provider): throws std::runtime_error.
-inline void must(int result, const char* call) {
-    if (result != 1) throw std::runtime_error{std::string{"OpenSSL failed in "} + call};
+/// Throws std::runtime_error if a call of OpenSSL has failed.  For calls that fail only for lack of
+/// memory or because OpenSSL is not installed correctly.
+inline void check_openssl(int result, const char* call) {
+    if (result != 1) throw std::runtime_error{std::string{"OpenSSL call failed: "} + call};
 }
 template <class T>
-T* must(T* made, const char* call) {
-    must(made != nullptr ? 1 : 0, call);
-    return made;
+T* check_openssl(T* object, const char* call) {
+    check_openssl(object != nullptr ? 1 : 0, call);
+    return object;
 }
 
 inline const unsigned char* bytes(std::string_view text) {

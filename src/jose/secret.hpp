@@ -5,8 +5,8 @@
 
 namespace jose {
 
-/// Key material: its memory is wiped before it is given back.  Neither copied nor moved, for both
-/// leave traces.
+/// Holds key material and overwrites it before the memory is freed.  It cannot be copied or moved,
+/// because both would leave copies in memory.
 struct Secret {
     std::string bytes;
 
@@ -16,7 +16,7 @@ struct Secret {
     ~Secret();
 };
 
-/// Wipes the text, which is then empty.
+/// Overwrites the text with zeros and makes it empty.
 void wipe(std::string& text);
 
 }  // namespace jose

@@ -16,22 +16,23 @@ namespace jose {
 namespace {
 
 using base::Fault;
-using Number = Freed<BIGNUM, BN_free>;
-using Digest = Freed<EVP_MD, EVP_MD_free>;
-using Key = Freed<EVP_PKEY, EVP_PKEY_free>;
-using Context = Freed<EVP_PKEY_CTX, EVP_PKEY_CTX_free>;
+using Number = OpenSslPtr<BIGNUM, BN_free>;
+using Digest = OpenSslPtr<EVP_MD, EVP_MD_free>;
+using Key = OpenSslPtr<EVP_PKEY, EVP_PKEY_free>;
+using Context = OpenSslPtr<EVP_PKEY_CTX, EVP_PKEY_CTX_free>;
 
-/// The private key is OpenSSL's from the first moment and never leaves it.
+/// Signs with a private key in memory.  Only OpenSSL holds the key.
 class MemorySigner final : public Signer {
   public:
     MemorySigner(PublicKey public_key, const Key& private_key)
         : key_{std::move(public_key)},
-          sha256_{must(EVP_MD_fetch(nullptr, "SHA256", nullptr), "EVP_MD_fetch")},
-          context_{must(EVP_PKEY_CTX_new_from_pkey(nullptr, private_key.get(), nullptr),
-                        "signing context")} {
-        must(EVP_PKEY_sign_init(context_.get()), "EVP_PKEY_sign_init");
-        must(EVP_PKEY_CTX_set_rsa_padding(context_.get(), RSA_PKCS1_PADDING), "set padding");
-        must(EVP_PKEY_CTX_set_signature_md(context_.get(), sha256_.get()), "set digest");
+          sha256_{check_openssl(EVP_MD_fetch(nullptr, "SHA256", nullptr), "EVP_MD_fetch")},
+          context_{check_openssl(EVP_PKEY_CTX_new_from_pkey(nullptr, private_key.get(), nullptr),
+                                 "signing context")} {
+        check_openssl(EVP_PKEY_sign_init(context_.get()), "EVP_PKEY_sign_init");
+        check_openssl(EVP_PKEY_CTX_set_rsa_padding(context_.get(), RSA_PKCS1_PADDING),
+                      "set padding");
+        check_openssl(EVP_PKEY_CTX_set_signature_md(context_.get(), sha256_.get()), "set digest");
     }
 
     [[nodiscard]] const PublicKey& key() const override { return key_; }
@@ -43,7 +44,7 @@ class MemorySigner final : public Signer {
         const int result =
             EVP_PKEY_sign(context_.get(), bytes(signature), &size, hash.data(), hash.size());
         if (result != 1) ERR_clear_error();
-        must(result == 1 && size == signature.size() ? 1 : 0, "EVP_PKEY_sign");
+        check_openssl(result == 1 && size == signature.size() ? 1 : 0, "EVP_PKEY_sign");
         return signature;
     }
 
@@ -62,9 +63,10 @@ std::string number_of(const EVP_PKEY* key, const char* name) {
     return big_endian;
 }
 
-/// A private half that does not fit its public half would sign what nobody can verify.
-bool signs_verifiably(Signer& signer) {
-    constexpr std::string_view kText = "does the private half fit the public one?";
+/// Returns whether the public key verifies a signature of the private key.  If the two do not
+/// match, nobody could verify what the wallet signs.
+bool can_verify_own_signature(Signer& signer) {
+    constexpr std::string_view kText = "test";
     try {
         return Verifier{}.verify(kText, signer.sign(kText), signer.key()).has_value();
     } catch (const std::runtime_error&) {
@@ -85,7 +87,7 @@ base::Result<std::unique_ptr<Signer>> signer_from_der(std::string_view private_d
     auto public_key = PublicKey::from_modulus(number_of(key.get(), OSSL_PKEY_PARAM_RSA_N));
     if (!public_key) return public_key.fault();
     auto signer = std::make_unique<MemorySigner>(std::move(*public_key), key);
-    if (!signs_verifiably(*signer)) return Fault::payload_value;
+    if (!can_verify_own_signature(*signer)) return Fault::payload_value;
     return signer;
 }
 

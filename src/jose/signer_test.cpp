@@ -6,16 +6,16 @@
 #include <openssl/rsa.h>
 #include <openssl/x509.h>
 
-#include "../../tests/keys/test_keys.hpp"
 #include "jose/jws.hpp"
 #include "jose/openssl_call.hpp"
+#include "tests/keys/test_keys.hpp"
 
 namespace {
 
 using base::Fault;
 using jose::signer_from_der;
-using Key = jose::Freed<EVP_PKEY, EVP_PKEY_free>;
-using Number = jose::Freed<BIGNUM, BN_free>;
+using Key = jose::OpenSslPtr<EVP_PKEY, EVP_PKEY_free>;
+using Number = jose::OpenSslPtr<BIGNUM, BN_free>;
 
 std::string pkcs1(const EVP_PKEY* key) {
     unsigned char* der = nullptr;
@@ -26,7 +26,7 @@ std::string pkcs1(const EVP_PKEY* key) {
 }
 
 std::string pkcs8(const EVP_PKEY* key) {
-    const jose::Freed<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free> info{EVP_PKEY2PKCS8(key)};
+    const jose::OpenSslPtr<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free> info{EVP_PKEY2PKCS8(key)};
     unsigned char* der = nullptr;
     const int size = i2d_PKCS8_PRIV_KEY_INFO(info.get(), &der);
     std::string text{reinterpret_cast<const char*>(der), static_cast<std::size_t>(size)};
@@ -40,7 +40,7 @@ Key read(std::string_view der) {
 }
 
 std::string generate(unsigned bits, unsigned long exponent) {
-    const jose::Freed<EVP_PKEY_CTX, EVP_PKEY_CTX_free> context{
+    const jose::OpenSslPtr<EVP_PKEY_CTX, EVP_PKEY_CTX_free> context{
         EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr)};
     const Number e{BN_new()};
     BN_set_word(e.get(), exponent);
@@ -52,23 +52,23 @@ std::string generate(unsigned bits, unsigned long exponent) {
     return pkcs1(Key{key}.get());
 }
 
-TEST(Signer, makes_what_the_verifier_takes) {
+TEST(Signer, makes_signatures_that_the_verifier_accepts) {
     for (const auto* const name : {"alice", "bob", "carol", "founder"}) {
         const auto signer = test_keys::signer(name);
         const std::string signature = signer->sign("some text");
         EXPECT_EQ(signature.size(), 256U);
-        EXPECT_EQ(signature, signer->sign("some text")) << "RS256 draws no chance";
+        EXPECT_EQ(signature, signer->sign("some text")) << "RS256 signatures are deterministic";
         EXPECT_TRUE(jose::Verifier{}.verify("some text", signature, signer->key()));
     }
 }
 
 TEST(Signer, reads_pkcs_1_and_pkcs_8) {
     const std::string der = test_keys::private_der("alice");
-    const auto one = signer_from_der(der);
-    const auto eight = signer_from_der(pkcs8(read(der).get()));
-    ASSERT_TRUE(one && eight);
-    EXPECT_EQ((*one)->key(), (*eight)->key());
-    EXPECT_EQ((*one)->sign("text"), (*eight)->sign("text"));
+    const auto from_pkcs1 = signer_from_der(der);
+    const auto from_pkcs8 = signer_from_der(pkcs8(read(der).get()));
+    ASSERT_TRUE(from_pkcs1 && from_pkcs8);
+    EXPECT_EQ((*from_pkcs1)->key(), (*from_pkcs8)->key());
+    EXPECT_EQ((*from_pkcs1)->sign("text"), (*from_pkcs8)->sign("text"));
 }
 
 TEST(Signer, refuses_weak_keys) {
@@ -76,14 +76,14 @@ TEST(Signer, refuses_weak_keys) {
     EXPECT_EQ(signer_from_der(generate(2048, 3)).fault(), Fault::weak_key);
 }
 
-TEST(Signer, takes_the_larger_sizes) {
+TEST(Signer, accepts_keys_of_3072_bits) {
     const auto signer = signer_from_der(generate(3072, 65537));
     ASSERT_TRUE(signer);
     EXPECT_EQ((*signer)->key().bits(), 3072);
     EXPECT_TRUE(jose::Verifier{}.verify("text", (*signer)->sign("text"), (*signer)->key()));
 }
 
-TEST(Signer, refuses_what_is_no_private_rsa_key) {
+TEST(Signer, refuses_text_that_is_not_an_rsa_private_key) {
     const std::string der = test_keys::private_der("alice");
     const Key curve{EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")};
     for (const std::string& text :
@@ -93,7 +93,7 @@ TEST(Signer, refuses_what_is_no_private_rsa_key) {
     EXPECT_EQ(ERR_peek_error(), 0U);
 }
 
-TEST(Signer, refuses_a_private_half_that_does_not_fit) {
+TEST(Signer, refuses_a_private_key_that_does_not_match_its_public_key) {
     std::string der = test_keys::private_der("alice");
     const auto modulus = test_keys::signer("alice")->key().modulus();
     const auto at = der.find(modulus);

@@ -5,10 +5,10 @@
 
 #include <vector>
 
-#include "../../tests/keys/test_keys.hpp"
 #include "base/base64url.hpp"
 #include "jose/jws.hpp"
 #include "jose/openssl_call.hpp"
+#include "tests/keys/test_keys.hpp"
 
 namespace {
 
@@ -32,8 +32,8 @@ constexpr std::string_view kRfcSignature =
     "1L07Qe7K0GarZRmB_eSN9383LcOLn6_dO--xi12jzDwusC-eOkHWEsqtFZESc6BfI7noOPqvhJ1phCnvWh6IeYI2w9QO"
     "YEUipUTI8np6LbgGY9Fs98rqVt5AXLIhWkWywlVmtVrBp0igcN_IoypGlUPQGe77Rw";
 
-/// A modulus that nobody has a key for, another one for each number.
-PublicKey key_of_nobody(unsigned number) {
+/// Returns a key without a private key.  Each number gives another one.
+PublicKey unused_key(unsigned number) {
     static const std::string kAlice = test_keys::signer("alice")->key().modulus();
     std::string modulus = kAlice;
     modulus.at(100) = static_cast<char>(number >> 8U);
@@ -41,7 +41,7 @@ PublicKey key_of_nobody(unsigned number) {
     return *PublicKey::from_modulus(modulus);
 }
 
-TEST(Verifier, agrees_with_rfc_7515) {
+TEST(Verifier, verifies_the_example_of_rfc_7515) {
     const auto key = PublicKey::from_modulus(*base::base64url_decode(kRfcModulus));
     ASSERT_TRUE(key);
     const auto signature = base::base64url_decode(kRfcSignature);
@@ -70,10 +70,10 @@ TEST(Verifier, refuses_a_changed_bit_anywhere) {
         changed[i] = static_cast<char>(changed[i] ^ 1);
         EXPECT_EQ(verifier.verify(changed, signature, alice->key()).fault(), Fault::bad_signature);
     }
-    EXPECT_TRUE(verifier.verify(text, signature, alice->key())) << "refusals do no harm";
+    EXPECT_TRUE(verifier.verify(text, signature, alice->key())) << "after refusals";
 }
 
-TEST(Verifier, refuses_a_signature_of_another_length) {
+TEST(Verifier, refuses_a_signature_of_wrong_length) {
     const auto alice = test_keys::signer("alice");
     const std::string signature = alice->sign("text");
     const std::vector<std::string> others{"",
@@ -88,18 +88,19 @@ TEST(Verifier, refuses_a_signature_of_another_length) {
             << other.size();
 }
 
-TEST(Verifier, refuses_a_number_that_is_not_below_the_modulus) {
+TEST(Verifier, refuses_a_signature_that_is_not_below_the_modulus) {
     const auto alice = test_keys::signer("alice");
     const std::string& modulus = alice->key().modulus();
-    const jose::Freed<BIGNUM, BN_free> n{
+    const jose::OpenSslPtr<BIGNUM, BN_free> n{
         BN_bin2bn(jose::bytes(std::string_view{modulus}), 256, nullptr)};
-    // Some signatures plus n still fit into 256 bytes; the sum has the same e-th power modulo n.
+    // Some signatures are so small that their sum with n still has 256 bytes.  It has the same
+    // power modulo n.
     Verifier verifier;
     std::string signature;
     std::string sum(256, '\0');
     for (int i = 0; i < 100 && sum.front() == '\0'; ++i) {
         signature = alice->sign(std::to_string(i));
-        const jose::Freed<BIGNUM, BN_free> s{
+        const jose::OpenSslPtr<BIGNUM, BN_free> s{
             BN_bin2bn(jose::bytes(std::string_view{signature}), 256, nullptr)};
         ASSERT_TRUE(verifier.verify(std::to_string(i), signature, alice->key()));
         BN_add(s.get(), s.get(), n.get());
@@ -108,7 +109,7 @@ TEST(Verifier, refuses_a_number_that_is_not_below_the_modulus) {
         EXPECT_EQ(verifier.verify(std::to_string(i), sum, alice->key()).fault(),
                   Fault::bad_signature);
     }
-    EXPECT_NE(sum.front(), '\0') << "no signature was small enough to try";
+    EXPECT_NE(sum.front(), '\0') << "no signature was small enough for this test";
     EXPECT_EQ(verifier.verify("x", modulus, alice->key()).fault(), Fault::bad_signature);
     EXPECT_EQ(verifier.verify("x", std::string(256, '\xFF'), alice->key()).fault(),
               Fault::bad_signature);
@@ -116,7 +117,7 @@ TEST(Verifier, refuses_a_number_that_is_not_below_the_modulus) {
               Fault::bad_signature);
 }
 
-TEST(Verifier, refuses_the_right_signature_under_another_key) {
+TEST(Verifier, refuses_a_signature_of_another_key) {
     const auto alice = test_keys::signer("alice");
     const auto bob = test_keys::signer("bob");
     const auto jws = jose::parse_jws(jose::sign_token(*alice, Typ::vote, "{}"));
@@ -126,7 +127,7 @@ TEST(Verifier, refuses_the_right_signature_under_another_key) {
     EXPECT_EQ(verifier.verify(*jws, bob->key()).fault(), Fault::bad_signature);
 }
 
-TEST(Verifier, refuses_a_kid_that_names_another_key_than_the_one_that_signed) {
+TEST(Verifier, refuses_a_token_whose_kid_names_another_key) {
     const auto alice = test_keys::signer("alice");
     const auto bob = test_keys::signer("bob");
     const auto jws = jose::parse_jws(
@@ -136,20 +137,19 @@ TEST(Verifier, refuses_a_kid_that_names_another_key_than_the_one_that_signed) {
     EXPECT_EQ(Verifier{}.verify(*jws, bob->key()).fault(), Fault::bad_signature);
 }
 
-TEST(Verifier, still_knows_a_key_that_it_had_to_forget) {
+TEST(Verifier, verifies_with_a_key_that_was_dropped_from_the_cache) {
     const auto alice = test_keys::signer("alice");
     const std::string signature = alice->sign("text");
     const std::string junk(256, '\x01');
     Verifier verifier;
     ASSERT_TRUE(verifier.verify("text", signature, alice->key()));
-    for (unsigned i = 0; i < 1'100; ++i)
-        ASSERT_FALSE(verifier.verify("text", junk, key_of_nobody(i)));
+    for (unsigned i = 0; i < 1'100; ++i) ASSERT_FALSE(verifier.verify("text", junk, unused_key(i)));
     EXPECT_TRUE(verifier.verify("text", signature, alice->key()));
     Verifier moved = std::move(verifier);
     EXPECT_TRUE(moved.verify("text", signature, alice->key()));
 }
 
-TEST(Verifier, leaves_no_error_behind) {
+TEST(Verifier, leaves_no_error_in_the_queue_of_openssl) {
     const auto alice = test_keys::signer("alice");
     EXPECT_FALSE(Verifier{}.verify("text", std::string(256, '\x01'), alice->key()));
     EXPECT_EQ(ERR_peek_error(), 0U);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Three passes over lines that remember where they stood: macros are expanded, then every cell gets
-// an address and every label its value, then the operands are computed.
+// The assembler expands the macros, then gives each cell and label an address, then computes the
+// operands.  Lines that come from a macro keep the line number of its use, for error messages.
 #include "lang/assembler.hpp"
 
 #include <algorithm>
@@ -17,7 +17,8 @@ namespace {
 constexpr int kExpansionsMax = 10'000;
 constexpr int kMacroDepthMax = 16;
 constexpr std::size_t kCellsMax = 65'536;
-// Of what macros expand to: sixteen that name their parameter twice make 65,536 of it.
+// Limits the text that macros produce.  Sixteen macros that each use their parameter twice would
+// multiply it by 65,536.
 constexpr std::size_t kExpandedBytesMax = 4 * 1024 * 1024;
 
 struct Word {
@@ -38,13 +39,13 @@ struct Macro {
 };
 
 bool is_space(char c) { return c == ' ' || c == '\t' || c == '\r'; }
-bool in_name(char c) {
+bool continues_symbol(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
            c == '@';
 }
-bool begins_name(char c) { return in_name(c) && !(c >= '0' && c <= '9'); }
+bool starts_symbol(char c) { return continues_symbol(c) && !(c >= '0' && c <= '9'); }
 
-/// Up to the comment; a `;` within a string begins none.
+/// Removes a comment.  A `;` in a JSON string does not begin one.
 std::string_view without_comment(std::string_view json) {
     bool quoted = false;
     for (std::size_t at = 0; at < json.size(); ++at) {
@@ -58,7 +59,7 @@ std::string_view without_comment(std::string_view json) {
 struct Cell {
     Word operand;
     int line = 0;
-    std::int64_t next = 0;  // what `?` means here
+    std::int64_t next = 0;  // value of `?`
 };
 
 class Assembler {
@@ -76,7 +77,7 @@ class Assembler {
         return false;
     }
 
-    /// Labels, then words; a comment ends the line unless it stands in the JSON of a .const.
+    /// Splits a line into labels and words, and the JSON text of .const.
     static Line split(std::string_view text, int number) {
         Line line;
         line.number = number;
@@ -108,7 +109,7 @@ class Assembler {
 
     bool read(std::string_view text, std::vector<Line>& lines) {
         Macro* open = nullptr;
-        int opened = 0;
+        int macro_line = 0;
         for (int number = 1; !text.empty(); ++number) {
             const auto end = std::min(text.find('\n'), text.size());
             Line line = split(text.substr(0, end), number);
@@ -117,12 +118,12 @@ class Assembler {
             if (first == ".macro") {
                 if (open != nullptr || line.words.size() < 2)
                     return fail(number, line.words[0].column,
-                                ".macro wants a name, outside another macro");
-                const auto [macro, fresh] = macros_.try_emplace(line.words[1].text);
-                if (!fresh)
+                                ".macro needs a name and cannot be inside a macro");
+                const auto [macro, added] = macros_.try_emplace(line.words[1].text);
+                if (!added)
                     return fail(number, line.words[1].column, macro->first + " is defined twice");
                 open = &macro->second;
-                opened = number;
+                macro_line = number;
                 for (std::size_t i = 2; i < line.words.size(); ++i)
                     open->parameters.push_back(line.words[i].text);
             } else if (first == ".endm") {
@@ -133,20 +134,21 @@ class Assembler {
                 (open != nullptr ? open->body : lines).push_back(std::move(line));
             }
         }
-        return open == nullptr || fail(opened, 1, ".macro without .endm");
+        return open == nullptr || fail(macro_line, 1, ".macro without .endm");
     }
 
-    /// Replaces whole names; all parameters at once, so that an argument is never taken for one.
+    /// Replaces the parameters in a text by the arguments.  Replaces all of them in one pass,
+    /// because an argument can be equal to the name of another parameter.
     static std::string substitute(std::string_view text, const Macro& macro,
                                   const std::vector<Word>& call, const std::string& unique) {
         std::string out;
         for (std::size_t at = 0; at < text.size() && out.size() <= kExpandedBytesMax;) {
-            if (!begins_name(text[at])) {
+            if (!starts_symbol(text[at])) {
                 out += text[at++];
                 continue;
             }
             std::size_t end = at;
-            while (end < text.size() && in_name(text[end])) ++end;
+            while (end < text.size() && continues_symbol(text[end])) ++end;
             std::string name{text.substr(at, end - at)};
             const auto which = std::ranges::find(macro.parameters, name);
             if (which != macro.parameters.end())
@@ -172,7 +174,7 @@ class Assembler {
                             "macro " + macro->first + " takes " +
                                 std::to_string(macro->second.parameters.size()) + " operands");
             if (depth == kMacroDepthMax || ++expansions_ > kExpansionsMax)
-                return fail(line.number, line.words[0].column, "macros nest too deep");
+                return fail(line.number, line.words[0].column, "macros are nested too deeply");
             const std::string unique = "@" + std::to_string(expansions_);
             std::vector<Line> body;
             if (!line.labels.empty()) body.push_back({line.number, line.labels, {}, {}});
@@ -185,7 +187,8 @@ class Assembler {
                                 line.words[0].column};
                         expanded_ += word.text.size() + 1;
                         if (expanded_ > kExpandedBytesMax)
-                            return fail(line.number, word.column, "macros expand to too much");
+                            return fail(line.number, word.column,
+                                        "the macros produce too much text");
                     }
                 body.push_back(std::move(inner));
             }
@@ -196,14 +199,16 @@ class Assembler {
 
     bool define(const Word& word, std::int64_t value, int line) {
         const auto& [name, column] = word;
-        if (name.empty() || !std::ranges::all_of(name, in_name) || !begins_name(name[0]))
-            return fail(line, column, "not a name: " + name);
-        if (contract::find_port(name)) return fail(line, column, name + " is a port");
+        if (name.empty() || !std::ranges::all_of(name, continues_symbol) || !starts_symbol(name[0]))
+            return fail(line, column, "not a valid name: " + name);
+        if (contract::latest_port_list().find(name))
+            return fail(line, column, name + " is the name of a port");
         if (!names_.emplace(name, value).second)
             return fail(line, column, name + " is defined twice");
         return true;
     }
 
+    /// Gives each cell and label an address.
     bool place() {
         std::optional<std::int64_t> data;
         for (const Line& line : lines_) {
@@ -215,14 +220,14 @@ class Assembler {
             if (line.words.empty()) continue;
             const auto& [kind, column] = line.words[0];
             if (kind == ".data") {
-                if (data) return fail(line.number, column, "a second .data");
+                if (data) return fail(line.number, column, ".data is used twice");
                 data = here;
             } else if (kind == ".selfmodifying") {
                 result_.image.self_modifying = true;
             } else if (kind == ".equ") {
                 std::int64_t value = 0;
                 if (line.words.size() != 3)
-                    return fail(line.number, column, ".equ wants a name, a value");
+                    return fail(line.number, column, ".equ needs a name and a value");
                 if (!evaluate({line.words[2], line.number, here}, value) ||
                     !define(line.words[1], value, line.number))
                     return false;
@@ -247,7 +252,7 @@ class Assembler {
         }
         if (kind.starts_with('.')) return fail(line.number, column, "unknown directive " + kind);
         if (line.words.size() < 2 || line.words.size() > 3)
-            return fail(line.number, column, "an instruction has two or three operands");
+            return fail(line.number, column, "an instruction needs two or three operands");
         for (const auto& word : line.words) cells_.push_back({word, line.number, here + 3});
         if (line.words.size() == 2) cells_.push_back({{"?", column}, line.number, here + 3});
         return true;
@@ -256,7 +261,7 @@ class Assembler {
     bool place_constant(const Line& line) {
         auto json = base::parse_json(line.json);
         if (line.words.size() != 2 || !json)
-            return fail(line.number, line.words[0].column, ".const wants a name and strict JSON");
+            return fail(line.number, line.words[0].column, ".const needs a name and a JSON value");
         const auto here = static_cast<std::int64_t>(cells_.size());
         if (!define(line.words[1], here, line.number)) return false;
         result_.image.constants.push_back(std::move(*json));
@@ -280,14 +285,15 @@ class Assembler {
             const bool number = read.ec == std::errc{} && read.ptr == term.data() + term.size();
             if (const auto known = names_.find(std::string{term}); known != names_.end())
                 value = known->second;
-            else if (const auto port = contract::find_port(term))
+            else if (const auto port = contract::latest_port_list().find(term)) {
                 value = static_cast<std::int64_t>(port->port);
-            else if (term == "?")
+                result_.image.ports = std::max(result_.image.ports, port->first_list);
+            } else if (term == "?")
                 value = cell.next;
             else if (!number)
                 return fail(cell.line, cell.operand.column,
-                            "what is " + std::string{term.empty() ? "an empty operand" : term} +
-                                "?");
+                            term.empty() ? "an operand is missing"
+                                         : "unknown name or number: " + std::string{term});
             const auto bits = static_cast<std::uint64_t>(value);
             const auto before = static_cast<std::uint64_t>(sum);
             sum = static_cast<std::int64_t>(minus ? before - bits : before + bits);
@@ -295,6 +301,7 @@ class Assembler {
         return true;
     }
 
+    /// Computes the operands of all cells.
     bool compute() {
         for (const Cell& cell : cells_) {
             std::int64_t value = 0;
@@ -302,12 +309,13 @@ class Assembler {
             result_.image.cells.push_back(value);
         }
         const auto start = names_.find("start");
-        if (start == names_.end()) return fail(1, 1, "no label start");
+        if (start == names_.end()) return fail(1, 1, "the label start is missing");
         result_.image.entry = start->second;
         if (start->second < 0 || start->second >= static_cast<std::int64_t>(cells_.size()))
-            return fail(1, 1, "start is outside the program");
+            return fail(1, 1, "the label start is outside the program");
         if (!oisc::decode(oisc::encode(result_.image)))
-            return fail(1, 1, "the program exceeds what an image may hold");
+            return fail(
+                1, 1, "the program is too large for an image, or a constant is nested too deeply");
         return true;
     }
 

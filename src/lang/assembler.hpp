@@ -20,18 +20,20 @@ struct Assembly {
     std::map<std::string, std::int64_t> labels;  // name -> address
 };
 
-/// Macro assembler for images of port list 1.
+/// Translates the text of a program for the machine (SPEC, section 7).  The image names the oldest
+/// list of ports that contains all ports of the program.
 ///
-///     label: A B [C]      one instruction; C is the next instruction when left out
+///     label: A B [C]      one instruction; without C, it continues with the next one
 ///     .word e …           cells
-///     .const NAME JSON    a cell that holds a constant's handle
-///     .data               what follows is writable; what stands before it is not
-///     .selfmodifying      all of it is writable
-///     .equ NAME e         a name for a number
-///     .macro NAME p… / .endm   parameters are substituted all at once; `@@` makes labels unique
+///     .const NAME JSON    a cell with the handle of a constant
+///     .data               all cells from here on are writable, those before it are not
+///     .selfmodifying      all cells are writable
+///     .equ NAME e         gives a number a name
+///     .macro NAME p… / .endm   defines a macro; `@@` in a label makes it unique in each use
 ///
-/// An operand is a sum of decimal numbers, labels, port names, and `?`, the address behind this
-/// line.  `;` begins a comment, except within JSON strings.  Execution begins at `start`.
+/// An operand is a sum of decimal numbers, labels, names of ports, and `?`, the address behind the
+/// line.  A comment begins with `;`, except within JSON strings.  Execution begins at the label
+/// `start`.
 std::expected<Assembly, AssemblyError> assemble(std::string_view text);
 
 }  // namespace lang

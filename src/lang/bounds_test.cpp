@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Programs that loop and recurse, and the bounds of a call that only they can reach.
+// Hand-written programs that use recursion and pointers, or exceed the limits of a call.
 #include <gtest/gtest.h>
 
 #include "contract/contract.hpp"
@@ -11,13 +11,13 @@ namespace {
 
 using contract::Status;
 
-struct Nothing : contract::RecordView {
+struct NoRecords : contract::RecordView {
     [[nodiscard]] std::optional<std::string_view> get(const contract::RecordKey&) const override {
         return std::nullopt;
     }
 };
 
-contract::Outcome run(std::string_view text) {
+contract::CallResult run(std::string_view text) {
     const auto assembly = assemble(text);
     EXPECT_TRUE(assembly.has_value()) << assembly.error().line << assembly.error().message;
     contract::Function function;
@@ -25,16 +25,16 @@ contract::Outcome run(std::string_view text) {
     function.cells = 200;
     function.collections = {"notes"};
     const auto action = base::Json::object({{"action", "f"}});
-    return contract::call(function, {&action, {}, {}, {1}, {2}, 1'000'000}, Nothing{});
+    return contract::call(function, {&action, {}, {}, {1}, {2}, 1'000'000}, NoRecords{});
 }
 
 }  // namespace
 
-TEST(Programs, recurse_without_rewriting_themselves) {
-    const auto outcome = run(R"(
+TEST(Programs, can_be_recursive_without_modifying_themselves) {
+    const auto result = run(R"(
 start:
  finish STK
-fib:                    ; sum += fib(n); n is lost
+fib:                    ; adds fib(n) to sum and changes n
  t t
  n t
  M2 t more              ; t = 2 - n
@@ -68,12 +68,12 @@ Z: .word 0
 t: .word 0
 n: .word 12
 sum: .word 0)");
-    ASSERT_EQ(outcome.status, Status::applied) << outcome.trap;
-    EXPECT_EQ(outcome.events.at(0).data, base::Json{144});
+    ASSERT_EQ(result.status, Status::applied) << result.trap;
+    EXPECT_EQ(result.events.at(0).data, base::Json{144});
 }
 
-TEST(Programs, follow_pointers) {
-    const auto outcome = run(R"(
+TEST(Programs, can_use_pointers) {
+    const auto result = run(R"(
 start:
  at PTR                 ; fill at…at+4 with 5, 4, 3, 2, 1
  n MEM
@@ -102,11 +102,11 @@ n: .word 5
 left: .word 5
 total: .word 0
 at: .word 150)");
-    ASSERT_EQ(outcome.status, Status::applied) << outcome.trap;
-    EXPECT_EQ(outcome.events.at(0).data, base::Json{15});
+    ASSERT_EQ(result.status, Status::applied) << result.trap;
+    EXPECT_EQ(result.events.at(0).data, base::Json{15});
 }
 
-TEST(Programs, have_bounds_in_all_that_they_pile_up) {
+TEST(Programs, trap_when_they_exceed_a_limit) {
     struct Case {
         const char* trap;
         const char* text;
@@ -125,17 +125,17 @@ TEST(Programs, have_bounds_in_all_that_they_pile_up) {
              Case{"deeper than 24", "start: NEW h\nl: w Y\n NEW X\n h SET\n h h\n R h\n Z Z l\n"
                                     ".const w \"w\"\n.data\nZ: .word 0\nh: .word 0"},
          }) {
-        const auto outcome = run(text);
-        EXPECT_EQ(outcome.status, Status::trapped) << text;
-        EXPECT_TRUE(outcome.trap.contains(trap)) << outcome.trap;
+        const auto result = run(text);
+        EXPECT_EQ(result.status, Status::trapped) << text;
+        EXPECT_TRUE(result.trap.contains(trap)) << result.trap;
     }
 }
 
-TEST(Programs, that_never_end_run_out_of_gas) {
-    const auto outcome = run("start: Z Z start\n.data\nZ: .word 0");
-    EXPECT_EQ(outcome.status, Status::out_of_gas);
-    EXPECT_EQ(outcome.gas, 1'000'000);
-    EXPECT_EQ(outcome.pc, 0);
+TEST(Programs, run_out_of_gas_in_an_endless_loop) {
+    const auto result = run("start: Z Z start\n.data\nZ: .word 0");
+    EXPECT_EQ(result.status, Status::out_of_gas);
+    EXPECT_EQ(result.gas, 1'000'000);
+    EXPECT_EQ(result.pc, 0);
 }
 
 }  // namespace lang

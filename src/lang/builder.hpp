@@ -11,19 +11,27 @@
 
 namespace lang {
 
-/// An operand of an instruction, before its address is known.
+/// An operand of an instruction.  Builder::finish replaces it by an address.
 struct Operand {
-    enum class Kind { port, cell, pool, label, next, done };
+    enum class Kind {
+        port,
+        cell,      // a writable cell
+        constant,  // a read-only cell
+        label,
+        next,  // the next instruction
+        halt   // ends the program, as operand C
+    };
     Kind kind = Kind::next;
-    std::int64_t value = 0;  // a port's number, a cell's, a pool entry's, a label's
+    std::int64_t value = 0;  // the number of the port, cell, constant or label
     bool operator==(const Operand&) const = default;
 };
 
-/// Thrown where a program becomes larger than an image can be.  Does not leave `generate`.
+/// Thrown if a program becomes larger than an image can be.  `generate` catches it.
 struct TooLarge {};
 
-/// Lays out a program: instructions, behind them the constants (both read-only), behind these the
-/// variables, which begin as zeros and are no part of the image.
+/// Builds a program of instructions `A B C` for the machine (SPEC, section 7).  The memory contains
+/// the instructions, then the constants, then the writable cells.  The first two are read-only. The
+/// writable cells start as 0 and are not part of the image.
 class Builder {
   public:
     static Operand port(contract::Port port) {
@@ -31,26 +39,29 @@ class Builder {
     }
     Operand new_cell() { return {Operand::Kind::cell, cells_++}; }
     Operand new_label();
-    /// A read-only cell that holds the number, a JSON value's handle, a label's address.
+    // Read-only cells with a number, the handle of a JSON value, or the address of a label.
     Operand number(std::int64_t number);
     Operand handle(const base::Json& value);
     Operand address(const Operand& label);
 
-    /// Instructions from here on belong to this line of the source.
-    void at(int line) { line_ = line; }
+    /// Sets the source line of the instructions that follow.
+    void set_line(int line) { line_ = line; }
+    /// Sets the address of the label to the next instruction.
     void place(const Operand& label);
-    void op(const Operand& a, const Operand& b, const Operand& c = {});
-    void jump(const Operand& label) { op(zero_, zero_, label); }
-    void done() { op(zero_, zero_, {Operand::Kind::done, 0}); }
-    /// Goes to the label when the cell holds 0 or less, and leaves it as it is.
-    void unless(const Operand& cell, const Operand& label) { op(zero_, cell, label); }
-    /// The cell becomes what the operand holds.
+    void append(const Operand& a, const Operand& b, const Operand& c = {});
+    void jump(const Operand& label) { append(zero_, zero_, label); }
+    void halt() { append(zero_, zero_, {Operand::Kind::halt, 0}); }
+    /// Jumps if the cell is 0 or less.  Does not change the cell.
+    void jump_if_not_positive(const Operand& cell, const Operand& label) {
+        append(zero_, cell, label);
+    }
+    /// Copies a value to a writable cell.
     void store(const Operand& cell, const Operand& value);
 
     struct Program {
         oisc::Image image;
         std::int64_t cells = 0;
-        std::vector<int> lines;  // of the instruction at pc 3 * i
+        std::vector<int> lines;  // lines[i]: source line of the instruction at address 3 * i
     };
     [[nodiscard]] Program finish() const;
 
@@ -65,19 +76,19 @@ class Builder {
         Operand a, b, c;
         int line;
     };
-    Operand pooled(Constant constant);
+    Operand add_constant(Constant constant);
     [[nodiscard]] std::int64_t address_of(const Operand& operand, std::size_t instruction) const;
 
     std::vector<Instruction> code_;
-    std::vector<Constant> pool_;
-    std::map<Constant, std::int64_t> pooled_;
+    std::vector<Constant> constants_;
+    std::map<Constant, std::int64_t> constant_index_;
     std::vector<base::Json> values_;
-    std::map<std::string, std::int64_t> handles_;  // by canonical text
+    std::map<std::string, std::int64_t> handles_;  // of values_, by canonical JSON text
     std::size_t constant_bytes_ = 0;
-    std::vector<std::int64_t> labels_;  // -1: not placed yet
+    std::vector<std::int64_t> labels_;  // address of each label; -1: not placed yet
     std::int64_t cells_ = 0;
     int line_ = 1;
-    Operand zero_ = new_cell();  // holds 0 before and after every instruction
+    Operand zero_ = new_cell();  // always 0
 };
 
 }  // namespace lang

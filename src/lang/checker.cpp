@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
-#include "base/nearest.hpp"
 #include "contract/contract.hpp"
+#include "lang/builtins.hpp"
 #include "lang/expressions.hpp"
 
 namespace lang {
@@ -17,149 +17,194 @@ using enum Type::Kind;
 
 class Checker {
   public:
-    Checker(File& file, Types& types, std::vector<Diagnostic>& faults)
-        : file_{file}, types_{types}, faults_{faults}, scope_{faults} {}
+    Checker(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics)
+        : file_{file}, types_{types}, diagnostics_{diagnostics}, expressions_{diagnostics} {}
 
     void run() {
-        declare();
+        declare_collections();
+        declare_constants();
+        declare_functions();
         for (auto& function : file_.functions) check_function(function);
-        refuse_recursion();
+        check_recursion();
         for (auto& test : file_.tests)
             for (auto& step : test.steps) check_step(step);
     }
 
   private:
-    void fault(Place place, std::string message, std::string hint = {}) {
-        faults_.push_back({place, std::move(message), std::move(hint)});
+    void report(Position position, std::string message, std::string hint = {}) {
+        diagnostics_.push_back({position, std::move(message), std::move(hint)});
     }
 
-    void declare() {
-        std::set<std::string> names;
-        const auto take = [&](const std::string& name, Place place) {
-            if (!names.insert(name).second) fault(place, name + " is declared twice");
-        };
+    /// Reports a name that the file declares twice.
+    void add_name(const std::string& name, Position position) {
+        if (!names_.insert(name).second)
+            report(position, quoted(name) + " is declared twice", "choose another name");
+    }
+    /// Checks a name that becomes part of the ledger.
+    void check_public_name(const std::string& name, Position position, const std::string& what) {
+        if (!contract::is_name(name))
+            report(position, quoted(name) + " is not a valid name for " + what,
+                   "use lower-case letters, digits and `_`, and begin with a letter");
+    }
+
+    void declare_collections() {
         for (const auto& collection : file_.collections) {
-            take(collection.name, collection.place);
-            if (!contract::is_name(collection.name))
-                fault(collection.place, "a collection's name has small letters, digits and `_`");
-            if (contract::is_law_collection(collection.name))
-                fault(collection.place, collection.name + " belongs to the ledger itself");
-            scope_.collections[collection.name] = types_.resolve(collection.shape);
+            add_name(collection.name, collection.position);
+            check_public_name(collection.name, collection.position, "a collection");
+            if (contract::is_protocol_collection(collection.name))
+                report(collection.position,
+                       "the protocol uses the collection " + quoted(collection.name) + " itself",
+                       "choose another name");
+            expressions_.collections[collection.name] = types_.resolve(collection.type_expr);
         }
+    }
+
+    void declare_constants() {
         for (auto& constant : file_.constants) {
-            take(constant.name, constant.place);
-            scope_.check(constant.value);
+            add_name(constant.name, constant.position);
+            if (is_block_value(constant.name))
+                report(constant.position,
+                       "the name " + quoted(constant.name) + " is already in use",
+                       "choose another name");
+            expressions_.check(constant.value);
             const auto kind = constant.value.kind;
             if (kind != Expr::Kind::integer && kind != Expr::Kind::text &&
-                kind != Expr::Kind::boolean)
-                fault(constant.value.place, "a constant is a number, a string, true or false");
-            scope_.constants[constant.name] = &constant.value;
+                kind != Expr::Kind::boolean) {
+                report(constant.value.position,
+                       "a constant must be a number, a string, `true` or `false`");
+                // Each use copies the value.  In `const B = A + A; const C = B + B; …`, each line
+                // would double the memory.
+                constant.value = Expr{};
+                constant.value.type = basic_type(unknown);
+            }
+            expressions_.constants[constant.name] = &constant.value;
         }
+    }
+
+    void declare_functions() {
         for (auto& function : file_.functions) {
-            take(function.name, function.place);
-            if (is_builtin(function.name))
-                fault(function.place, function.name + " is a function of the language");
-            scope_.functions[function.name] = &function;
-            function.type = function.result ? types_.resolve(*function.result) : simple(none);
+            add_name(function.name, function.position);
+            if (find_builtin(function.name) != nullptr)
+                report(function.position, quoted(function.name) + " is a built-in function",
+                       "choose another name");
+            expressions_.functions[function.name] = &function;
+            function.result_type =
+                function.result ? types_.resolve(*function.result) : basic_type(none);
             for (const auto& parameter : function.parameters)
-                function.variables.push_back({parameter.name, types_.resolve(parameter.shape)});
-            if (function.action)
+                function.variables.push_back({parameter.name, types_.resolve(parameter.type_expr)});
+            if (function.is_action)
                 check_action(function);
             else if (!function.roles.empty() || function.gas)
-                fault(function.place, "only an action has roles and gas");
+                report(function.position, "only actions can have roles and a gas limit");
         }
     }
 
     void check_action(const Function& action) {
-        if (!contract::is_name(action.name))
-            fault(action.place, "an action's name has small letters, digits and `_`");
-        if (action.result) fault(action.place, "an action returns nothing", "emit an event");
-        for (const auto& role : action.roles)
-            if (!contract::is_name(role))
-                fault(action.place, "a role's name has small letters, digits and `_`");
-        for (const auto& parameter : action.parameters) refuse_value(parameter.shape);
-    }
-
-    /// What comes from outside is checked before the first instruction, so its type is known.
-    void refuse_value(const Shape& shape) {
-        if (shape.name == "value")
-            fault(shape.place, "an argument's type is not `value`",
-                  "declare a type: peers check arguments by it");
-        for (const auto& item : shape.item) refuse_value(item);
-        for (const auto& member : shape.members) refuse_value(member.shape);
+        check_public_name(action.name, action.position, "an action");
+        if (contract::is_reserved_action(action.name))
+            report(action.position, "the protocol reserves the action name " + quoted(action.name),
+                   "choose another name");
+        if (action.result)
+            report(action.position, "an action cannot return a value",
+                   "report the result with `emit`");
+        std::set<std::string> roles;
+        for (const auto& role : action.roles) {
+            check_public_name(role, action.position, "a role");
+            if (!roles.insert(role).second)
+                report(action.position, "role " + quoted(role) + " is listed twice");
+        }
+        if (action.gas && (*action.gas < 1 || *action.gas > base::kJsonIntegerMax))
+            report(action.position, "the gas limit must be between 1 and 9_007_199_254_740_991");
+        // The schema of the arguments must say what they are.
+        for (std::size_t i = 0; i < action.parameters.size(); ++i)
+            if (contains_value(action.variables[i].type))
+                report(action.parameters[i].type_expr.position,
+                       "a parameter of an action cannot contain a `value`",
+                       "declare a type: nodes check arguments before they run the action");
     }
 
     void check_function(Function& function) {
         function_ = &function;
         loops_ = 0;
-        scope_.open(function);
+        expressions_.begin_function(function);
         for (std::size_t i = 0; i < function.parameters.size(); ++i)
-            scope_.name(function.parameters[i].name, static_cast<int>(i),
-                        function.parameters[i].place);
+            expressions_.declare_variable(function.parameters[i].name, static_cast<int>(i),
+                                          function.parameters[i].position);
         check_body(function.body);
-        if (!function.type.is(none) && !always_leaves(function.body))
-            fault(function.place, function.name + " does not return on every path");
-        scope_.close();
+        if (!function.result_type.is(none) && !always_returns(function.body))
+            report(function.position,
+                   quoted(function.name) + " does not return a value on every path",
+                   "add a `return` or `fail` at the end");
+        expressions_.end_function();
     }
 
     void check_body(std::vector<Statement>& body) {
-        scope_.enter();
-        bool left = false;
+        expressions_.push_scope();
+        bool unreachable = false;
         for (auto& statement : body) {
-            if (left) fault(statement.place, "this is never reached");
+            if (unreachable) report(statement.position, "this statement is never executed");
             check_statement(statement);
             using enum Statement::Kind;
-            left = statement.kind == give || statement.kind == Statement::Kind::fail ||
-                   statement.kind == stop || statement.kind == next;
+            unreachable = statement.kind == return_statement ||
+                          statement.kind == Statement::Kind::fail ||
+                          statement.kind == break_statement || statement.kind == continue_statement;
         }
-        scope_.leave();
+        expressions_.pop_scope();
     }
 
     void check_statement(Statement& statement) {
-        for (auto& part : statement.parts) scope_.check(part);
+        auto& parts = statement.parts;
+        for (auto& part : parts) expressions_.check(part);
         using enum Statement::Kind;
         switch (statement.kind) {
-            case let: return let_variable(statement);
+            case let: return check_let(statement);
             case assign: return check_assign(statement);
-            case erase:
-                if (!statement.parts[0].collection)
-                    fault(statement.place, "only a record of a collection is deleted",
-                          "e.g. delete students[id];");
+            case delete_statement:
+                if (!parts[0].collection)
+                    report(statement.position, "`delete` needs a record of a collection",
+                           "write `delete students[id];`");
                 return;
-            case branch:
-                scope_.need(statement.parts[0], simple(boolean), "a condition");
+            case if_statement:
+                expressions_.expect_type(parts[0], basic_type(boolean), "the condition");
                 check_body(statement.body);
-                return check_body(statement.otherwise);
-            case loop:
-                scope_.need(statement.parts[0], simple(boolean), "a condition");
+                return check_body(statement.else_body);
+            case while_statement:
+                expressions_.expect_type(parts[0], basic_type(boolean), "the condition");
                 return check_loop(statement.body);
-            case each: return check_each(statement);
-            case stop:
-            case next:
-                if (loops_ == 0) fault(statement.place, "this stands in no loop");
+            case for_statement: return check_for(statement);
+            case break_statement:
+                if (loops_ == 0) report(statement.position, "`break` is only allowed in a loop");
                 return;
-            case give: return check_give(statement);
+            case continue_statement:
+                if (loops_ == 0) report(statement.position, "`continue` is only allowed in a loop");
+                return;
+            case return_statement: return check_return(statement);
             case require:
-                scope_.need(statement.parts[0], simple(boolean), "a condition");
-                return scope_.need(statement.parts[1], simple(text), "the words of a refusal");
+                expressions_.expect_type(parts[0], basic_type(boolean), "the condition");
+                return expressions_.expect_type(parts[1], basic_type(text), "the message");
             case Statement::Kind::fail:
-                return scope_.need(statement.parts[0], simple(text), "the words of a refusal");
+                return expressions_.expect_type(parts[0], basic_type(text), "the message");
             case emit:
-                scope_.need(statement.parts[0], simple(text), "the words of an event");
-                return scope_.need(statement.parts[1], simple(value), "the data of an event");
-            case run:
-                if (is_builtin(statement.parts[0].text))
-                    fault(statement.place, "this value is computed and not used");
+                expressions_.expect_type(parts[0], basic_type(text), "the text of an event");
+                return expressions_.expect_type(parts[1], basic_type(value),
+                                                "the data of an event");
+            case call:
+                if (find_builtin(parts[0].text) != nullptr)
+                    report(statement.position, "the result of this call is not used");
                 return;
         }
     }
 
-    void let_variable(Statement& statement) {
+    void check_let(Statement& statement) {
         const Type& type = statement.parts[0].type;
-        if (type.is(none)) fault(statement.parts[0].place, "this function returns nothing");
+        if (type.is(none))
+            report(statement.parts[0].position, "this function does not return a value");
+        add_variable(statement, type);
+    }
+    void add_variable(Statement& statement, const Type& type) {
         statement.variable = static_cast<int>(function_->variables.size());
         function_->variables.push_back({statement.name, type});
-        scope_.name(statement.name, statement.variable, statement.place);
+        expressions_.declare_variable(statement.name, statement.variable, statement.position);
     }
 
     void check_assign(Statement& statement) {
@@ -169,27 +214,26 @@ class Checker {
         const bool variable = root->kind == Expr::Kind::name && root->variable >= 0;
         if (!root->collection && !variable && !root->type.is(unknown)) {
             const bool item = root->kind == Expr::Kind::index;
-            return fault(target.place, "nothing can be assigned to this",
-                         item ? "items of a list do not change: make a new list" : "");
+            return report(target.position,
+                          "only variables, records and their members can be assigned",
+                          item ? "items of a list cannot be changed: make a new list" : "");
         }
-        scope_.need(statement.parts[1], target.type, "what is assigned");
+        expressions_.expect_type(statement.parts[1], target.type, "the assigned value");
     }
 
-    void check_each(Statement& statement) {
-        Type item = simple(unknown);
-        const Type& list_type = statement.parts[0].type;
-        if (list_type.is(list))
-            item = *list_type.item;
-        else if (list_type.is(value))
-            item = simple(value);
-        else if (!list_type.is(unknown))
-            fault(statement.parts[0].place, "a loop goes over a list, this is " + list_type.name);
-        scope_.enter();
-        statement.variable = static_cast<int>(function_->variables.size());
-        function_->variables.push_back({statement.name, item});
-        scope_.name(statement.name, statement.variable, statement.place);
+    void check_for(Statement& statement) {
+        Type item = basic_type(unknown);
+        const Type& type = statement.parts[0].type;
+        if (type.is(list))
+            item = expressions_.item_type(type);
+        else if (type.is(value))
+            item = basic_type(value);
+        else if (!type.is(unknown))
+            report(statement.parts[0].position, "`for` needs a list, not " + type.name);
+        expressions_.push_scope();
+        add_variable(statement, item);
         check_loop(statement.body);
-        scope_.leave();
+        expressions_.pop_scope();
     }
     void check_loop(std::vector<Statement>& body) {
         ++loops_;
@@ -197,73 +241,85 @@ class Checker {
         --loops_;
     }
 
-    void check_give(Statement& statement) {
+    void check_return(Statement& statement) {
+        const Type& type = function_->result_type;
         if (statement.parts.empty()) {
-            if (!function_->type.is(none))
-                fault(statement.place, function_->name + " returns " + function_->type.name);
+            if (!type.is(none))
+                report(statement.position,
+                       quoted(function_->name) + " must return a value of type " + type.name);
             return;
         }
-        if (function_->type.is(none))
-            return fault(statement.place, function_->name + " returns nothing",
-                         function_->action ? "" : "write its type: function f(): int { … }");
-        scope_.need(statement.parts[0], function_->type, "what is returned");
+        if (type.is(none) && function_->is_action)
+            return report(statement.position, "an action cannot return a value",
+                          "report the result with `emit`");
+        if (type.is(none))
+            return report(statement.position,
+                          quoted(function_->name) + " is declared without a result type",
+                          "add the type, as in `function f(): int { … }`");
+        expressions_.expect_type(statement.parts[0], type, "the returned value");
     }
 
-    /// Every function has one frame, at a fixed place.
-    void refuse_recursion() {
-        enum class State { untouched, busy, done };
+    /// Refuses recursion, because the variables of a function have fixed addresses.
+    void check_recursion() {
+        enum class State { unvisited, visiting, visited };
         std::map<std::string, State> states;
         const auto visit = [&](const auto& self, const Function& function) -> void {
             auto& state = states[function.name];
-            if (state == State::busy)
-                return fault(function.place, function.name + " calls itself, perhaps by another",
-                             "write a loop: functions do not recurse");
-            if (state == State::done) return;
-            state = State::busy;
+            if (state == State::visiting)
+                return report(function.position,
+                              quoted(function.name) +
+                                  " calls itself, directly or through another function",
+                              "write a loop: recursion is not supported");
+            if (state == State::visited) return;
+            state = State::visiting;
             for (const auto& callee : callees(function))
-                if (const auto at = scope_.functions.find(callee);
-                    at != scope_.functions.end() && !at->second->action)
+                if (const auto at = expressions_.functions.find(callee);
+                    at != expressions_.functions.end() && !at->second->is_action)
                     self(self, *at->second);
-            states[function.name] = State::done;
+            states[function.name] = State::visited;
         };
         for (const auto& function : file_.functions) visit(visit, function);
     }
 
-    void check_step(Step& step) {
+    void check_step(const Step& step) {
         if (step.kind == Step::Kind::given && step.parts[0].kind != Expr::Kind::index)
-            fault(step.place, "a record is given", "e.g. given students[\"S1\"] = {…};");
+            report(step.position, "`given` needs a record of a collection",
+                   "write `given students[\"S1\"] = { … };`");
         if (step.kind != Step::Kind::call) return;
         const Expr& call = step.parts[0];
-        const auto action = call.kind == Expr::Kind::call ? scope_.functions.find(call.text)
-                                                          : scope_.functions.end();
-        if (action == scope_.functions.end() || !action->second->action)
-            return fault(step.place, "a test calls an action");
-        if (call.parts.size() != action->second->parameters.size())
-            fault(step.place, call.text + " takes " +
-                                  std::to_string(action->second->parameters.size()) + " arguments");
+        if (call.kind != Expr::Kind::call)
+            return report(step.position, "only actions can be called by a wallet",
+                          "write `action(arguments) by \"alice\";`");
+        const auto action = expressions_.functions.find(call.text);
+        if (action == expressions_.functions.end() || !action->second->is_action)
+            return report(step.position, "this file has no action " + quoted(call.text));
+        const auto expected = action->second->parameters.size();
+        if (call.parts.size() != expected)
+            report(step.position, wrong_argument_count(call.text, expected, call.parts.size()));
     }
 
     File& file_;
-    Types& types_;
-    std::vector<Diagnostic>& faults_;
-    Scope scope_;
+    TypeTable& types_;
+    std::vector<Diagnostic>& diagnostics_;
+    ExpressionChecker expressions_;
+    std::set<std::string> names_;  // of collections, constants, functions and actions
     Function* function_ = nullptr;
-    int loops_ = 0;
+    int loops_ = 0;  // number of loops around the current statement
 };
 
 }  // namespace
 
-bool always_leaves(const std::vector<Statement>& body) {
+bool always_returns(const std::vector<Statement>& body) {
+    using enum Statement::Kind;
     return std::ranges::any_of(body, [](const Statement& statement) {
-        if (statement.kind == Statement::Kind::give || statement.kind == Statement::Kind::fail)
-            return true;
-        return statement.kind == Statement::Kind::branch && always_leaves(statement.body) &&
-               always_leaves(statement.otherwise);
+        if (statement.kind == return_statement || statement.kind == fail) return true;
+        return statement.kind == if_statement && always_returns(statement.body) &&
+               always_returns(statement.else_body);
     });
 }
 
-void check(File& file, Types& types, std::vector<Diagnostic>& faults) {
-    Checker{file, types, faults}.run();
+void check(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics) {
+    Checker{file, types, diagnostics}.run();
 }
 
 }  // namespace lang

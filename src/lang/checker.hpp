@@ -6,14 +6,11 @@
 
 namespace lang {
 
-/// The builtin functions by name: what they take stands in docs/CONTRACTS.md.
-bool is_builtin(std::string_view name);
+/// Whether every path through the statements ends with `return` or `fail`.
+bool always_returns(const std::vector<Statement>& body);
 
-/// Whether control never comes behind the statements: they return or fail on every path.
-bool always_leaves(const std::vector<Statement>& body);
-
-/// Gives every expression its type and every name its meaning, or says why not.  Constants are
-/// replaced by their values.  With any fault the tree is not for use.
-void check(File& file, Types& types, std::vector<Diagnostic>& faults);
+/// Checks a file and sets the members of the tree that belong to the checker.  Replaces names of
+/// constants by their values.  If it reports an error, the tree must not be used.
+void check(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics);
 
 }  // namespace lang

@@ -17,140 +17,161 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kActionsMax = 64;  // each with a program of its own
+constexpr std::size_t kActionsMax = 64;  // each becomes a program of its own
 
-std::vector<Diagnostic> in_order(std::vector<Diagnostic> faults) {
-    std::ranges::sort(faults, {}, [](const Diagnostic& d) {
-        return std::tuple{d.place.line, d.place.column, d.message};
+/// Sorts by position and drops what exceeds kDiagnosticsMax.
+std::vector<Diagnostic> sorted(std::vector<Diagnostic> diagnostics) {
+    std::ranges::sort(diagnostics, {}, [](const Diagnostic& d) {
+        return std::tuple{d.position.line, d.position.column, d.message};
     });
-    if (faults.size() > kDiagnosticsMax) faults.resize(kDiagnosticsMax);
-    return faults;
+    if (diagnostics.size() > kDiagnosticsMax) diagnostics.resize(kDiagnosticsMax);
+    return diagnostics;
 }
 
-Shape arguments(const Function& action) {
-    Shape shape;
-    shape.place = action.place;
-    shape.name = "{}";
+/// The parameters of an action as one object type.
+TypeExpr arguments_type(const Function& action) {
+    TypeExpr type;
+    type.position = action.position;
+    type.name = "{}";
     for (const auto& parameter : action.parameters)
-        shape.members.push_back({parameter.place, parameter.name, parameter.shape, false});
-    return shape;
+        type.members.push_back({parameter.position, parameter.name, parameter.type_expr, false});
+    return type;
 }
 
-std::optional<Compiled> compile_action(const File& file, const Function& action,
-                                       const Types& types) {
-    auto made = generate(file, action);
-    if (!made) return std::nullopt;
-    auto& generated = *made;
-    Compiled compiled;
+std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const Function& action,
+                                                         const TypeTable& types) {
+    auto params = types.schema(arguments_type(action));
+    if (!params)
+        return std::unexpected{
+            Diagnostic{action.position,
+                       "the types of the parameters of " + quoted(action.name) + " are too large",
+                       "their JSON Schema has more than 64 KiB"}};
+    auto generated = generate(file, action);
+    if (!generated)
+        return std::unexpected{Diagnostic{action.position,
+                                          "the program of " + quoted(action.name) + " is too large",
+                                          "split it into several actions"}};
+    CompiledAction compiled;
     compiled.name = action.name;
     compiled.version = file.version;
-    compiled.params = types.schema(arguments(action));
-    compiled.collections.assign(generated.collections.begin(), generated.collections.end());
+    compiled.params = std::move(*params);
+    compiled.collections.assign(generated->collections.begin(), generated->collections.end());
     compiled.roles = action.roles;
     std::ranges::sort(compiled.roles);
     compiled.gas_max = action.gas.value_or(kDefaultGas);
-    compiled.cells = generated.program.cells;
-    compiled.image = std::move(generated.program.image);
-    compiled.lines = std::move(generated.program.lines);
-    compiled.variables = std::move(generated.variables);
+    compiled.cells = generated->program.cells;
+    compiled.image = std::move(generated->program.image);
+    compiled.lines = std::move(generated->program.lines);
+    compiled.variables = std::move(generated->variables);
     for (const auto& parameter : action.parameters) compiled.parameters.push_back(parameter.name);
     return compiled;
 }
 
-/// The first line that no JSON string holds; 0: none.
-int foreign_line(std::string_view source) {
-    const auto good = [](std::string_view text) {
+/// Returns the first line that a token could not contain, or 0.  Tokens are JSON, so a source must
+/// be valid UTF-8 without NUL.
+int find_invalid_line(std::string_view source) {
+    const auto is_valid = [](std::string_view text) {
         return base::is_utf8(text) && text.find('\0') == std::string_view::npos;
     };
-    if (good(source)) return 0;
+    if (is_valid(source)) return 0;
     int line = 1;
-    while (good(line_of(source, line))) ++line;
+    while (is_valid(line_of(source, line))) ++line;
     return line;
 }
 
-/// Why no peer would take it, whatever its network allows: what the language can say and a token
-/// cannot (names beyond ASCII, nesting, sizes).
-std::optional<Diagnostic> refusal(const Compiled& action, Place place) {
+/// Returns an error if every network would refuse to register the action.  The language allows some
+/// things that a function token cannot contain, such as very deep nesting.
+std::optional<Diagnostic> check_registration(const CompiledAction& action, Position position) {
     auto token = payload(action, {});
     token.set("iat", 0);
-    const auto read = base::parse_json(base::write_json(token));
-    constexpr contract::Limits limits{.cells_max = 65'536, .gas_per_tx_max = base::kJsonIntegerMax};
-    const auto fault = [&](base::Fault rule, const std::string& detail) {
-        return Diagnostic{place,
-                          "peers would refuse " + action.name + ": " +
-                              std::string{base::rule(rule).says} +
-                              (detail.empty() ? "" : ": " + detail),
-                          ""};
+    const auto explain = [&](const base::Refusal& refusal) {
+        if (refusal.detail == "collections")
+            return Diagnostic{position, quoted(action.name) + " uses too many collections",
+                              "split it into several actions"};
+        if (refusal.detail == "roles")
+            return Diagnostic{position, quoted(action.name) + " has too many roles", ""};
+        return Diagnostic{position, "no network would register " + quoted(action.name),
+                          std::string{base::rule(refusal.fault).text} +
+                              (refusal.detail.empty() ? "" : ": " + refusal.detail)};
     };
-    if (!read) return fault(read.fault(), "");
+    const auto read = base::parse_json(base::write_json(token));
+    if (!read) return explain({read.fault(), ""});
+    constexpr contract::Limits limits{.cells_max = 65'536, .gas_per_tx_max = base::kJsonIntegerMax};
     const auto function = contract::parse_function(*read, limits);
-    if (!function) return fault(function.fault(), function.error().detail);
+    if (!function) return explain(function.error());
     return std::nullopt;
 }
 
-void compile_actions(Contract& contract, const Types& types, std::vector<Diagnostic>& faults) {
+/// `only`: the name of the only action to compile; all if it is empty.
+void compile_actions(Contract& contract, const TypeTable& types, std::string_view only,
+                     std::vector<Diagnostic>& diagnostics) {
     for (const auto& function : contract.file.functions) {
-        if (!function.action) continue;
+        if (!function.is_action || (!only.empty() && function.name != only)) continue;
         if (contract.actions.size() == kActionsMax)
-            return faults.push_back(
-                {function.place, "a file has at most " + std::to_string(kActionsMax) + " actions",
-                 "the others go into another file"});
+            return diagnostics.push_back(
+                {function.position,
+                 "this file has more than " + std::to_string(kActionsMax) + " actions",
+                 "move some of them to another file"});
         auto compiled = compile_action(contract.file, function, types);
-        if (!compiled)
-            return faults.push_back(
-                {function.place, "the program of " + function.name + " is too large", ""});
-        if (auto refused = refusal(*compiled, function.place)) faults.push_back(*refused);
+        if (!compiled) return diagnostics.push_back(std::move(compiled.error()));
+        if (auto error = check_registration(*compiled, function.position))
+            diagnostics.push_back(*error);
         contract.actions.push_back(std::move(*compiled));
     }
 }
 
+std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source,
+                                                         std::string_view only) {
+    std::vector<Diagnostic> diagnostics;
+    if (const int line = find_invalid_line(source))
+        return std::unexpected{std::vector<Diagnostic>(
+            1, {{line, 1}, "this line is not valid UTF-8 text", "save the file as UTF-8"})};
+    Contract contract;
+    contract.file = parse(source, diagnostics);
+    // After a syntax error the tree is incomplete, and the checker would report unknown names.
+    if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
+    TypeTable types{contract.file, diagnostics};
+    check(contract.file, types, diagnostics);
+    if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
+    compile_actions(contract, types, only, diagnostics);
+    if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
+    if (contract.actions.empty())
+        return std::unexpected{std::vector<Diagnostic>(
+            1, {{}, "this file has no action", "add one: `action name(parameter: Type) { … }`"})};
+    contract.tests = contract.file.tests;
+    return contract;
+}
+
 }  // namespace
 
-int Compiled::line_of(std::int64_t pc) const {
+int line_at(const std::vector<int>& lines, std::int64_t pc) {
     const auto at = static_cast<std::size_t>(pc / 3);
     return pc >= 0 && at < lines.size() ? lines[at] : 0;
 }
 
 std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source) {
-    std::vector<Diagnostic> faults;
-    if (const int line = foreign_line(source))
-        return std::unexpected{std::vector<Diagnostic>(
-            1, {{line, 1}, "this line is no UTF-8 text, which a token would carry", ""})};
-    Contract contract;
-    contract.file = parse(source, faults);
-    // What the parser skipped would be missed again by the checker.
-    if (!faults.empty()) return std::unexpected{in_order(std::move(faults))};
-    Types types{contract.file, faults};
-    check(contract.file, types, faults);
-    if (!faults.empty()) return std::unexpected{in_order(std::move(faults))};
-    compile_actions(contract, types, faults);
-    if (!faults.empty()) return std::unexpected{in_order(std::move(faults))};
-    if (contract.actions.empty())
-        return std::unexpected{std::vector<Diagnostic>(
-            1, {{}, "there is no action here", "action NAME(parameter: Type) { … }"})};
-    contract.tests = contract.file.tests;
-    return contract;
+    return compile(source, {});
 }
 
 std::string with_version(std::string_view source, std::int64_t version) {
-    std::vector<Diagnostic> faults;
-    const auto tokens = lex(source, faults);
+    std::vector<Diagnostic> diagnostics;
+    const auto tokens = lex(source, diagnostics);
     const std::string number = std::to_string(version);
-    // As the parser reads it: of several declarations the last one speaks.
+    // If the file declares several versions, the parser uses the last one.
     for (std::size_t i = tokens.size(); i-- > 1;) {
         if (tokens[i].kind != Token::Kind::integer || tokens[i - 1].kind != Token::Kind::name ||
             tokens[i - 1].text != "version")
             continue;
-        const auto line = line_of(source, tokens[i].place.line);
+        const auto line = line_of(source, tokens[i].position.line);
         const auto from = static_cast<std::size_t>(line.data() - source.data()) +
-                          static_cast<std::size_t>(tokens[i].place.column - 1);
-        const auto to = std::min(source.find_first_not_of("0123456789_", from), source.size());
-        return std::string{source.substr(0, from)} + number + std::string{source.substr(to)};
+                          static_cast<std::size_t>(tokens[i].position.column - 1);
+        return std::string{source.substr(0, from)} + number +
+               std::string{source.substr(from + tokens[i].size)};
     }
     return "version " + number + "; " + std::string{source};
 }
 
-Json payload(const Compiled& action, std::string_view source) {
+Json payload(const CompiledAction& action, std::string_view source) {
     auto payload = Json::object(
         {{"cells", action.cells},
          {"collections", Json::Array(action.collections.begin(), action.collections.end())},
@@ -164,18 +185,16 @@ Json payload(const Compiled& action, std::string_view source) {
     return payload;
 }
 
-int source_line(const Json& function_payload, std::int64_t pc) {
+std::vector<int> source_lines(const Json& function_payload) {
     const Json* source = function_payload.find("source");
     const Json* name = function_payload.find("name");
     const Json* image = function_payload.find("image");
-    if (source == nullptr || name == nullptr || image == nullptr) return 0;
-    const auto contract = compile(*source->string());
-    if (!contract) return 0;
-    const auto action = std::ranges::find(contract->actions, *name->string(), &Compiled::name);
-    if (action == contract->actions.end() ||
-        base::base64url(oisc::encode(action->image)) != *image->string())
-        return 0;
-    return action->line_of(pc);
+    if (source == nullptr || name == nullptr || image == nullptr) return {};
+    auto contract = compile(*source->string(), *name->string());
+    if (!contract) return {};
+    auto& action = contract->actions.front();
+    if (base::base64url(oisc::encode(action.image)) != *image->string()) return {};
+    return std::move(action.lines);
 }
 
 }  // namespace lang

@@ -13,43 +13,45 @@
 
 namespace lang {
 
-inline constexpr std::int64_t kDefaultGas = 100'000;  // of an action that says none
+inline constexpr std::int64_t kDefaultGas = 100'000;  // of an action without `gas`
 
-/// An action as it is registered: all that a `function+jwt` says of it.
-struct Compiled {
+/// Returns the source line of the instruction at an address, or 0 if the program has none there.
+/// lines[i] is that of the instruction at address 3 * i.
+int line_at(const std::vector<int>& lines, std::int64_t pc);
+
+/// A compiled action, with everything that its function token (`function+jwt`) contains.
+struct CompiledAction {
     std::string name;
     std::int64_t version = 1;
-    base::Json params;                     // its argument schema
-    std::vector<std::string> collections;  // sorted; those that it can touch
+    base::Json params;                     // JSON Schema of the arguments
+    std::vector<std::string> collections;  // sorted; the action can use no others
     std::vector<std::string> roles;        // sorted
     std::int64_t gas_max = kDefaultGas;
     std::int64_t cells = 0;
     oisc::Image image;
-    std::vector<std::string> parameters;  // in the source's order
-    std::vector<int> lines;               // of the source, for the instruction at pc 3 * i
-    std::vector<Placed> variables;
-    /// The source's line of a pc; 0 when it is none of this program.
-    [[nodiscard]] int line_of(std::int64_t pc) const;
+    std::vector<std::string> parameters;  // in the order of the source
+    std::vector<int> lines;               // see line_at
+    std::vector<VariableAddress> variables;
+    [[nodiscard]] int line_of(std::int64_t pc) const { return line_at(lines, pc); }
 };
 
 struct Contract {
-    std::vector<Compiled> actions;
+    std::vector<CompiledAction> actions;
     std::vector<Test> tests;
     File file;
 };
 
-/// Everything that a source holds (docs/CONTRACTS.md), or all that is wrong with it, in the order
-/// of the source.
+/// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.
 std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source);
 
-/// The same source, but of this version: each line stays where it is.
+/// Returns the source with another version number.  All lines keep their numbers.
 std::string with_version(std::string_view source, std::int64_t version);
 
-/// The payload of a `function+jwt` without `iat`; `source` is left out when it is empty.
-base::Json payload(const Compiled& action, std::string_view source);
+/// Returns the payload of the function token without `iat`, and without `source` if it is empty.
+base::Json payload(const CompiledAction& action, std::string_view source);
 
-/// Where a program stood, in its source: the line, or 0 when the source does not compile to this
-/// image.
-int source_line(const base::Json& function_payload, std::int64_t pc);
+/// Returns the source lines of a registered function, for line_at.  Compiles the source in its
+/// token for this.  The list is empty if there is no source, or if it compiles to another image.
+std::vector<int> source_lines(const base::Json& function_payload);
 
 }  // namespace lang

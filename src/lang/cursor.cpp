@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 
-#include "base/nearest.hpp"
 #include "lang/parser.hpp"
 
 namespace lang {
@@ -19,10 +18,10 @@ constexpr std::array<std::string_view, 28> kKeywords{
 constexpr std::array<std::string_view, 7> kDeclarations{
     "action", "function", "type", "collection", "const", "test", "version"};
 
-std::string shown(const Token& token) {
+std::string describe(const Token& token) {
     if (token.kind == Token::Kind::text) return "a string";
     if (token.kind == Token::Kind::end) return token.text;
-    return '`' + token.text + '`';
+    return quoted(token.text);
 }
 
 }  // namespace
@@ -31,73 +30,81 @@ bool is_keyword(std::string_view name) {
     return std::ranges::find(kKeywords, name) != kKeywords.end();
 }
 
-void Cursor::fail(Place place, std::string message, std::string hint) {
-    faults_.push_back({place, std::move(message), std::move(hint)});
-    throw Mistake{};
+void Cursor::fail(Position position, std::string message, std::string hint) {
+    diagnostics_.push_back({position, std::move(message), std::move(hint)});
+    throw ParseFailure{};
 }
 
-void Cursor::need(std::string_view text, std::string_view hint) {
-    if (take(text)) return;
-    // What is missing is missed behind the token before, where the eye looks for it.
-    Place place = peek().place;
-    if (at_ > 0 && tokens_[at_ - 1].place.line < place.line) {
+void Cursor::fail_missing(std::string_view what, std::string hint) {
+    fail(peek().position, std::string{what} + " is missing before " + describe(peek()),
+         std::move(hint));
+}
+
+void Cursor::expect(std::string_view text, std::string_view hint) {
+    if (accept(text)) return;
+    // If the next token is on another line, the error is shown at the end of the line before it.
+    Position position = peek().position;
+    if (at_ > 0 && tokens_[at_ - 1].position.line < position.line) {
         const Token& before = tokens_[at_ - 1];
-        const int quotes = before.kind == Token::Kind::text ? 2 : 0;
-        place = {before.place.line,
-                 before.place.column + static_cast<int>(before.text.size()) + quotes};
+        position = {before.position.line, before.position.column + static_cast<int>(before.size)};
     }
-    fail(place, '`' + std::string{text} + "` is missing before " + shown(peek()),
+    fail(position, '`' + std::string{text} + "` is missing before " + describe(peek()),
          std::string{hint});
 }
 
-Token Cursor::name(std::string_view what) {
-    if (peek().kind != Token::Kind::name)
-        fail(peek().place,
-             "the name of " + std::string{what} + " is missing before " + shown(peek()));
+Token Cursor::expect_name(std::string_view what) {
+    if (peek().kind != Token::Kind::name) fail_missing("the name of " + std::string{what});
     if (is_keyword(peek().text))
-        fail(peek().place, shown(peek()) + " is a word of the language and names nothing else");
+        fail(peek().position, quoted(peek().text) + " is a keyword and cannot be used as a name",
+             "choose another name for " + std::string{what});
     return next();
 }
 
-std::string Cursor::text(std::string_view what) {
+Token Cursor::expect_member_name() {
+    if (peek().kind != Token::Kind::name) fail_missing("the name of a member");
+    return next();
+}
+
+std::string Cursor::expect_string(std::string_view what) {
     if (peek().kind != Token::Kind::text)
-        fail(peek().place, std::string{what} + " is a string in double quotes");
+        fail(peek().position, std::string{what} + " must be a string in double quotes");
     return next().text;
 }
 
-std::int64_t Cursor::integer(std::string_view what) {
-    const bool negative = take("-");
+std::int64_t Cursor::expect_integer(std::string_view what) {
+    const bool negative = accept("-");
     if (peek().kind != Token::Kind::integer)
-        fail(peek().place, std::string{what} + " is a whole number");
+        fail(peek().position, std::string{what} + " must be a whole number");
     const auto number = next().number;
     return negative ? -number : number;
 }
 
-bool Cursor::begins_declaration() const {
+bool Cursor::at_declaration() const {
     const Token& token = peek();
-    return token.place.column == 1 && token.kind == Token::Kind::name &&
+    return token.position.column == 1 && token.kind == Token::Kind::name &&
            std::ranges::find(kDeclarations, token.text) != kDeclarations.end() &&
+           // `version` is also allowed as the name of a variable.
            (is_keyword(token.text) || peek(1).kind == Token::Kind::integer);
 }
 
 void Cursor::recover() {
-    int open = 0;
+    int open_braces = 0;
     while (!at_end()) {
-        if (open == 0 && sees("}")) return;
-        if (open == 0 && begins_declaration()) return;
-        if (sees("{")) ++open;
-        const bool closes = sees("}");
-        if (closes) --open;
-        const bool done = open == 0 && (sees(";") || closes);
+        if (open_braces == 0 && (peek_is("}") || at_declaration())) return;
+        if (peek_is("{")) ++open_braces;
+        const bool closes = peek_is("}");
+        if (closes) --open_braces;
+        const bool done = open_braces == 0 && (peek_is(";") || closes);
         next();
         if (done) return;
     }
 }
 
-Cursor::Level::Level(Cursor& cursor) : cursor_{cursor} {
+Cursor::NestingLevel::NestingLevel(Cursor& cursor) : cursor_{cursor} {
     if (++cursor_.depth_ <= kNestingMax) return;
     --cursor_.depth_;
-    cursor_.fail(cursor_.peek().place, "nested deeper than " + std::to_string(kNestingMax));
+    cursor_.fail(cursor_.peek().position, "this is nested too deeply",
+                 "the limit is " + std::to_string(kNestingMax) + " levels");
 }
 
 }  // namespace lang

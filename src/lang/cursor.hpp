@@ -10,55 +10,69 @@
 
 namespace lang {
 
-/// Thrown where a mistake was noted; caught where parsing can go on.  Does not leave the parser.
-struct Mistake {};
+/// Thrown after a syntax error was reported.  The parser catches it and continues with the next
+/// statement or declaration.
+struct ParseFailure {};
 
-/// A walk over the tokens.
+/// Reads the tokens of a source one after another.  The methods `expect…` report an error and throw
+/// ParseFailure if the next token is another one.
 class Cursor {
   public:
-    Cursor(std::vector<Token> tokens, std::vector<Diagnostic>& faults)
-        : tokens_{std::move(tokens)}, faults_{faults} {}
+    Cursor(std::vector<Token> tokens, std::vector<Diagnostic>& diagnostics)
+        : tokens_{std::move(tokens)}, diagnostics_{diagnostics} {}
 
+    /// Returns the next token, or one behind it, without consuming it.
     [[nodiscard]] const Token& peek(std::size_t ahead = 0) const {
         return tokens_.at(std::min(at_ + ahead, tokens_.size() - 1));
     }
+    /// Whether that token is this symbol or word.
+    [[nodiscard]] bool peek_is(std::string_view text, std::size_t ahead = 0) const {
+        const auto kind = peek(ahead).kind;
+        return (kind == Token::Kind::symbol || kind == Token::Kind::name) &&
+               peek(ahead).text == text;
+    }
+    [[nodiscard]] bool at_end() const { return peek().kind == Token::Kind::end; }
     Token next() {
         const Token token = peek();
         if (at_ + 1 < tokens_.size()) ++at_;
         return token;
     }
-    [[nodiscard]] bool at_end() const { return peek().kind == Token::Kind::end; }
-    [[nodiscard]] bool sees(std::string_view text, std::size_t ahead = 0) const {
-        const auto kind = peek(ahead).kind;
-        return (kind == Token::Kind::symbol || kind == Token::Kind::name) &&
-               peek(ahead).text == text;
-    }
-    bool take(std::string_view text) {
-        if (!sees(text)) return false;
+    /// Consumes the next token if it is this symbol or word.  Returns whether it did.
+    bool accept(std::string_view text) {
+        if (!peek_is(text)) return false;
         next();
         return true;
     }
-    /// Takes it, or notes that it is missing.
-    void need(std::string_view text, std::string_view hint = {});
-    /// A name that is no keyword.
-    Token name(std::string_view what);
-    std::string text(std::string_view what);
-    std::int64_t integer(std::string_view what);
 
-    [[noreturn]] void fail(Place place, std::string message, std::string hint = {});
-    /// A declaration where the author begins them, in the first column: a `}` is missing before it.
-    [[nodiscard]] bool begins_declaration() const;
-    /// Skips to behind the next `;`, or before a `}` or what begins a declaration: where one of
-    /// these stands already, nowhere.
+    void expect(std::string_view text, std::string_view hint = {});
+    /// A name that is not a keyword.  `what` says what it names, such as "a variable".
+    Token expect_name(std::string_view what);
+    /// The name of a member, which may be a keyword.
+    Token expect_member_name();
+    /// `what` is the subject of the message, such as "a role".
+    std::string expect_string(std::string_view what);
+    std::int64_t expect_integer(std::string_view what);
+
+    /// Reports an error and throws ParseFailure.
+    [[noreturn]] void fail(Position position, std::string message, std::string hint = {});
+    /// Reports that something is missing before the next token.
+    [[noreturn]] void fail_missing(std::string_view what, std::string hint = {});
+
+    /// Whether a declaration starts here.  Its keyword must be in the first column.  Within a block
+    /// this means that a `}` is missing.
+    [[nodiscard]] bool at_declaration() const;
+    /// Skips the rest of a statement after an error: to behind the next `;` or block, or to a `}`
+    /// or declaration, whichever comes first.
     void recover();
 
-    /// One level deeper while it lives.
-    class Level {
+    /// Counts the nesting of expressions, statements and types, so that no source can overflow the
+    /// stack.  Reports an error above kNestingMax.
+    class NestingLevel {
       public:
-        explicit Level(Cursor& cursor);
-        ~Level() { --cursor_.depth_; }
-        Level(const Level&) = delete;
-        Level& operator=(const Level&) = delete;
+        explicit NestingLevel(Cursor& cursor);
+        ~NestingLevel() { --cursor_.depth_; }
+        NestingLevel(const NestingLevel&) = delete;
+        NestingLevel& operator=(const NestingLevel&) = delete;
 
       private:
         Cursor& cursor_;
@@ -66,16 +80,16 @@ class Cursor {
 
   private:
     std::vector<Token> tokens_;
-    std::vector<Diagnostic>& faults_;
+    std::vector<Diagnostic>& diagnostics_;
     std::size_t at_ = 0;
     int depth_ = 0;
 };
 
 bool is_keyword(std::string_view name);
 
-/// Expressions, in parse_expression.cpp.
+// In parse_expression.cpp:
 Expr parse_expression(Cursor& cursor);
-/// `{ name: e, … }` behind its base, which is empty for a new object.
+/// Parses `{ name: value, … }`.  `base` is the expression before `with`, or empty for a new object.
 Expr parse_object(Cursor& cursor, std::vector<Expr> base);
 
 }  // namespace lang

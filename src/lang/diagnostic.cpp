@@ -5,6 +5,15 @@
 
 namespace lang {
 
+namespace {
+
+constexpr std::size_t kQuotedBytesMax = 64;
+
+/// Whether the byte is in the middle of a UTF-8 character.
+bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; }
+
+}  // namespace
+
 std::string_view line_of(std::string_view source, int line) {
     for (; line > 1; --line) {
         const auto end = source.find('\n');
@@ -14,15 +23,29 @@ std::string_view line_of(std::string_view source, int line) {
     return source.substr(0, source.find('\n'));
 }
 
-std::string show(const Diagnostic& diagnostic, std::string_view source, std::string_view file) {
-    const auto& [place, message, hint] = diagnostic;
-    const std::string_view line = line_of(source, place.line);
-    // Tabs stay, and the bytes of one character count once, so that the caret stands right.
+std::string quoted(std::string_view name) {
+    if (name.size() <= kQuotedBytesMax) return '`' + std::string{name} + '`';
+    std::size_t end = kQuotedBytesMax;
+    while (end > 0 && is_continuation(name[end])) --end;
+    return '`' + std::string{name.substr(0, end)} + "…`";
+}
+
+std::string wrong_argument_count(std::string_view name, std::size_t expected, std::size_t given) {
+    return quoted(name) + " takes " + std::to_string(expected) +
+           (expected == 1 ? " argument, not " : " arguments, not ") + std::to_string(given);
+}
+
+std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view source,
+                              std::string_view file) {
+    const auto& [position, message, hint] = diagnostic;
+    const std::string_view line = line_of(source, position.line);
+    // Tabs stay tabs, and a character of several bytes becomes one space.  So the caret is below
+    // the right character.
     std::string caret;
-    for (const char c : line.substr(0, static_cast<std::size_t>(std::max(place.column - 1, 0))))
-        if ((static_cast<unsigned char>(c) & 0xC0U) != 0x80U) caret += c == '\t' ? '\t' : ' ';
+    for (const char c : line.substr(0, static_cast<std::size_t>(std::max(position.column - 1, 0))))
+        if (!is_continuation(c)) caret += c == '\t' ? '\t' : ' ';
     std::string text{file};
-    text += ':' + std::to_string(place.line) + ':' + std::to_string(place.column) +
+    text += ':' + std::to_string(position.line) + ':' + std::to_string(position.column) +
             ": error: " + message + "\n  " + std::string{line} + "\n  " + caret + "^\n";
     if (!hint.empty()) text += "  hint: " + hint + '\n';
     return text;

@@ -1,31 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <string>
 #include <string_view>
 
 namespace lang {
 
-/// Where something stands in a source: both from 1; columns count bytes.
-struct Place {
+/// A position in a source.  Lines and columns count from 1.  Columns count bytes.
+struct Position {
     int line = 1;
     int column = 1;
-    bool operator==(const Place&) const = default;
+    bool operator==(const Position&) const = default;
 };
 
-/// What is wrong, and what to do about it when that is known.
+/// An error in a source: what is wrong, and what the author can do.
 struct Diagnostic {
-    Place place;
+    Position position;
     std::string message;
     std::string hint;  // may be empty
 };
 
-/// Shown at once; what is found behind as many gets no hint that takes long to find.
+/// The compiler reports at most this many errors.  It searches for similar names only while there
+/// are fewer, because the search is slow.
 inline constexpr std::size_t kDiagnosticsMax = 20;
 
-/// `FILE:LINE:COLUMN: error: message`, the source's line, a caret under the place, the hint.
-std::string show(const Diagnostic& diagnostic, std::string_view source, std::string_view file);
+/// Returns `FILE:LINE:COLUMN: error: MESSAGE`, the line of the source with a caret below the
+/// column, and the hint.
+std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view source,
+                              std::string_view file);
 
-/// The text of a line, without its newline; empty when there is none.
+/// A name or string of the source in backquotes, for messages.  Long ones are shortened.
+std::string quoted(std::string_view name);
+
+/// For a call with a wrong number of arguments: "`f` takes 2 arguments, not 1".
+std::string wrong_argument_count(std::string_view name, std::size_t expected, std::size_t given);
+
+/// Returns a line without its newline, or an empty string if the source has no such line.
 std::string_view line_of(std::string_view source, int line);
 
 }  // namespace lang

@@ -12,7 +12,7 @@ namespace lang {
 namespace {
 
 std::string operand(std::int64_t value) {
-    const auto* row = value < 0 ? contract::find_port(value) : nullptr;
+    const auto* row = value < 0 ? contract::latest_port_list().find(value) : nullptr;
     return row != nullptr ? std::string{row->name} : std::to_string(value);
 }
 
@@ -35,7 +35,7 @@ std::string disassemble(const oisc::Image& image, const std::vector<int>& lines)
         text += fmt::format(" {:<8} {:<8} {:<8} ; {}, line {}\n", operand(cell(pc)),
                             operand(cell(pc + 1)), c, pc, lines[static_cast<std::size_t>(pc / 3)]);
     }
-    // Each constant has a cell, in the order of the constants.
+    // The compiler gives each constant a cell, in the order of the constants.
     std::size_t handle = 1;
     for (auto at = code; at < static_cast<std::int64_t>(image.cells.size()); ++at) {
         if (at == image.code) text += ".data\n";

@@ -7,8 +7,8 @@
 
 namespace lang {
 
-/// An image as text that assembles to it again; behind each instruction stands the source's line,
-/// where it is known (`lines`: of the instruction at pc 3 * i, may be empty).
+/// Translates a compiled program to text that `assemble` translates back to the same image.
+/// Comments name the source line of each instruction.  `lines` is CompiledAction::lines.
 std::string disassemble(const oisc::Image& image, const std::vector<int>& lines);
 
 }  // namespace lang

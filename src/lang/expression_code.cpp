@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
+// Generates the instructions of expressions.  Most of them write operands to ports, X and Y first.
+// A port leaves its result in port R, where the next port overwrites it.  A result that is needed
+// later is therefore copied to a temporary cell, but only if another port is used in between.
 #include "lang/expression_code.hpp"
 
 #include <algorithm>
+#include <utility>
 
-#include "lang/checker.hpp"
-#include "lang/expressions.hpp"
+#include "base/assert.hpp"
+#include "lang/builtins.hpp"
 
 namespace lang {
 
@@ -15,19 +19,19 @@ namespace {
 
 const Operand kResult = Builder::port(Port::R);
 
-/// The value of what is written out in full.
-std::optional<Json> literal(const Expr& expr) {
+/// Returns the value of an expression that consists of literals only.
+std::optional<Json> constant_value(const Expr& expr) {
     switch (expr.kind) {
         case Expr::Kind::integer:
             if (expr.number > base::kJsonIntegerMax || expr.number < -base::kJsonIntegerMax)
-                return std::nullopt;  // traps where it is computed
+                return std::nullopt;  // no JSON value: the call traps when it computes it
             return Json{expr.number};
         case Expr::Kind::text: return Json{expr.text};
         case Expr::Kind::boolean: return Json{expr.number != 0};
         case Expr::Kind::list: {
             Json::Array items;
             for (const Expr& part : expr.parts) {
-                auto item = literal(part);
+                auto item = constant_value(part);
                 if (!item) return std::nullopt;
                 items.push_back(std::move(*item));
             }
@@ -36,28 +40,28 @@ std::optional<Json> literal(const Expr& expr) {
         case Expr::Kind::object: {
             Json::Object members;
             for (std::size_t i = 0; i < expr.names.size(); ++i) {
-                auto member = literal(expr.parts[i]);
+                auto member = constant_value(expr.parts[i]);
                 if (!member) return std::nullopt;
                 members.push_back({expr.names[i], std::move(*member)});
             }
-            return *Json::object_of(std::move(members));  // the parser refused twins
+            return *Json::object_of(std::move(members));  // the parser refuses duplicates
         }
         default: return std::nullopt;
     }
 }
 
-/// No port works while it is computed.
-bool is_quiet(const Expr& expr, bool boxed) {
-    if (literal(expr)) return true;
-    return (expr.kind == Expr::Kind::name || expr.kind == Expr::Kind::integer) &&
-           !(boxed && expr.type.is_word());
+/// Whether computing the expression uses a port and so overwrites R.  `boxed`: as a JSON value.
+bool overwrites_result(const Expr& expr, bool boxed) {
+    if (constant_value(expr)) return false;
+    return (expr.kind != Expr::Kind::name && expr.kind != Expr::Kind::integer) ||
+           (boxed && expr.type.is_word());
 }
 
 }  // namespace
 
-void ExpressionCode::enter(const Function& function) {
+void ExpressionCode::begin_function(const Function& function) {
     entry(function);
-    variables_ = frames_.at(function.name);
+    variables_ = parameters_.at(function.name);
     while (variables_.size() < function.variables.size()) variables_.push_back(builder_.new_cell());
     temporaries_.clear();
     begin_statement();
@@ -66,10 +70,10 @@ void ExpressionCode::enter(const Function& function) {
 Operand ExpressionCode::entry(const Function& function) {
     const auto known = entries_.find(function.name);
     if (known != entries_.end()) return known->second;
-    auto& frame = frames_[function.name];
+    auto& cells = parameters_[function.name];
     for (std::size_t i = 0; i < function.parameters.size(); ++i)
-        frame.push_back(builder_.new_cell());
-    if (!function.action) wanted.push_back(&function);
+        cells.push_back(builder_.new_cell());
+    if (!function.is_action) called_functions.push_back(&function);
     return entries_.emplace(function.name, builder_.new_label()).first->second;
 }
 
@@ -78,47 +82,49 @@ Operand ExpressionCode::temporary() {
     return temporaries_[used_++];
 }
 
-Operand ExpressionCode::keep(const Operand& operand) {
+Operand ExpressionCode::save(const Operand& operand) {
     if (operand != kResult) return operand;
-    const auto kept = temporary();
-    builder_.store(kept, operand);
-    return kept;
+    const auto cell = temporary();
+    builder_.store(cell, operand);
+    return cell;
 }
 
-Operand ExpressionCode::fire(Port port, const Operand& last) {
-    send(last, port);
+Operand ExpressionCode::call_port(Port port, const Operand& last) {
+    write_port(last, port);
     return kResult;
 }
-Operand ExpressionCode::fire(Port port, const Operand& x, const Operand& last) {
-    send(x, Port::X);
-    return fire(port, last);
+Operand ExpressionCode::call_port(Port port, const Operand& x, const Operand& last) {
+    write_port(x, Port::X);
+    return call_port(port, last);
 }
-Operand ExpressionCode::fire(Port port, const Operand& x, const Operand& y, const Operand& last) {
-    send(y, Port::Y);
-    return fire(port, x, last);
+Operand ExpressionCode::call_port(Port port, const Operand& x, const Operand& y,
+                                  const Operand& last) {
+    write_port(y, Port::Y);
+    return call_port(port, x, last);
 }
 
-Operand ExpressionCode::unboxed(const Type& type) {
-    if (type.is(Type::Kind::integer)) return fire(Port::INT, kResult);
-    if (type.is(Type::Kind::boolean)) return fire(Port::BOOL, kResult);
+Operand ExpressionCode::unboxed_result(const Type& type) {
+    if (type.is(Type::Kind::integer)) return call_port(Port::INT, kResult);
+    if (type.is(Type::Kind::boolean)) return call_port(Port::BOOL, kResult);
     return kResult;
 }
 
-Operand ExpressionCode::boxed(const Expr& expr) {
-    if (const auto json = literal(expr)) return builder_.handle(*json);
+Operand ExpressionCode::boxed_value(const Expr& expr) {
+    if (const auto json = constant_value(expr)) return builder_.handle(*json);
     const auto word = value(expr);
-    if (expr.type.is(Type::Kind::integer)) return fire(Port::MKINT, word);
-    if (expr.type.is(Type::Kind::boolean)) return fire(Port::MKBOOL, word);
+    if (expr.type.is(Type::Kind::integer)) return call_port(Port::MKINT, word);
+    if (expr.type.is(Type::Kind::boolean)) return call_port(Port::MKBOOL, word);
     return word;
 }
 
-std::vector<Operand> ExpressionCode::all(const std::vector<Part>& parts) {
+std::vector<Operand> ExpressionCode::operands_of(const std::vector<Part>& parts) {
     std::vector<Operand> operands;
-    auto quiet = parts.size();  // from here on
-    while (quiet > 0 && is_quiet(*parts[quiet - 1].expr, parts[quiet - 1].boxed)) --quiet;
+    // The last operand that uses a port can stay in R.
+    auto end = parts.size();
+    while (end > 0 && !overwrites_result(*parts[end - 1].expr, parts[end - 1].boxed)) --end;
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        auto operand = parts[i].boxed ? boxed(*parts[i].expr) : value(*parts[i].expr);
-        operands.push_back(i + 1 >= quiet ? operand : keep(operand));
+        auto operand = parts[i].boxed ? boxed_value(*parts[i].expr) : value(*parts[i].expr);
+        operands.push_back(i + 1 >= end ? operand : save(operand));
     }
     return operands;
 }
@@ -130,16 +136,17 @@ Operand ExpressionCode::value(const Expr& expr) {
         case Expr::Kind::text: return builder_.handle(Json{expr.text});
         case Expr::Kind::name: return name(expr);
         case Expr::Kind::member:
-            fire(Port::FIELD, value(expr.parts[0]), builder_.handle(Json{expr.text}));
-            return unboxed(expr.type);
+            call_port(Port::FIELD, value(expr.parts[0]), builder_.handle(Json{expr.text}));
+            return unboxed_result(expr.type);
         case Expr::Kind::index: return index(expr);
-        case Expr::Kind::call: return is_builtin(expr.text) ? builtin(expr) : call(expr);
+        case Expr::Kind::call:
+            return find_builtin(expr.text) != nullptr ? builtin(expr) : call(expr);
         case Expr::Kind::object:
         case Expr::Kind::with: return object(expr);
         case Expr::Kind::list: return list(expr);
         case Expr::Kind::unary:
-            return fire(Port::SUB, builder_.number(expr.text == "-" ? 0 : 1),
-                        keep(value(expr.parts[0])));
+            return call_port(Port::SUB, builder_.number(expr.text == "-" ? 0 : 1),
+                             save(value(expr.parts[0])));
         case Expr::Kind::binary: break;
     }
     return binary(expr);
@@ -164,41 +171,50 @@ Operand ExpressionCode::record_key(const Expr& record) {
 Operand ExpressionCode::index(const Expr& expr) {
     if (expr.collection) {
         const auto key = record_key(expr);
-        fire(Port::GET, collection(expr), key);
+        call_port(Port::GET, collection(expr), key);
     } else {
-        const auto operands = all({{&expr.parts[0], false}, {&expr.parts[1], false}});
-        fire(Port::ITEM, operands[0], operands[1]);
+        const auto operands = operands_of({{&expr.parts[0], false}, {&expr.parts[1], false}});
+        call_port(Port::ITEM, operands[0], operands[1]);
     }
-    return unboxed(expr.type);
+    return unboxed_result(expr.type);
 }
 
 Operand ExpressionCode::exists(const Expr& what) {
     if (what.collection) {
         const auto key = record_key(what);
-        return fire(Port::HAS, collection(what), key);
+        return call_port(Port::HAS, collection(what), key);
     }
-    fire(Port::FIELD, value(what.parts[0]), builder_.handle(Json{what.text}));
-    return fire(Port::LT, builder_.number(0), kResult);
+    call_port(Port::FIELD, value(what.parts[0]), builder_.handle(Json{what.text}));
+    return call_port(Port::LT, builder_.number(0), kResult);
 }
 
 Operand ExpressionCode::builtin(const Expr& expr) {
     const auto& parts = expr.parts;
-    if (expr.text == "exists") return exists(parts[0]);
-    if (expr.text == "len") return fire(Port::LEN, value(parts[0]));
-    if (expr.text == "sha256") return fire(Port::SHA256, value(parts[0]));
-    if (expr.text == "has_role") return fire(Port::ROLE, value(parts[0]));
-    if (expr.text == "text") return fire(Port::TEXT, boxed(parts[0]));
-    if (expr.text == "json") return fire(Port::TEXT, boxed(parts[0]));
-    if (expr.text == "int") return fire(Port::INT, boxed(parts[0]));
-    if (expr.text == "bool") return fire(Port::BOOL, boxed(parts[0]));
-    // Whatever follows nothing is a string, or CAT traps.
-    if (expr.text == "string") return fire(Port::CAT, builder_.handle(Json{""}), boxed(parts[0]));
-    if (expr.text == "push") {
-        const auto operands = all({{&parts[0], false}, {&parts[1], true}});
-        return fire(Port::PUSH, operands[0], operands[1]);
+    const Builtin* const found = find_builtin(expr.text);
+    JOT_ASSERT(found != nullptr && parts.size() == found->parameter_count());
+    switch (found->id) {
+        case BuiltinId::exists: return exists(parts[0]);
+        case BuiltinId::len: return call_port(Port::LEN, value(parts[0]));
+        case BuiltinId::sha256: return call_port(Port::SHA256, value(parts[0]));
+        case BuiltinId::has_role: return call_port(Port::ROLE, value(parts[0]));
+        case BuiltinId::is_wallet: return call_port(Port::WALLET, value(parts[0]));
+        case BuiltinId::text:
+        case BuiltinId::json: return call_port(Port::TEXT, boxed_value(parts[0]));
+        case BuiltinId::to_int: return call_port(Port::INT, boxed_value(parts[0]));
+        case BuiltinId::to_bool: return call_port(Port::BOOL, boxed_value(parts[0]));
+        case BuiltinId::to_string:  // CAT traps if the value is not a string
+            return call_port(Port::CAT, builder_.handle(Json{""}), boxed_value(parts[0]));
+        case BuiltinId::push: {
+            const auto operands = operands_of({{&parts[0], false}, {&parts[1], true}});
+            return call_port(Port::PUSH, operands[0], operands[1]);
+        }
+        case BuiltinId::slice: {
+            const auto operands =
+                operands_of({{&parts[0], false}, {&parts[1], false}, {&parts[2], false}});
+            return call_port(Port::SLICE, operands[0], operands[1], operands[2]);
+        }
     }
-    const auto operands = all({{&parts[0], false}, {&parts[1], false}, {&parts[2], false}});
-    return fire(Port::SLICE, operands[0], operands[1], operands[2]);
+    std::unreachable();
 }
 
 Operand ExpressionCode::call(const Expr& expr) {
@@ -206,15 +222,16 @@ Operand ExpressionCode::call(const Expr& expr) {
     const auto label = entry(function);
     std::vector<Part> parts;
     parts.reserve(expr.parts.size());
-    for (const Expr& part : expr.parts) parts.push_back({&part, false});
-    const auto operands = all(parts);
-    const auto& frame = frames_.at(function.name);
-    for (std::size_t i = 0; i < operands.size(); ++i) builder_.store(frame[i], operands[i]);
+    for (std::size_t i = 0; i < expr.parts.size(); ++i)
+        parts.push_back({&expr.parts[i], !function.variables.at(i).type.is_word()});
+    const auto operands = operands_of(parts);
+    const auto& cells = parameters_.at(function.name);
+    for (std::size_t i = 0; i < operands.size(); ++i) builder_.store(cells[i], operands[i]);
     const auto back = builder_.new_label();
-    send(builder_.address(back), Port::STK);
+    write_port(builder_.address(back), Port::STK);
     builder_.jump(label);
     builder_.place(back);
-    if (function.type.is(Type::Kind::none)) return kResult;
+    if (function.result_type.is(Type::Kind::none)) return kResult;
     const auto result = temporary();
     builder_.store(result, Builder::port(Port::X));
     return result;
@@ -225,49 +242,51 @@ Operand ExpressionCode::object(const Expr& expr) {
     auto constant = Json::object();
     std::vector<std::size_t> computed;
     for (std::size_t i = 0; i < expr.names.size(); ++i) {
-        auto member = first == 0 ? literal(expr.parts[i]) : std::nullopt;
+        auto member = first == 0 ? constant_value(expr.parts[i]) : std::nullopt;
         if (member)
             constant.set(expr.names[i], std::move(*member));
         else
             computed.push_back(i);
     }
-    auto made = first == 1 ? value(expr.parts[0]) : builder_.handle(constant);
+    auto result = first == 1 ? value(expr.parts[0]) : builder_.handle(constant);
     for (const auto i : computed) {
         const Expr& part = expr.parts[i + first];
-        if (!is_quiet(part, true)) made = keep(made);
-        const auto member = boxed(part);
-        made = fire(Port::SET, made, builder_.handle(Json{expr.names[i]}), member);
+        if (overwrites_result(part, true)) result = save(result);
+        const auto member = boxed_value(part);
+        result = call_port(Port::SET, result, builder_.handle(Json{expr.names[i]}), member);
     }
-    return made;
+    return result;
 }
 
 Operand ExpressionCode::list(const Expr& expr) {
     Json::Array constant;
     std::size_t from = 0;
     for (; from < expr.parts.size(); ++from) {
-        auto item = literal(expr.parts[from]);
+        auto item = constant_value(expr.parts[from]);
         if (!item) break;
         constant.push_back(std::move(*item));
     }
-    auto made = builder_.handle(Json{std::move(constant)});
+    auto result = builder_.handle(Json{std::move(constant)});
     for (; from < expr.parts.size(); ++from) {
-        if (!is_quiet(expr.parts[from], true)) made = keep(made);
-        const auto item = boxed(expr.parts[from]);
-        made = fire(Port::PUSH, made, item);
+        if (overwrites_result(expr.parts[from], true)) result = save(result);
+        const auto item = boxed_value(expr.parts[from]);
+        result = call_port(Port::PUSH, result, item);
     }
-    return made;
+    return result;
 }
 
-/// R = 1 or 0; `turned` when it is the other way round.
-Operand ExpressionCode::compare(const Expr& expr, bool& turned) {
-    const auto operands = all({{&expr.parts[0], false}, {&expr.parts[1], false}});
+/// Generates a comparison whose result is 1 or 0.  The machine can only test for "equal" and
+/// "less". For the other operators, `inverted` becomes true and the result is the opposite.
+Operand ExpressionCode::compare(const Expr& expr, bool& inverted) {
+    const auto operands = operands_of({{&expr.parts[0], false}, {&expr.parts[1], false}});
     const std::string& symbol = expr.text;
-    turned = symbol == "!=" || symbol == "<=" || symbol == ">=";
+    inverted = symbol == "!=" || symbol == "<=" || symbol == ">=";
     if (symbol == "==" || symbol == "!=")
-        return fire(expr.parts[0].type.is_word() ? Port::EQ : Port::SAME, operands[0], operands[1]);
+        return call_port(expr.parts[0].type.is_word() ? Port::EQ : Port::SAME, operands[0],
+                         operands[1]);
     const bool swapped = symbol == ">" || symbol == "<=";
-    return swapped ? fire(Port::LT, operands[1], operands[0])
-                   : fire(Port::LT, operands[0], operands[1]);
+    return swapped ? call_port(Port::LT, operands[1], operands[0])
+                   : call_port(Port::LT, operands[0], operands[1]);
 }
 
 Operand ExpressionCode::binary(const Expr& expr) {
@@ -275,25 +294,25 @@ Operand ExpressionCode::binary(const Expr& expr) {
     if (symbol == "&&" || symbol == "||") {
         const auto result = temporary();
         const auto end = builder_.new_label();
-        builder_.op(result, result);
+        builder_.append(result, result);
         branch(expr, end, false);
-        builder_.op(builder_.number(-1), result);
+        builder_.append(builder_.number(-1), result);
         builder_.place(end);
         return result;
     }
     if (symbol == "==" || symbol == "!=" || symbol[0] == '<' || symbol[0] == '>') {
-        bool turned = false;
-        const auto result = compare(expr, turned);
-        return turned ? fire(Port::SUB, builder_.number(1), result) : result;
+        bool inverted = false;
+        const auto result = compare(expr, inverted);
+        return inverted ? call_port(Port::SUB, builder_.number(1), result) : result;
     }
-    const auto operands = all({{&expr.parts[0], false}, {&expr.parts[1], false}});
+    const auto operands = operands_of({{&expr.parts[0], false}, {&expr.parts[1], false}});
     const auto port = [&] {
         if (symbol == "+") return expr.type.is(Type::Kind::text) ? Port::CAT : Port::ADD;
         if (symbol == "-") return Port::SUB;
         if (symbol == "*") return Port::MUL;
         return symbol == "/" ? Port::DIV : Port::MOD;
     }();
-    return fire(port, operands[0], operands[1]);
+    return call_port(port, operands[0], operands[1]);
 }
 
 void ExpressionCode::branch(const Expr& condition, const Operand& label, bool when) {
@@ -303,74 +322,78 @@ void ExpressionCode::branch(const Expr& condition, const Operand& label, bool wh
         return;
     }
     if (condition.kind == Expr::Kind::unary) return branch(parts[0], label, !when);
-    const bool joins =
+    const bool logical =
         condition.kind == Expr::Kind::binary && (condition.text == "&&" || condition.text == "||");
-    if (joins && (condition.text == "||") == when) {  // either of them suffices
+    const auto next = builder_.new_label();
+    if (logical && (condition.text == "||") == when) {  // one operand is enough to jump
         branch(parts[0], label, when);
-        return branch(parts[1], label, when);
-    }
-    if (joins) {
-        const auto on = builder_.new_label();
-        branch(parts[0], on, !when);
         branch(parts[1], label, when);
-        return builder_.place(on);
+        return builder_.place(next);
     }
-    bool turned = false;
+    if (logical) {
+        branch(parts[0], next, !when);
+        branch(parts[1], label, when);
+        return builder_.place(next);
+    }
+    bool inverted = false;
     const bool compares = condition.kind == Expr::Kind::binary;
-    const auto word = compares ? compare(condition, turned) : value(condition);
-    const auto on = builder_.new_label();
-    const bool jumps_on = when != turned;  // the machine's branch is taken by 0
-    const auto& target = jumps_on ? on : label;
+    const auto word = compares ? compare(condition, inverted) : value(condition);
+    // An instruction can jump if the word is 0, not if it is 1.  So a jump for 1 is skipped for 0.
+    const bool jumps_for_one = when != inverted;
+    const auto& zero_target = jumps_for_one ? next : label;
     if (word.kind == Operand::Kind::cell) {
-        builder_.unless(word, target);
+        builder_.jump_if_not_positive(word, zero_target);
     } else {
-        const auto kept = temporary();
-        builder_.op(kept, kept);
-        builder_.op(word, kept, target);
+        const auto cell = temporary();
+        builder_.append(cell, cell);
+        builder_.append(word, cell, zero_target);
     }
-    if (jumps_on) builder_.jump(label);
-    builder_.place(on);
+    if (jumps_for_one) builder_.jump(label);
+    builder_.place(next);
 }
 
 void ExpressionCode::assign(const Expr& target, const Expr& expr) {
     if (target.kind == Expr::Kind::name) {
-        const auto word = value(expr);
-        return builder_.store(variable(target.variable), word);
+        const auto result = value_for(target.type, expr);
+        return builder_.store(variable(target.variable), result);
     }
-    auto made = boxed(expr);
+    auto result = boxed_value(expr);
     const Expr* root = &target;
     while (root->kind == Expr::Kind::member) root = &root->parts[0];
     if (root->collection && root != &target) {
-        made = keep(made);
-        keys_[root] = keep(value(root->parts[1]));  // once, though it is read and written
+        result = save(result);
+        // The record is read and then written.  Its key must be computed only once.
+        keys_[root] = save(value(root->parts[1]));
     }
-    put_into(target, made);
+    put_into(target, result);
 }
 
-void ExpressionCode::put_into(const Expr& target, Operand made) {
-    if (target.kind == Expr::Kind::name) {
-        return builder_.store(variable(target.variable), made);
-    }
+/// A member is assigned by storing a changed copy of its record, and so on up to the variable or
+/// the record of a collection.
+void ExpressionCode::put_into(const Expr& target, Operand result) {
+    if (target.kind == Expr::Kind::name) return builder_.store(variable(target.variable), result);
     if (target.collection) {
-        if (!keys_.contains(&target) && !is_quiet(target.parts[1], false)) made = keep(made);
+        if (!keys_.contains(&target) && overwrites_result(target.parts[1], false))
+            result = save(result);
         const auto key = record_key(target);
-        fire(Port::PUT, collection(target), key, made);
+        call_port(Port::PUT, collection(target), key, result);
         return;
     }
     const Expr& base = target.parts[0];
-    if (!is_quiet(base, false)) made = keep(made);
-    const auto changed = fire(Port::SET, value(base), builder_.handle(Json{target.text}), made);
+    if (overwrites_result(base, false)) result = save(result);
+    const auto changed =
+        call_port(Port::SET, value(base), builder_.handle(Json{target.text}), result);
     put_into(base, changed);
 }
 
-void ExpressionCode::erase(const Expr& record) {
+void ExpressionCode::delete_record(const Expr& record) {
     const auto key = record_key(record);
-    fire(Port::DEL, collection(record), key);
+    call_port(Port::DEL, collection(record), key);
 }
 
-void ExpressionCode::emit(const Expr& words, const Expr& data) {
-    const auto operands = all({{&words, false}, {&data, true}});
-    fire(Port::EMIT, operands[0], operands[1]);
+void ExpressionCode::emit(const Expr& text, const Expr& data) {
+    const auto operands = operands_of({{&text, false}, {&data, true}});
+    call_port(Port::EMIT, operands[0], operands[1]);
 }
 
 }  // namespace lang

@@ -11,49 +11,61 @@
 
 namespace lang {
 
-/// Writes the instructions of expressions.
+/// Generates the instructions of expressions.
 class ExpressionCode {
   public:
     ExpressionCode(const File& file, Builder& builder) : file_{file}, builder_{builder} {}
 
-    void enter(const Function& function);
-    /// Temporaries of the statement before are free again.
+    void begin_function(const Function& function);
+    /// Makes the temporary cells of the previous statement available again.
     void begin_statement() {
         used_ = 0;
         keys_.clear();
     }
+    /// The cell of a variable of the current function.
     Operand variable(int number) { return variables_.at(static_cast<std::size_t>(number)); }
+    /// The label of the function's first instruction.
     Operand entry(const Function& function);
 
-    /// Where the value stands: a word of integers and booleans, else a handle.  In R it stays only
-    /// until the next port works.
+    /// Computes an expression.  Returns where the value is: a word for integers and booleans, a
+    /// handle for all others.  If that is R, the value is lost when the next port is used.
     Operand value(const Expr& expr);
-    /// R, taken out of its JSON value when the type is a word.
-    Operand unboxed(const Type& type);
-    /// Goes to the label when the condition is `when`, else on.
+    /// Computes an expression that is assigned to a variable of this type.  For the type `value`, a
+    /// word becomes a handle.
+    Operand value_for(const Type& type, const Expr& expr) {
+        return type.is_word() ? value(expr) : boxed_value(expr);
+    }
+    /// Converts the handle in R to a word if the type is int or bool.  Returns R.
+    Operand unboxed_result(const Type& type);
+    /// Jumps to the label if the condition is equal to `when`.
     void branch(const Expr& condition, const Operand& label, bool when);
     void assign(const Expr& target, const Expr& expr);
-    void erase(const Expr& record);
-    void emit(const Expr& words, const Expr& data);
+    void delete_record(const Expr& record);
+    void emit(const Expr& text, const Expr& data);
 
-    std::set<std::string> collections;    // touched so far
-    std::vector<const Function*> wanted;  // called, and not yet written
+    std::set<std::string> collections;              // used so far
+    std::vector<const Function*> called_functions;  // whose code has not been generated yet
 
   private:
-    /// A part of a trigger: as a word, or as the handle of its JSON value.
+    /// An operand of a port: a word, or with `boxed` the handle of a JSON value.
     struct Part {
         const Expr* expr;
         bool boxed;
     };
-    Operand boxed(const Expr& expr);
-    std::vector<Operand> all(const std::vector<Part>& parts);
-    Operand keep(const Operand& operand);
+    /// Like `value`, but always a handle.
+    Operand boxed_value(const Expr& expr);
+    std::vector<Operand> operands_of(const std::vector<Part>& parts);
+    /// Copies R to a temporary cell.  Returns other operands unchanged.
+    Operand save(const Operand& operand);
     Operand temporary();
-    void send(const Operand& from, contract::Port to) { builder_.op(from, Builder::port(to)); }
-    /// R of a port with operands X, Y and the last.
-    Operand fire(contract::Port port, const Operand& last);
-    Operand fire(contract::Port port, const Operand& x, const Operand& last);
-    Operand fire(contract::Port port, const Operand& x, const Operand& y, const Operand& last);
+    void write_port(const Operand& from, contract::Port to) {
+        builder_.append(from, Builder::port(to));
+    }
+    /// Uses a port that takes one to three operands: `last` is written to the port itself.  Returns
+    /// R.
+    Operand call_port(contract::Port port, const Operand& last);
+    Operand call_port(contract::Port port, const Operand& x, const Operand& last);
+    Operand call_port(contract::Port port, const Operand& x, const Operand& y, const Operand& last);
 
     Operand name(const Expr& expr);
     Operand index(const Expr& expr);
@@ -65,17 +77,17 @@ class ExpressionCode {
     Operand object(const Expr& expr);
     Operand list(const Expr& expr);
     Operand binary(const Expr& expr);
-    Operand compare(const Expr& expr, bool& turned);
+    Operand compare(const Expr& expr, bool& inverted);
     void put_into(const Expr& target, Operand value);
 
     const File& file_;
     Builder& builder_;
-    std::map<std::string, Operand> entries_;
-    std::map<std::string, std::vector<Operand>> frames_;  // of each function that was met
-    std::vector<Operand> variables_;
+    std::map<std::string, Operand> entries_;                  // by name of the function
+    std::map<std::string, std::vector<Operand>> parameters_;  // by name of the function
+    std::vector<Operand> variables_;                          // of the current function
     std::vector<Operand> temporaries_;
-    std::size_t used_ = 0;
-    std::map<const Expr*, Operand> keys_;  // of records that a statement reads and writes
+    std::size_t used_ = 0;                 // number of temporaries in use
+    std::map<const Expr*, Operand> keys_;  // of records that the statement reads and writes
 };
 
 }  // namespace lang

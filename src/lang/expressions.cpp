@@ -2,10 +2,9 @@
 #include "lang/expressions.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "base/nearest.hpp"
-#include "lang/checker.hpp"
+#include "lang/builtins.hpp"
 
 namespace lang {
 
@@ -13,52 +12,45 @@ namespace {
 
 using enum Type::Kind;
 
-struct Builtin {
-    std::string_view name;
-    std::vector<Type::Kind> takes;
-    Type::Kind gives;
-    std::string_view how;
-};
-
-const std::vector<Builtin>& builtins() {
-    static const std::vector<Builtin> table{
-        {"exists", {unknown}, boolean, "exists(students[id]), or of an optional member"},
-        {"len", {unknown}, integer, "len(x): characters, items or members"},
-        {"push", {list, value}, list, "push(list, item): a new list"},
-        {"text", {integer}, text, "text(n): a number's digits"},
-        {"json", {value}, text, "json(x): its canonical text"},
-        {"slice", {text, integer, integer}, text, "slice(string, from, count)"},
-        {"sha256", {text}, text, "sha256(string): in hex"},
-        {"has_role", {text}, boolean, "has_role(\"registrar\"): the caller's"},
-        {"int", {value}, integer, "int(value)"},
-        {"bool", {value}, boolean, "bool(value)"},
-        {"string", {value}, text, "string(value)"},
-    };
-    return table;
-}
-
-const Builtin* find_builtin(std::string_view name) {
-    const auto at = std::ranges::find(builtins(), name, &Builtin::name);
-    return at == builtins().end() ? nullptr : &*at;
-}
+/// Limit for the strings of all constants together, counted at each use.  The checker copies a
+/// constant to each place that names it, so a small file could otherwise fill the memory.
+constexpr std::size_t kFoldedBytesMax = 1024 * 1024;
 
 void add_callees(const Expr& expr, std::set<std::string>& names) {
-    if (expr.kind == Expr::Kind::call && !is_builtin(expr.text)) names.insert(expr.text);
+    if (expr.kind == Expr::Kind::call && find_builtin(expr.text) == nullptr)
+        names.insert(expr.text);
     for (const Expr& part : expr.parts) add_callees(part, names);
 }
 void add_callees(const std::vector<Statement>& body, std::set<std::string>& names) {
     for (const auto& statement : body) {
         for (const Expr& part : statement.parts) add_callees(part, names);
         add_callees(statement.body, names);
-        add_callees(statement.otherwise, names);
+        add_callees(statement.else_body, names);
     }
 }
 
-constexpr std::size_t kConstantBytesMax = 1024 * 1024;  // of strings that stand for their names
+/// Why a value of type `from` is not a `to`, or how to convert it.  May be empty.
+std::string mismatch_hint(const Type& from, const Type& to) {
+    if (from.is(none)) return "the called function does not return a value";
+    if (from.is(integer) && to.is(text)) return "text(n) converts a number to a string";
+    if (from.is(value) && (to.is_word() || to.is(text)))
+        return to.name + "(x) converts a `value` to " + to.name;
+    if (!from.is(record) || !to.is(record)) return {};
+    for (const Field& expected : *to.fields) {
+        const Field* field = find_field(from, expected.name);
+        const std::string member = "member " + quoted(expected.name);
+        if (field == nullptr && !expected.optional) return member + " is missing";
+        if (field == nullptr) continue;
+        if (field->optional && !expected.optional) return member + " may be absent";
+        if (!is_assignable(field->type, expected.type))
+            return member + " must be " + expected.type.name + ", not " + field->type.name;
+    }
+    return {};
+}
 
 }  // namespace
 
-bool is_builtin(std::string_view name) { return find_builtin(name) != nullptr; }
+bool is_block_value(std::string_view name) { return name == "height" || name == "time"; }
 
 std::set<std::string> callees(const Function& function) {
     std::set<std::string> names;
@@ -66,62 +58,65 @@ std::set<std::string> callees(const Function& function) {
     return names;
 }
 
-std::string Scope::meant(const std::string& typed, const std::vector<std::string>& known) const {
-    if (faults_.size() >= kDiagnosticsMax) return {};
-    const auto near = base::nearest(typed, known);
-    return near.empty() ? "" : "did you mean " + near + "?";
+std::string ExpressionChecker::suggest(const std::string& typed,
+                                       const std::vector<std::string>& names) const {
+    if (diagnostics_.size() >= kDiagnosticsMax) return {};
+    const auto similar = base::closest_match(typed, names);
+    return similar.empty() ? "" : "did you mean `" + similar + "`?";
 }
 
-void Scope::fault(Place place, std::string message, std::string hint) {
-    faults_.push_back({place, std::move(message), std::move(hint)});
+void ExpressionChecker::report(Position position, std::string message, std::string hint) {
+    diagnostics_.push_back({position, std::move(message), std::move(hint)});
 }
 
-const int* Scope::local(const std::string& name) const {
-    for (const auto& names : locals_)
-        if (const auto at = names.find(name); at != names.end()) return &at->second;
+const int* ExpressionChecker::find_variable(const std::string& name) const {
+    for (const auto& variables : scopes_)
+        if (const auto at = variables.find(name); at != variables.end()) return &at->second;
     return nullptr;
 }
 
-void Scope::name(const std::string& name, int variable, Place place) {
-    if (local(name) != nullptr || constants.contains(name) || collections.contains(name) ||
-        name == "height" || name == "time")
-        fault(place, name + " means something already", "choose another name");
-    locals_.back()[name] = variable;
+void ExpressionChecker::declare_variable(const std::string& name, int variable, Position position) {
+    if (find_variable(name) != nullptr || constants.contains(name) || collections.contains(name) ||
+        is_block_value(name))
+        report(position, "the name " + quoted(name) + " is already in use", "choose another name");
+    scopes_.back()[name] = variable;
 }
 
-std::vector<std::string> Scope::known_names() const {
+std::vector<std::string> ExpressionChecker::known_names() const {
     std::vector<std::string> names{"caller", "height", "time"};
-    for (const auto& locals : locals_)
-        for (const auto& [name, variable] : locals) names.push_back(name);
+    for (const auto& variables : scopes_)
+        for (const auto& [name, variable] : variables) names.push_back(name);
     for (const auto& [name, constant] : constants) names.push_back(name);
     for (const auto& [name, type] : collections) names.push_back(name);
     return names;
 }
 
-void Scope::need(const Expr& expr, const Type& type, const std::string& what) {
-    if (fits(expr.type, type)) return;
-    std::string hint;
-    if (type.is(text) && expr.type.is(integer)) hint = "text(n) makes a string of a number";
-    if (expr.type.is(value) && type.is_word()) hint = type.name + "(…) takes it out of a value";
-    if (expr.type.is(value) && type.is(text)) hint = "string(…) takes it out of a value";
-    if (type.is(record) && expr.type.is(record))
-        for (const Field& field : *type.fields)
-            if (!field.optional && find_field(expr.type, field.name) == nullptr)
-                hint = "member " + field.name + " is missing";
-    fault(expr.place, what + " is " + type.name + ", this is " + expr.type.name, hint);
+void ExpressionChecker::expect_type(const Expr& expr, const Type& type, const std::string& what) {
+    if (is_assignable(expr.type, type)) return;
+    report(expr.position, what + " must be " + type.name + ", not " + expr.type.name,
+           mismatch_hint(expr.type, type));
 }
 
-void Scope::check(Expr& expr) {
-    // A collection's name alone is no value, so an index looks at its base itself.
-    const bool names_collection = expr.kind == Expr::Kind::index &&
-                                  expr.parts[0].kind == Expr::Kind::name &&
-                                  collections.contains(expr.parts[0].text);
-    for (std::size_t i = names_collection ? 1 : 0; i < expr.parts.size(); ++i) check(expr.parts[i]);
+void ExpressionChecker::check(Expr& expr) {
+    for (std::size_t i = 0; i < expr.parts.size(); ++i) {
+        Expr& part = expr.parts[i];
+        if (expr.kind == Expr::Kind::index && i == 0 && part.kind == Expr::Kind::name) {
+            // The name of a collection is only allowed here, so it has no type of its own.
+            if (!collections.contains(part.text))
+                part.type = name_type(part, "declare it with `collection " +
+                                                part.text.substr(0, 64) + ": TYPE;`");
+            continue;
+        }
+        check(part);
+        if (!part.type.is(none)) continue;
+        report(part.position, "this function does not return a value");
+        part.type = basic_type(unknown);
+    }
     switch (expr.kind) {
-        case Expr::Kind::integer: expr.type = simple(integer); break;
-        case Expr::Kind::text: expr.type = simple(text); break;
-        case Expr::Kind::boolean: expr.type = simple(boolean); break;
-        case Expr::Kind::name: expr.type = name_type(expr); break;
+        case Expr::Kind::integer: expr.type = basic_type(integer); break;
+        case Expr::Kind::text: expr.type = basic_type(text); break;
+        case Expr::Kind::boolean: expr.type = basic_type(boolean); break;
+        case Expr::Kind::name: expr.type = name_type(expr, {}); break;
         case Expr::Kind::member: expr.type = member_type(expr); break;
         case Expr::Kind::index: expr.type = index_type(expr); break;
         case Expr::Kind::call: expr.type = call_type(expr); break;
@@ -132,191 +127,235 @@ void Scope::check(Expr& expr) {
         case Expr::Kind::binary: expr.type = binary_type(expr); break;
     }
     if (expr.type.size <= kTypeSizeMax) return;
-    fault(expr.place, "the type of this is too large",
-          "it has more than " + std::to_string(kTypeSizeMax) + " members");
-    expr.type = simple(unknown);
+    report(expr.position, "the type of this value is too large",
+           "the limit is " + std::to_string(kTypeSizeMax) +
+               " members, including the members of nested types");
+    expr.type = basic_type(unknown);
 }
 
-Type Scope::name_type(Expr& expr) {
-    if (const int* variable = local(expr.text)) {
+/// `hint` is for a name that is neither known nor similar to a known one.
+Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
+    if (const int* variable = find_variable(expr.text)) {
         expr.variable = *variable;
         return function_->variables.at(static_cast<std::size_t>(*variable)).type;
     }
-    if (expr.text == "caller") return simple(text);
-    if (expr.text == "height" || expr.text == "time") return simple(integer);
+    if (expr.text == "caller") return basic_type(text);
+    if (is_block_value(expr.text)) return basic_type(integer);
     if (const auto constant = constants.find(expr.text); constant != constants.end()) {
-        const Place place = expr.place;
+        const Position position = expr.position;
         constant_bytes_ += constant->second->text.size();
-        if (constant_bytes_ > kConstantBytesMax) {
-            fault(place, "the constants of this file are used too often for their length");
-            return simple(unknown);
+        if (constant_bytes_ > kFoldedBytesMax) {
+            report(position, "this file uses long constants too often",
+                   "together they have more than 1 MiB, counted at each use");
+            return basic_type(unknown);
         }
         expr = *constant->second;
-        expr.place = place;
+        expr.position = position;
         return expr.type;
     }
-    if (collections.contains(expr.text))
-        fault(expr.place, expr.text + " is a collection: name a record of it", expr.text + "[id]");
-    else
-        fault(expr.place, "there is nothing called " + expr.text, meant(expr.text, known_names()));
-    return simple(unknown);
+    if (collections.contains(expr.text)) {
+        report(expr.position, quoted(expr.text) + " is a collection and has no value itself",
+               "name one of its records, as in " + expr.text + "[id]");
+    } else {
+        const auto similar = suggest(expr.text, known_names());
+        report(expr.position, "unknown name " + quoted(expr.text),
+               similar.empty() ? hint : similar);
+    }
+    return basic_type(unknown);
 }
 
-Type Scope::member_type(const Expr& expr) {
+Type ExpressionChecker::member_type(const Expr& expr) {
     const Type& base = expr.parts[0].type;
     if (base.is(unknown) || base.is(value)) return base;
     if (!base.is(record)) {
-        fault(expr.place, base.name + " has no members", expr.text == "length" ? "len(x)" : "");
-        return simple(unknown);
+        report(expr.position, base.name + " has no members",
+               expr.text == "length" ? "len(x) returns the length" : "");
+        return basic_type(unknown);
     }
     if (const Field* field = find_field(base, expr.text)) return field->type;
     std::vector<std::string> names;
     for (const Field& field : *base.fields) names.push_back(field.name);
-    fault(expr.place, base.name + " has no member " + expr.text, meant(expr.text, names));
-    return simple(unknown);
+    report(expr.position, base.name + " has no member " + quoted(expr.text),
+           suggest(expr.text, names));
+    return basic_type(unknown);
 }
 
-Type Scope::index_type(Expr& expr) {
+Type ExpressionChecker::index_type(Expr& expr) {
     const auto found = expr.parts[0].kind == Expr::Kind::name ? collections.find(expr.parts[0].text)
                                                               : collections.end();
-    if (found != collections.end() && local(expr.parts[0].text) == nullptr) {
+    if (found != collections.end()) {
         expr.collection = true;
-        need(expr.parts[1], simple(text), "the key of a record");
+        expect_type(expr.parts[1], basic_type(text), "the key of a record");
         return found->second;
     }
     const Type& base = expr.parts[0].type;
     if (base.is(unknown)) return base;
     if (base.is(list) || base.is(value)) {
-        need(expr.parts[1], simple(integer), "the number of an item");
-        return base.is(list) ? *base.item : base;
+        expect_type(expr.parts[1], basic_type(integer), "the index of a list");
+        return base.is(list) ? item_type(base) : base;
     }
-    fault(expr.place, base.name + " has no items", "declare a collection: collection NAME: TYPE;");
-    return simple(unknown);
+    report(expr.position, base.name + " has no items",
+           base.is(text)     ? "slice(string, from, count) returns a part of a string"
+           : base.is(record) ? "write `.name` for a member"
+                             : "");
+    return basic_type(unknown);
 }
 
-Type Scope::call_type(Expr& expr) {
-    if (is_builtin(expr.text)) return builtin_type(expr);
+Type ExpressionChecker::item_type(const Type& type) const {
+    // After an error, `unknown` avoids further ones.
+    const bool is_untyped = type.item->is(unknown) && diagnostics_.empty();
+    return is_untyped ? basic_type(value) : *type.item;
+}
+
+Type ExpressionChecker::call_type(const Expr& expr) {
+    if (find_builtin(expr.text) != nullptr) return builtin_type(expr);
     const auto found = functions.find(expr.text);
     if (found == functions.end()) {
         std::vector<std::string> names;
         names.reserve(functions.size() + builtins().size());
         for (const auto& [name, function] : functions) names.push_back(name);
         for (const auto& builtin : builtins()) names.emplace_back(builtin.name);
-        fault(expr.place, "there is no function " + expr.text, meant(expr.text, names));
-        return simple(unknown);
+        report(expr.position, "unknown function " + quoted(expr.text), suggest(expr.text, names));
+        return basic_type(unknown);
     }
     const Function& function = *found->second;
-    if (function.action) {
-        fault(expr.place, function.name + " is an action: only a transaction calls it",
-              "move what both need into a function");
-        return simple(unknown);
+    if (function.is_action) {
+        report(expr.position,
+               quoted(function.name) + " is an action, and only transactions can call actions",
+               "move the common code to a function");
+        return basic_type(unknown);
     }
     if (expr.parts.size() != function.parameters.size())
-        fault(expr.place, function.name + " takes " + std::to_string(function.parameters.size()) +
-                              " arguments, here are " + std::to_string(expr.parts.size()));
+        report(expr.position,
+               wrong_argument_count(function.name, function.parameters.size(), expr.parts.size()));
     for (std::size_t i = 0; i < std::min(expr.parts.size(), function.parameters.size()); ++i)
-        need(expr.parts[i], function.variables.at(i).type, function.parameters[i].name);
-    return function.type;
+        expect_type(expr.parts[i], function.variables.at(i).type,
+                    "argument " + quoted(function.parameters[i].name));
+    return function.result_type;
 }
 
-Type Scope::builtin_type(Expr& expr) {
+Type ExpressionChecker::builtin_type(const Expr& expr) {
     const Builtin& builtin = *find_builtin(expr.text);
-    const std::string how{builtin.how};
-    if (expr.parts.size() != builtin.takes.size()) {
-        fault(expr.place,
-              expr.text + " takes " + std::to_string(builtin.takes.size()) +
-                  " arguments, here are " + std::to_string(expr.parts.size()),
-              how);
-        return simple(builtin.gives == list ? unknown : builtin.gives);
+    const std::string usage{builtin.usage};
+    if (expr.parts.size() != builtin.parameter_count()) {
+        report(expr.position,
+               wrong_argument_count(expr.text, builtin.parameter_count(), expr.parts.size()),
+               usage);
+        return basic_type(builtin.result == list ? unknown : builtin.result);
     }
-    if (expr.text == "exists") {
-        const Expr& what = expr.parts[0];
-        const Type* base = what.kind == Expr::Kind::member ? &what.parts[0].type : nullptr;
-        const Field* field =
-            base != nullptr && base->is(record) ? find_field(*base, what.text) : nullptr;
-        const bool may_lack = (field != nullptr && field->optional) ||
-                              (base != nullptr && (base->is(value) || base->is(unknown)));
-        if (!what.collection && !may_lack) fault(expr.place, "this is always there", how);
-    } else if (expr.text == "len") {
-        if (expr.parts[0].type.is_word())
-            fault(expr.place, expr.parts[0].type.name + " has no length", how);
-    } else if (expr.text == "push") {
-        const Type& base = expr.parts[0].type;
-        if (!base.is(list)) {
-            if (!base.is(unknown)) fault(expr.place, base.name + " is no list", how);
-            return simple(unknown);
+    switch (builtin.id) {
+        case BuiltinId::exists: {
+            const Expr& what = expr.parts[0];
+            const Type* base = what.kind == Expr::Kind::member ? &what.parts[0].type : nullptr;
+            const Field* field =
+                base != nullptr && base->is(record) ? find_field(*base, what.text) : nullptr;
+            const bool may_be_absent = (field != nullptr && field->optional) ||
+                                       (base != nullptr && (base->is(value) || base->is(unknown)));
+            const bool reported = what.type.is(unknown) && !diagnostics_.empty();
+            if (!what.collection && !may_be_absent && !reported)
+                report(expr.position, "`exists` needs a record or an optional member", usage);
+            break;
         }
-        if (base.item->is(unknown)) return list_of(expr.parts[1].type);
-        need(expr.parts[1], *base.item, "an item");
-        return base;
-    } else {
-        for (std::size_t i = 0; i < builtin.takes.size(); ++i)
-            need(expr.parts[i], simple(builtin.takes[i]), how);
+        case BuiltinId::len:
+            if (expr.parts[0].type.is_word())
+                report(expr.position, expr.parts[0].type.name + " has no length", usage);
+            break;
+        case BuiltinId::push: return push_type(expr, usage);
+        case BuiltinId::text:
+        case BuiltinId::json:
+        case BuiltinId::slice:
+        case BuiltinId::sha256:
+        case BuiltinId::has_role:
+        case BuiltinId::is_wallet:
+        case BuiltinId::to_int:
+        case BuiltinId::to_bool:
+        case BuiltinId::to_string:
+            for (std::size_t i = 0; i < expr.parts.size(); ++i)
+                expect_type(expr.parts[i], basic_type(builtin.parameters.at(i)),
+                            "argument " + std::to_string(i + 1) + " of " + quoted(expr.text));
+            break;
     }
-    return simple(builtin.gives);
+    return basic_type(builtin.result);
 }
 
-Type Scope::object_type(const Expr& expr) {
+Type ExpressionChecker::push_type(const Expr& expr, const std::string& usage) {
+    const Type& base = expr.parts[0].type;
+    if (!base.is(list)) {
+        if (!base.is(unknown))
+            report(expr.position, "argument 1 of `push` must be a list, not " + base.name, usage);
+        return basic_type(unknown);
+    }
+    if (base.item->is(unknown)) return make_list_type(expr.parts[1].type);
+    expect_type(expr.parts[1], *base.item, "an item of this list");
+    return base;
+}
+
+Type ExpressionChecker::object_type(const Expr& expr) {
     const bool extends = expr.kind == Expr::Kind::with;
     if (expr.names.size() > kTypeSizeMax) {
-        fault(expr.place, "an object has at most " + std::to_string(kTypeSizeMax) + " members");
-        return simple(unknown);
+        report(expr.position, "this object has too many members",
+               "the limit is " + std::to_string(kTypeSizeMax));
+        return basic_type(unknown);
     }
     std::vector<Field> fields;
     if (extends) {
         const Type& base = expr.parts[0].type;
         if (base.is(value) || base.is(unknown)) return base;
         if (!base.is(record)) {
-            fault(expr.place, base.name + " has no members to change");
-            return simple(unknown);
+            report(expr.position, "`with` changes members, and " + base.name + " has none");
+            return basic_type(unknown);
         }
         fields = *base.fields;
     }
     for (std::size_t i = 0; i < expr.names.size(); ++i) {
         const Expr& part = expr.parts[i + (extends ? 1 : 0)];
-        if (part.type.is(none)) fault(part.place, "this function returns nothing");
         std::erase_if(fields, [&](const Field& field) { return field.name == expr.names[i]; });
         fields.push_back({expr.names[i], part.type, false});
     }
-    return record_of(std::move(fields), "a record");
+    return make_record_type(std::move(fields), "a record");
 }
 
-Type Scope::list_type(const Expr& expr) {
-    if (expr.parts.empty()) return list_of(simple(unknown));
+Type ExpressionChecker::list_type(const Expr& expr) {
+    if (expr.parts.empty()) return make_list_type(basic_type(unknown));
     const auto& first = expr.parts[0].type;
-    const bool alike = std::ranges::all_of(expr.parts, [&](const Expr& part) {
-        return fits(part.type, first) && fits(first, part.type);
+    const bool same = std::ranges::all_of(expr.parts, [&](const Expr& part) {
+        return is_assignable(part.type, first) && is_assignable(first, part.type);
     });
-    return list_of(alike ? first : simple(value));
+    return make_list_type(same ? first : basic_type(value));
 }
 
-Type Scope::unary_type(const Expr& expr) {
-    const Type wanted = simple(expr.text == "-" ? integer : boolean);
-    need(expr.parts[0], wanted, "behind `" + expr.text + "`");
-    return wanted;
+Type ExpressionChecker::unary_type(const Expr& expr) {
+    const Type type = basic_type(expr.text == "-" ? integer : boolean);
+    expect_type(expr.parts[0], type, "the operand of `" + expr.text + "`");
+    return type;
 }
 
-Type Scope::binary_type(const Expr& expr) {
+Type ExpressionChecker::binary_type(const Expr& expr) {
     const Expr& left = expr.parts[0];
     const Expr& right = expr.parts[1];
     const std::string& symbol = expr.text;
-    const auto both = [&](Type::Kind kind, Type::Kind gives) {
-        need(left, simple(kind), "left of `" + symbol + "`");
-        need(right, simple(kind), "right of `" + symbol + "`");
-        return simple(gives);
+    const auto expect_operands = [&](Type::Kind operands, Type::Kind result) {
+        expect_type(left, basic_type(operands), "the left side of `" + symbol + "`");
+        expect_type(right, basic_type(operands), "the right side of `" + symbol + "`");
+        return basic_type(result);
     };
-    if (symbol == "&&" || symbol == "||") return both(boolean, boolean);
+    if (symbol == "&&" || symbol == "||") return expect_operands(boolean, boolean);
     if (symbol == "<" || symbol == "<=" || symbol == ">" || symbol == ">=")
-        return both(integer, boolean);
-    if (symbol == "+" && (left.type.is(text) || right.type.is(text))) return both(text, text);
-    if (symbol != "==" && symbol != "!=") return both(integer, integer);
+        return expect_operands(integer, boolean);
+    if (symbol == "+" && (left.type.is(text) || right.type.is(text)))
+        return expect_operands(text, text);
+    if (symbol != "==" && symbol != "!=") return expect_operands(integer, integer);
+    // The machine has one port to compare words and another one for all other values.
     const bool words = left.type.is_word() || right.type.is_word();
-    const bool alike = words ? left.type.kind == right.type.kind
-                             : fits(left.type, right.type) || fits(right.type, left.type);
-    if (!alike && !left.type.is(unknown) && !right.type.is(unknown))
-        fault(expr.place, left.type.name + " and " + right.type.name + " are never equal",
-              left.type.is(value) || right.type.is(value) ? "int(…) takes it out of a value" : "");
-    return simple(boolean);
+    const bool comparable =
+        words ? left.type.kind == right.type.kind
+              : is_assignable(left.type, right.type) || is_assignable(right.type, left.type);
+    if (!comparable && !left.type.is(unknown) && !right.type.is(unknown))
+        report(expr.position, left.type.name + " cannot be compared with " + right.type.name,
+               left.type.is(value)    ? mismatch_hint(left.type, right.type)
+               : right.type.is(value) ? mismatch_hint(right.type, left.type)
+                                      : "");
+    return basic_type(boolean);
 }
 
 }  // namespace lang

@@ -3,62 +3,74 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "lang/types.hpp"
 
 namespace lang {
 
-/// What names mean at a place of the source, and the types of expressions there.
-class Scope {
+/// Finds the types of expressions, and what the names in them refer to.
+class ExpressionChecker {
   public:
-    explicit Scope(std::vector<Diagnostic>& faults) : faults_{faults} {}
+    explicit ExpressionChecker(std::vector<Diagnostic>& diagnostics) : diagnostics_{diagnostics} {}
 
+    // The declarations of the file.  The caller fills them before it checks function bodies.
     std::map<std::string, Type> collections;
     std::map<std::string, const Expr*> constants;
     std::map<std::string, Function*> functions;
 
-    void open(Function& function) {
+    void begin_function(Function& function) {
         function_ = &function;
-        locals_.assign(1, {});
+        scopes_.assign(1, {});
     }
-    void close() {
+    void end_function() {
         function_ = nullptr;
-        locals_.clear();
+        scopes_.clear();
     }
-    void enter() { locals_.emplace_back(); }
-    void leave() { locals_.pop_back(); }
-    /// A local variable, from here on.  Notes a name that means something already.
-    void name(const std::string& name, int variable, Place place);
+    void push_scope() { scopes_.emplace_back(); }
+    void pop_scope() { scopes_.pop_back(); }
+    /// Adds a variable to the current scope.  Reports a name that is already in use.
+    void declare_variable(const std::string& name, int variable, Position position);
 
-    /// Writes the type and the bindings into the expression and its parts.
+    /// Sets the members of the expression and its parts that belong to the checker.  Replaces names
+    /// of constants by their values.
     void check(Expr& expr);
-    /// Notes that the type does not fit.
-    void need(const Expr& expr, const Type& type, const std::string& what);
+    /// Reports an error if the expression has another type.  `what` is the subject of the message,
+    /// such as "the condition".
+    void expect_type(const Expr& expr, const Type& type, const std::string& what);
+    /// Returns the type of an item that is read from a list of this type.  The items of `[]` have
+    /// no type, so they are read as `value`.
+    [[nodiscard]] Type item_type(const Type& type) const;
 
   private:
-    void fault(Place place, std::string message, std::string hint = {});
-    [[nodiscard]] std::string meant(const std::string& typed,
-                                    const std::vector<std::string>& known) const;
+    void report(Position position, std::string message, std::string hint = {});
+    /// Returns "did you mean …?" if one of the names is similar, otherwise an empty string.
+    [[nodiscard]] std::string suggest(const std::string& typed,
+                                      const std::vector<std::string>& names) const;
     [[nodiscard]] std::vector<std::string> known_names() const;
-    [[nodiscard]] const int* local(const std::string& name) const;
-    Type name_type(Expr& expr);
+    [[nodiscard]] const int* find_variable(const std::string& name) const;
+    Type name_type(Expr& expr, const std::string& hint);
     Type member_type(const Expr& expr);
     Type index_type(Expr& expr);
-    Type call_type(Expr& expr);
-    Type builtin_type(Expr& expr);
+    Type call_type(const Expr& expr);
+    Type builtin_type(const Expr& expr);
+    Type push_type(const Expr& expr, const std::string& usage);
     Type object_type(const Expr& expr);
     Type list_type(const Expr& expr);
     Type unary_type(const Expr& expr);
     Type binary_type(const Expr& expr);
 
-    std::vector<Diagnostic>& faults_;
+    std::vector<Diagnostic>& diagnostics_;
     std::size_t constant_bytes_ = 0;
     Function* function_ = nullptr;
-    std::vector<std::map<std::string, int>> locals_;
+    std::vector<std::map<std::string, int>> scopes_;  // variables by name, the innermost scope last
 };
 
-/// Names of the functions that a function calls.
+/// Returns true for `height` and `time`, which are properties of the block.
+bool is_block_value(std::string_view name);
+
+/// Names of the functions and actions that a function calls, without built-in functions.
 std::set<std::string> callees(const Function& function);
 
 }  // namespace lang

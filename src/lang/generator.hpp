@@ -10,22 +10,22 @@
 
 namespace lang {
 
-/// Where a variable of the source lies while its program runs.
-struct Placed {
+/// The cell of a variable in the memory of the running program, for traces.
+struct VariableAddress {
     std::string function;
     std::string name;
     std::int64_t address = 0;
     Type::Kind kind = Type::Kind::none;
 };
 
-struct Generated {
+struct GeneratedCode {
     Builder::Program program;
-    std::set<std::string> collections;  // that the action or a function it calls may touch
-    std::vector<Placed> variables;
+    std::set<std::string> collections;  // that the action and the functions it calls use
+    std::vector<VariableAddress> variables;
 };
 
-/// The program of an action; nothing when no image could hold it.  Requires: a file that was
-/// checked without a fault.
-std::optional<Generated> generate(const File& file, const Function& action);
+/// Generates the program of an action.  Returns nothing if it is too large for an image.  Requires
+/// that the checker reported no error in the file.
+std::optional<GeneratedCode> generate(const File& file, const Function& action);
 
 }  // namespace lang

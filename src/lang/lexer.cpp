@@ -11,7 +11,7 @@ namespace lang {
 
 namespace {
 
-// Longer ones first.
+// `==` before `=`: the first symbol that matches is taken.
 constexpr std::array<std::string_view, 27> kSymbols{
     "==", "!=", "<=", ">=", "&&", "||", "..", "{", "}", "(", ")", "[", "]", ",",
     ";",  ":",  "?",  "=",  "<",  ">",  "+",  "-", "*", "/", "%", "!", "."};
@@ -19,23 +19,23 @@ constexpr std::array<std::string_view, 27> kSymbols{
 constexpr std::size_t kNameBytesMax = 64;
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
-bool begins_name(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
-bool in_name(char c) { return begins_name(c) || is_digit(c); }
+bool starts_name(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
+bool continues_name(char c) { return starts_name(c) || is_digit(c); }
 
 class Lexer {
   public:
-    Lexer(std::string_view source, std::vector<Diagnostic>& faults)
-        : rest_{source}, faults_{faults} {}
+    Lexer(std::string_view source, std::vector<Diagnostic>& diagnostics)
+        : rest_{source}, diagnostics_{diagnostics} {}
 
     std::vector<Token> run() {
-        while (skip_blank()) read();
-        tokens_.push_back({Token::Kind::end, place_, "the end of the file", 0});
+        while (skip_space()) read_token();
+        tokens_.push_back({Token::Kind::end, position_, "the end of the file", 0, 0});
         return std::move(tokens_);
     }
 
   private:
-    /// False at the end.
-    bool skip_blank() {
+    /// Skips spaces and comments.  Returns false at the end of the source.
+    bool skip_space() {
         while (!rest_.empty()) {
             const char c = rest_.front();
             if (rest_.starts_with("//")) {
@@ -49,85 +49,90 @@ class Lexer {
         return false;
     }
 
-    void read() {
-        if (begins_name(rest_.front())) {
-            const auto size = run_of(in_name);
+    void read_token() {
+        if (starts_name(rest_.front())) {
+            const auto size = name_size();
             if (size > kNameBytesMax)
-                faults_.push_back(
-                    {place_, "a name has at most " + std::to_string(kNameBytesMax) + " characters",
-                     ""});
-            return take(Token::Kind::name, size);
+                report("this name is too long",
+                       "the limit is " + std::to_string(kNameBytesMax) + " characters");
+            return add_token(Token::Kind::name, size);
         }
-        if (is_digit(rest_.front())) return integer();
-        if (rest_.front() == '"') return text();
+        if (is_digit(rest_.front())) return read_integer();
+        if (rest_.front() == '"') return read_string();
         const auto* symbol = std::ranges::find_if(
             kSymbols, [&](std::string_view known) { return rest_.starts_with(known); });
-        if (symbol != kSymbols.end()) return take(Token::Kind::symbol, symbol->size());
+        if (symbol != kSymbols.end()) return add_token(Token::Kind::symbol, symbol->size());
         const bool quote = rest_.front() == '\'';
-        faults_.push_back({place_, "this character means nothing here",
-                           quote ? "strings stand in double quotes" : ""});
+        const bool ascii = static_cast<unsigned char>(rest_.front()) < 0x80U;
+        report("unexpected character",
+               quote   ? "put strings in double quotes"
+               : ascii ? ""
+                       : "only strings and comments can contain characters that are not ASCII");
         advance(1);
         while (!rest_.empty() && (static_cast<unsigned char>(rest_.front()) & 0xC0U) == 0x80U)
             advance(1);
     }
 
-    void integer() {
-        const Place from = place_;
-        const auto size = run_of([](char c) { return in_name(c); });
+    void read_integer() {
+        const auto size = name_size();
         std::string digits{rest_.substr(0, size)};
         std::erase(digits, '_');
-        Token token{Token::Kind::integer, from, digits, 0};
+        Token token{Token::Kind::integer, position_, digits, 0, size};
         const auto* end = digits.data() + digits.size();
         const auto read = std::from_chars(digits.data(), end, token.number);
         if (read.ptr != end && read.ec == std::errc{})
-            faults_.push_back({from, "a number has digits only, and `_` between them", ""});
+            report("this is not a valid number", "write digits only, such as 100 or 100_000");
         if (read.ec != std::errc{})
-            faults_.push_back({from, "this number does not fit 64 bits", ""});
+            report("this number is too large", "the limit is 9_223_372_036_854_775_807");
         advance(size);
         tokens_.push_back(std::move(token));
     }
 
-    void text() {
+    void read_string() {
         std::size_t end = 1;
         while (end < rest_.size() && rest_[end] != '"' && rest_[end] != '\n')
             end += rest_[end] == '\\' ? 2 : 1;
         if (end >= rest_.size() || rest_[end] != '"') {
-            faults_.push_back({place_, "this string does not end on its line", ""});
+            report("this string has no closing quote", "write \\n for a line break in a string");
             return advance(std::min(rest_.find('\n'), rest_.size()));
         }
         const auto json = base::parse_json(rest_.substr(0, end + 1));
-        if (!json) faults_.push_back({place_, "this is no JSON string", ""});
-        tokens_.push_back({Token::Kind::text, place_, json ? *json->string() : "", 0});
+        if (!json)
+            report("this string contains an invalid escape sequence or a control character",
+                   "use the escape sequences of JSON, such as \\\" \\\\ \\n \\t \\u00e9");
+        tokens_.push_back({Token::Kind::text, position_, json ? *json->string() : "", 0, end + 1});
         advance(end + 1);
     }
 
-    template <class In>
-    [[nodiscard]] std::size_t run_of(In in) const {
-        const auto end = std::ranges::find_if_not(rest_, in);
+    [[nodiscard]] std::size_t name_size() const {
+        const auto end = std::ranges::find_if_not(rest_, continues_name);
         return static_cast<std::size_t>(end - rest_.begin());
     }
-    void take(Token::Kind kind, std::size_t size) {
-        tokens_.push_back({kind, place_, std::string{rest_.substr(0, size)}, 0});
+    void add_token(Token::Kind kind, std::size_t size) {
+        tokens_.push_back({kind, position_, std::string{rest_.substr(0, size)}, 0, size});
         advance(size);
     }
     void advance(std::size_t size) {
         for (const char c : rest_.substr(0, size)) {
-            ++place_.column;
-            if (c == '\n') place_ = {place_.line + 1, 1};
+            ++position_.column;
+            if (c == '\n') position_ = {position_.line + 1, 1};
         }
         rest_.remove_prefix(size);
     }
+    void report(std::string message, std::string hint) {
+        diagnostics_.push_back({position_, std::move(message), std::move(hint)});
+    }
 
     std::string_view rest_;
-    std::vector<Diagnostic>& faults_;
-    Place place_;
+    std::vector<Diagnostic>& diagnostics_;
+    Position position_;
     std::vector<Token> tokens_;
 };
 
 }  // namespace
 
-std::vector<Token> lex(std::string_view source, std::vector<Diagnostic>& faults) {
-    return Lexer{source, faults}.run();
+std::vector<Token> lex(std::string_view source, std::vector<Diagnostic>& diagnostics) {
+    return Lexer{source, diagnostics}.run();
 }
 
 }  // namespace lang

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -12,13 +13,15 @@ namespace lang {
 struct Token {
     enum class Kind { name, integer, text, symbol, end };
     Kind kind = Kind::end;
-    Place place;
-    std::string text;         // the name, the symbol, the string's value
+    Position position;
+    std::string text;         // the name, the symbol, or the value of the string
     std::int64_t number = 0;  // of an integer
+    std::size_t size = 0;     // bytes in the source
 };
 
-/// Tokens up to and with one of kind `end`.  Names are [A-Za-z_][A-Za-z0-9_]*, integers decimal
-/// with `_` between digits, strings as in JSON, comments from `//` to the end of the line.
-std::vector<Token> lex(std::string_view source, std::vector<Diagnostic>& faults);
+/// Splits a source into tokens.  The last one has the kind `end`.  Names are
+/// [A-Za-z_][A-Za-z0-9_]*, integers are decimal with optional `_` between digits, strings are JSON
+/// strings, and comments start with `//` and end with the line.
+std::vector<Token> lex(std::string_view source, std::vector<Diagnostic>& diagnostics);
 
 }  // namespace lang

@@ -1,34 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
-// Precedence, loosest first: ||, &&, == !=, < <= > >=, + -, * / %, then `-` and `!` before, and
-// `.name`, `[index]`, `with {…}` behind.  Comparisons do not chain.
+// Parses expressions by precedence.  From low to high: `||`, `&&`, `== !=`, `< <= > >=`, `+ -`,
+// `* / %`, the prefixes `-` and `!`, and the suffixes `.name`, `[index]` and `with { … }`.
 #include <algorithm>
 #include <array>
 #include <span>
 
+#include "lang/builtins.hpp"
 #include "lang/cursor.hpp"
 
 namespace lang {
 
 namespace {
 
-constexpr std::array<std::array<std::string_view, 4>, 6> kLevels{
+constexpr std::array<std::array<std::string_view, 4>, 6> kPrecedence{
     {{"||"}, {"&&"}, {"==", "!="}, {"<", "<=", ">", ">="}, {"+", "-"}, {"*", "/", "%"}}};
-constexpr std::size_t kEquality = 2;
+constexpr std::size_t kEquality = 2;  // index in kPrecedence
 constexpr std::size_t kOrder = 3;
 
-/// Long chains nest as well as parentheses do; who walks the tree recurses.
+/// Limits the depth of the tree, because the checker and the generator recurse.  A long chain such
+/// as `1 + 1 + 1 …` makes a deep tree without any parentheses.
 constexpr int kDepthMax = 200;
 
 void set_depth(Cursor& cursor, Expr& expr) {
     expr.depth = 1;
     for (const Expr& part : expr.parts) expr.depth = std::max(expr.depth, part.depth + 1);
-    if (expr.depth > kDepthMax) cursor.fail(expr.place, "this expression is too long");
+    if (expr.depth > kDepthMax)
+        cursor.fail(expr.position, "this expression is too long",
+                    "assign a part of it to a variable");
 }
 
 Expr make(Cursor& cursor, Expr::Kind kind, const Token& token, std::vector<Expr> parts = {}) {
     Expr expr;
     expr.kind = kind;
-    expr.place = token.place;
+    expr.position = token.position;
     expr.text = token.text;
     expr.number = token.number;
     expr.parts = std::move(parts);
@@ -42,30 +46,30 @@ std::vector<Expr> one(Expr part) {
     return parts;
 }
 
-std::vector<Expr> list_until(Cursor& cursor, std::string_view end) {
+std::vector<Expr> parse_list(Cursor& cursor, std::string_view end) {
     std::vector<Expr> parts;
-    while (!cursor.sees(end)) {
+    while (!cursor.peek_is(end)) {
         parts.push_back(parse_expression(cursor));
-        if (!cursor.take(",")) break;
+        if (!cursor.accept(",")) break;
     }
-    cursor.need(end);
+    cursor.expect(end);
     return parts;
 }
 
-Expr primary(Cursor& cursor) {
+Expr parse_primary(Cursor& cursor) {
     const Token token = cursor.peek();
     switch (token.kind) {
         case Token::Kind::integer: return make(cursor, Expr::Kind::integer, cursor.next());
         case Token::Kind::text: return make(cursor, Expr::Kind::text, cursor.next());
         case Token::Kind::symbol:
-            if (cursor.take("(")) {
+            if (cursor.accept("(")) {
                 auto inner = parse_expression(cursor);
-                cursor.need(")");
+                cursor.expect(")");
                 return inner;
             }
-            if (cursor.take("["))
-                return make(cursor, Expr::Kind::list, token, list_until(cursor, "]"));
-            if (cursor.sees("{")) return parse_object(cursor, {});
+            if (cursor.accept("["))
+                return make(cursor, Expr::Kind::list, token, parse_list(cursor, "]"));
+            if (cursor.peek_is("{")) return parse_object(cursor, {});
             break;
         case Token::Kind::name:
             if (token.text == "true" || token.text == "false") {
@@ -73,37 +77,36 @@ Expr primary(Cursor& cursor) {
                 literal.number = token.text == "true" ? 1 : 0;
                 return literal;
             }
-            // Conversions are written as calls of a type's name.
-            if (cursor.sees("(", 1) && (!is_keyword(token.text) || token.text == "int" ||
-                                        token.text == "bool" || token.text == "string")) {
+            // Some built-in functions have the name of a type, such as int(v).
+            if (cursor.peek_is("(", 1) &&
+                (!is_keyword(token.text) || find_builtin(token.text) != nullptr)) {
                 cursor.next();
                 cursor.next();
-                return make(cursor, Expr::Kind::call, token, list_until(cursor, ")"));
+                return make(cursor, Expr::Kind::call, token, parse_list(cursor, ")"));
             }
             if (!is_keyword(token.text) || token.text == "caller")
                 return make(cursor, Expr::Kind::name, cursor.next());
             break;
         case Token::Kind::end: break;
     }
-    cursor.fail(token.place, "a value is missing here");
+    cursor.fail_missing("a value");
 }
 
-Expr postfix(Cursor& cursor) {
-    auto expr = primary(cursor);
+Expr parse_suffixes(Cursor& cursor) {
+    auto expr = parse_primary(cursor);
     while (true) {
         const Token token = cursor.peek();
-        if (cursor.take(".")) {
-            if (cursor.peek().kind != Token::Kind::name)
-                cursor.fail(cursor.peek().place, "the name of a member is missing here");
-            auto member = make(cursor, Expr::Kind::member, cursor.next(), one(std::move(expr)));
+        if (cursor.accept(".")) {
+            const Token name = cursor.expect_member_name();
+            auto member = make(cursor, Expr::Kind::member, name, one(std::move(expr)));
             expr = std::move(member);
-        } else if (cursor.take("[")) {
+        } else if (cursor.accept("[")) {
             auto parts = one(std::move(expr));
             parts.push_back(parse_expression(cursor));
-            cursor.need("]");
+            cursor.expect("]");
             expr = make(cursor, Expr::Kind::index, token, std::move(parts));
-            expr.place = expr.parts[0].place;
-        } else if (cursor.take("with")) {
+            expr.position = expr.parts[0].position;
+        } else if (cursor.accept("with")) {
             expr = parse_object(cursor, one(std::move(expr)));
         } else {
             return expr;
@@ -111,35 +114,35 @@ Expr postfix(Cursor& cursor) {
     }
 }
 
-Expr unary(Cursor& cursor) {
-    const Cursor::Level level{cursor};
-    if (!cursor.sees("-") && !cursor.sees("!")) return postfix(cursor);
+Expr parse_unary(Cursor& cursor) {
+    if (!cursor.peek_is("-") && !cursor.peek_is("!")) return parse_suffixes(cursor);
+    const Cursor::NestingLevel level{cursor};
     const Token token = cursor.next();
-    auto operand = unary(cursor);
+    auto operand = parse_unary(cursor);
     if (token.text == "-" && operand.kind == Expr::Kind::integer) {
         operand.number = -operand.number;
-        operand.place = token.place;
+        operand.position = token.position;
         return operand;
     }
     return make(cursor, Expr::Kind::unary, token, one(std::move(operand)));
 }
 
-Expr binary(Cursor& cursor, std::size_t level) {
-    if (level == kLevels.size()) return unary(cursor);
-    auto left = binary(cursor, level + 1);
+Expr parse_binary(Cursor& cursor, std::size_t level) {
+    if (level == kPrecedence.size()) return parse_unary(cursor);
+    auto left = parse_binary(cursor, level + 1);
     const auto operator_here = [&] {
-        return std::ranges::any_of(kLevels.at(level), [&](std::string_view symbol) {
-            return !symbol.empty() && cursor.sees(symbol);
+        return std::ranges::any_of(kPrecedence.at(level), [&](std::string_view symbol) {
+            return !symbol.empty() && cursor.peek_is(symbol);
         });
     };
     int chained = 0;
     while (operator_here()) {
         if (chained++ > 0 && (level == kEquality || level == kOrder))
-            cursor.fail(cursor.peek().place, "comparisons do not chain",
-                        "join two of them by `&&`");
+            cursor.fail(cursor.peek().position, "comparisons cannot be chained",
+                        "join two comparisons with `&&`, as in `a < b && b < c`");
         const Token token = cursor.next();
         auto parts = one(std::move(left));
-        parts.push_back(binary(cursor, level + 1));
+        parts.push_back(parse_binary(cursor, level + 1));
         left = make(cursor, Expr::Kind::binary, token, std::move(parts));
     }
     return left;
@@ -150,32 +153,33 @@ Expr binary(Cursor& cursor, std::size_t level) {
 Expr parse_object(Cursor& cursor, std::vector<Expr> base) {
     const auto kind = base.empty() ? Expr::Kind::object : Expr::Kind::with;
     auto object = make(cursor, kind, cursor.peek(), std::move(base));
-    cursor.need("{");
-    while (!cursor.sees("}")) {
-        const Token name = cursor.peek();
-        if (name.kind != Token::Kind::name && name.kind != Token::Kind::text)
-            cursor.fail(name.place, "the name of a member is missing here");
+    cursor.expect("{");
+    while (!cursor.peek_is("}")) {
+        const bool is_string = cursor.peek().kind == Token::Kind::text;
+        const Token name = is_string ? cursor.next() : cursor.expect_member_name();
         if (std::ranges::find(object.names, name.text) != object.names.end())
-            cursor.fail(name.place, "member " + name.text + " stands here twice");
-        cursor.next();
+            cursor.fail(name.position, "member " + quoted(name.text) + " is given twice");
+        if (!std::ranges::all_of(name.text,
+                                 [](char c) { return static_cast<signed char>(c) >= 0; }))
+            cursor.fail(name.position, "the name of a member must consist of ASCII characters");
         object.names.push_back(name.text);
-        // `{id}` is `{id: id}`.
-        if (name.kind == Token::Kind::name && !cursor.sees(":")) {
+        // `{ id }` is short for `{ id: id }`.
+        if (!is_string && !cursor.peek_is(":")) {
             object.parts.push_back(make(cursor, Expr::Kind::name, name));
         } else {
-            cursor.need(":");
+            cursor.expect(":");
             object.parts.push_back(parse_expression(cursor));
         }
-        if (!cursor.take(",")) break;
+        if (!cursor.accept(",")) break;
     }
-    cursor.need("}");
+    cursor.expect("}");
     set_depth(cursor, object);
     return object;
 }
 
 Expr parse_expression(Cursor& cursor) {
-    const Cursor::Level level{cursor};
-    return binary(cursor, 0);
+    const Cursor::NestingLevel level{cursor};
+    return parse_binary(cursor, 0);
 }
 
 }  // namespace lang

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/json.hpp"
 #include "lang/cursor.hpp"
 
 namespace lang {
@@ -16,311 +17,313 @@ class Parser {
     File run() {
         while (!cursor_.at_end()) {
             try {
-                declaration();
-            } catch (const Mistake&) {
+                parse_declaration();
+            } catch (const ParseFailure&) {
                 cursor_.recover();
-                cursor_.take("}");
+                cursor_.accept("}");
             }
         }
         return std::move(file_);
     }
 
   private:
-    void declaration() {
+    void parse_declaration() {
         const Token token = cursor_.peek();
         if (token.kind == Token::Kind::name) {
-            if (token.text == "action" || token.text == "function") return function();
-            if (token.text == "type") return type_declaration();
-            if (token.text == "collection") return collection();
-            if (token.text == "const") return constant();
-            if (token.text == "test") return test();
-            if (token.text == "version") return version();
+            if (token.text == "action" || token.text == "function") return parse_function();
+            if (token.text == "type") return parse_type_declaration();
+            if (token.text == "collection") return parse_collection();
+            if (token.text == "const") return parse_constant();
+            if (token.text == "test") return parse_test();
+            if (token.text == "version") return parse_version();
         }
-        const bool old = token.text == "contract" || token.text == "module";
-        cursor_.fail(token.place,
-                     "a declaration is expected: version, type, collection, const, function, "
-                     "action or test",
-                     old ? "a file needs no name: begin with `version 1;`" : "");
+        const bool named = token.text == "contract" || token.text == "module";
+        cursor_.fail(token.position, "a declaration must begin here",
+                     named ? "a contract has no name: begin the file with `version 1;`"
+                           : "declarations are `version`, `type`, `collection`, `const`, "
+                             "`function`, `action` and `test`");
     }
 
-    void version() {
+    void parse_version() {
         cursor_.next();
-        const Place place = cursor_.peek().place;
-        file_.version = cursor_.integer("a version");
-        if (file_.version < 1) cursor_.fail(place, "versions begin with 1");
-        cursor_.need(";");
+        const Position position = cursor_.peek().position;
+        file_.version = cursor_.expect_integer("the version");
+        if (file_.version < 1 || file_.version > base::kJsonIntegerMax)
+            cursor_.fail(position, "the version must be between 1 and 9_007_199_254_740_991");
+        cursor_.expect(";");
     }
 
-    void type_declaration() {
+    void parse_type_declaration() {
         cursor_.next();
-        const Token name = cursor_.name("a type");
-        TypeDeclaration type{name.place, name.text, {}, {}};
-        if (cursor_.take("=")) {
-            type.base = cursor_.name("the type that it extends").text;
-            cursor_.need("with");
+        const Token name = cursor_.expect_name("a type");
+        TypeDeclaration type{name.position, name.text, {}, {}};
+        if (cursor_.accept("=")) {
+            type.base = cursor_.expect_name("the type to extend").text;
+            cursor_.expect("with", "write `type NAME = BASE with { … }`");
         }
-        type.members = members();
+        type.members = parse_members();
         file_.types.push_back(std::move(type));
     }
 
-    std::vector<Shape::Member> members() {
-        std::vector<Shape::Member> members;
-        cursor_.need("{");
-        while (!cursor_.sees("}")) {
-            const Token name = cursor_.peek();
-            if (name.kind != Token::Kind::name)
-                cursor_.fail(name.place, "the name of a member is missing here");
-            cursor_.next();
-            const bool optional = cursor_.take("?");
-            cursor_.need(":");
-            members.push_back({name.place, name.text, shape(), optional});
-            if (!cursor_.take(";") && !cursor_.take(",")) break;
+    std::vector<TypeExpr::Member> parse_members() {
+        std::vector<TypeExpr::Member> members;
+        cursor_.expect("{");
+        while (!cursor_.peek_is("}")) {
+            const Token name = cursor_.expect_member_name();
+            const bool optional = cursor_.accept("?");
+            cursor_.expect(":");
+            members.push_back({name.position, name.text, parse_type(), optional});
+            if (!cursor_.accept(";") && !cursor_.accept(",")) break;
         }
-        cursor_.need("}");
+        cursor_.expect("}");
         return members;
     }
 
-    Shape shape() {
-        const Cursor::Level level{cursor_};
-        Shape shape;
-        shape.place = cursor_.peek().place;
-        if (cursor_.take("[")) {
-            shape.name = "[]";
-            shape.item.push_back(this->shape());
-            cursor_.need("]");
-        } else if (cursor_.sees("{")) {
-            shape.name = "{}";
-            shape.members = members();
+    TypeExpr parse_type() {
+        const Cursor::NestingLevel level{cursor_};
+        TypeExpr type;
+        type.position = cursor_.peek().position;
+        if (cursor_.accept("[")) {
+            type.name = "[]";
+            type.item.push_back(parse_type());
+            cursor_.expect("]");
+        } else if (cursor_.peek_is("{")) {
+            type.name = "{}";
+            type.members = parse_members();
         } else {
             if (cursor_.peek().kind != Token::Kind::name)
-                cursor_.fail(shape.place, "a type is missing here",
-                             "int, bool, string, value, a declared one, [T] or {name: T}");
-            shape.name = cursor_.next().text;
+                cursor_.fail_missing("a type",
+                                     "types are int, bool, string, value, declared types, [T] and "
+                                     "{ name: T; }");
+            type.name = cursor_.next().text;
         }
-        if (cursor_.take("(")) bounds(shape);
-        return shape;
+        if (cursor_.accept("(")) parse_limits(type);
+        return type;
     }
 
-    void bounds(Shape& shape) {
+    void parse_limits(TypeExpr& type) {
         if (cursor_.peek().kind == Token::Kind::text) {
-            do shape.choices.push_back(cursor_.text("a choice"));
-            while (cursor_.take(","));
+            do type.choices.push_back(cursor_.expect_string("an allowed value"));
+            while (cursor_.accept(","));
         } else {
-            const Place place = cursor_.peek().place;
-            shape.least = cursor_.integer("the least");
-            cursor_.need("..", "bounds are written as 1..20");
-            shape.most = cursor_.integer("the most");
-            if (*shape.least > *shape.most) cursor_.fail(place, "the least is above the most");
+            const Position position = cursor_.peek().position;
+            type.min = cursor_.expect_integer("the lower limit");
+            cursor_.expect("..", "write limits as 1..20");
+            type.max = cursor_.expect_integer("the upper limit");
+            if (*type.min > *type.max)
+                cursor_.fail(position, "the lower limit is greater than the upper limit");
         }
-        cursor_.need(")");
+        cursor_.expect(")");
     }
 
-    void collection() {
+    void parse_collection() {
         cursor_.next();
-        const Token name = cursor_.name("a collection");
-        cursor_.need(":", "write what its records are, e.g. `collection students: Student;`");
-        file_.collections.push_back({name.place, name.text, shape()});
-        cursor_.need(";");
+        const Token name = cursor_.expect_name("a collection");
+        cursor_.expect(":", "add the type of its records, as in `collection students: Student;`");
+        file_.collections.push_back({name.position, name.text, parse_type()});
+        cursor_.expect(";");
     }
 
-    void constant() {
+    void parse_constant() {
         cursor_.next();
-        const Token name = cursor_.name("a constant");
-        cursor_.need("=");
-        file_.constants.push_back({name.place, name.text, parse_expression(cursor_)});
-        cursor_.need(";");
+        const Token name = cursor_.expect_name("a constant");
+        cursor_.expect("=");
+        file_.constants.push_back({name.position, name.text, parse_expression(cursor_)});
+        cursor_.expect(";");
     }
 
-    void function() {
+    void parse_function() {
         Function function;
-        function.action = cursor_.next().text == "action";
-        const Token name = cursor_.name(function.action ? "an action" : "a function");
-        function.place = name.place;
+        function.is_action = cursor_.next().text == "action";
+        const Token name = cursor_.expect_name(function.is_action ? "an action" : "a function");
+        function.position = name.position;
         function.name = name.text;
-        cursor_.need("(");
-        while (!cursor_.sees(")")) {
-            const Token parameter = cursor_.name("a parameter");
-            cursor_.need(":", "parameters have a type, e.g. `id: string(1..20)`");
-            function.parameters.push_back({parameter.place, parameter.text, shape()});
-            if (!cursor_.take(",")) break;
+        cursor_.expect("(");
+        while (!cursor_.peek_is(")")) {
+            const Token parameter = cursor_.expect_name("a parameter");
+            cursor_.expect(":", "add the type of the parameter, as in `id: string(1..20)`");
+            function.parameters.push_back({parameter.position, parameter.text, parse_type()});
+            if (!cursor_.accept(",")) break;
         }
-        cursor_.need(")");
-        if (cursor_.take(":")) function.result = shape();
-        if (cursor_.take("by")) {
-            do function.roles.push_back(cursor_.name("a role").text);
-            while (cursor_.take(","));
+        cursor_.expect(")");
+        if (cursor_.accept(":")) function.result = parse_type();
+        if (cursor_.accept("by")) {
+            do function.roles.push_back(cursor_.expect_name("a role").text);
+            while (cursor_.accept(","));
         }
-        if (cursor_.take("gas")) function.gas = cursor_.integer("a gas limit");
-        function.body = block();
+        if (cursor_.accept("gas")) function.gas = cursor_.expect_integer("the gas limit");
+        function.body = parse_block();
         file_.functions.push_back(std::move(function));
     }
 
-    std::vector<Statement> block() {
-        const Cursor::Level level{cursor_};
+    std::vector<Statement> parse_block() {
+        const Cursor::NestingLevel level{cursor_};
         std::vector<Statement> statements;
-        cursor_.need("{");
-        while (!cursor_.sees("}") && !cursor_.at_end() && !cursor_.begins_declaration()) {
+        cursor_.expect("{");
+        while (!cursor_.peek_is("}") && !cursor_.at_end() && !cursor_.at_declaration()) {
             try {
-                statements.push_back(statement());
-            } catch (const Mistake&) {
+                statements.push_back(parse_statement());
+            } catch (const ParseFailure&) {
                 cursor_.recover();
             }
         }
-        cursor_.need("}");
+        cursor_.expect("}");
         return statements;
     }
 
-    Statement statement() {
+    Statement parse_statement() {
         const Token token = cursor_.peek();
-        Statement made;
-        made.place = token.place;
+        Statement statement;
+        statement.position = token.position;
         using enum Statement::Kind;
         if (token.kind == Token::Kind::name) {
-            if (token.text == "if") return branch_statement();
-            if (token.text == "while") return while_statement();
-            if (token.text == "for") return for_statement();
+            if (token.text == "if") return parse_if();
+            if (token.text == "while") return parse_while();
+            if (token.text == "for") return parse_for();
         }
-        if (cursor_.take("let")) {
-            made.kind = let;
-            made.name = cursor_.name("a variable").text;
-            cursor_.need("=", "a variable has a value from the beginning");
-            made.parts.push_back(parse_expression(cursor_));
-        } else if (cursor_.take("delete")) {
-            made.kind = erase;
-            made.parts.push_back(parse_expression(cursor_));
-        } else if (cursor_.take("break")) {
-            made.kind = stop;
-        } else if (cursor_.take("continue")) {
-            made.kind = next;
-        } else if (cursor_.take("return")) {
-            made.kind = give;
-            if (!cursor_.sees(";")) made.parts.push_back(parse_expression(cursor_));
-        } else if (cursor_.take("require")) {
-            made.kind = require;
-            made.parts = arguments(2, "require(condition, \"words when it does not hold\")");
-        } else if (cursor_.take("fail")) {
-            made.kind = fail;
-            made.parts = arguments(1, "fail(\"words\")");
-        } else if (cursor_.take("emit")) {
-            made.kind = emit;
-            made.parts = arguments(2, "emit(\"Registered student\", student)");
+        if (cursor_.accept("let")) {
+            statement.kind = let;
+            statement.name = cursor_.expect_name("a variable").text;
+            cursor_.expect("=", "give the variable a value, as in `let count = 0;`");
+            statement.parts.push_back(parse_expression(cursor_));
+        } else if (cursor_.accept("delete")) {
+            statement.kind = delete_statement;
+            statement.parts.push_back(parse_expression(cursor_));
+        } else if (cursor_.accept("break")) {
+            statement.kind = break_statement;
+        } else if (cursor_.accept("continue")) {
+            statement.kind = continue_statement;
+        } else if (cursor_.accept("return")) {
+            statement.kind = return_statement;
+            if (!cursor_.peek_is(";")) statement.parts.push_back(parse_expression(cursor_));
+        } else if (cursor_.accept("require")) {
+            statement.kind = require;
+            statement.parts = parse_arguments("require", 2, "require(condition, \"message\")");
+        } else if (cursor_.accept("fail")) {
+            statement.kind = fail;
+            statement.parts = parse_arguments("fail", 1, "fail(\"message\")");
+        } else if (cursor_.accept("emit")) {
+            statement.kind = emit;
+            statement.parts = parse_arguments("emit", 2, "emit(\"Registered student\", student)");
         } else {
-            assignment(made);
+            parse_assignment_or_call(statement);
         }
-        cursor_.need(";");
-        return made;
+        cursor_.expect(";");
+        return statement;
     }
 
-    std::vector<Expr> arguments(std::size_t count, const char* how) {
-        const Place place = cursor_.peek().place;
-        cursor_.need("(", how);
+    /// `example` shows the statement, for the hint.
+    std::vector<Expr> parse_arguments(const std::string& name, std::size_t count,
+                                      const std::string& example) {
+        const Position position = cursor_.peek().position;
+        const std::string hint = "write `" + example + ";`";
+        cursor_.expect("(", hint);
         std::vector<Expr> parts;
         do parts.push_back(parse_expression(cursor_));
-        while (cursor_.take(","));
-        cursor_.need(")");
+        while (cursor_.accept(","));
+        cursor_.expect(")");
         if (parts.size() != count)
-            cursor_.fail(place,
-                         "there are " + std::to_string(parts.size()) + " arguments, not " +
-                             std::to_string(count),
-                         how);
+            cursor_.fail(position, wrong_argument_count(name, count, parts.size()), hint);
         return parts;
     }
 
-    void assignment(Statement& made) {
-        made.parts.push_back(parse_expression(cursor_));
-        if (cursor_.take("=")) {
-            made.kind = Statement::Kind::assign;
-            made.parts.push_back(parse_expression(cursor_));
+    void parse_assignment_or_call(Statement& statement) {
+        statement.parts.push_back(parse_expression(cursor_));
+        if (cursor_.accept("=")) {
+            statement.kind = Statement::Kind::assign;
+            statement.parts.push_back(parse_expression(cursor_));
             return;
         }
-        if (made.parts[0].kind != Expr::Kind::call)
-            cursor_.fail(made.place, "this value is computed and not used",
-                         made.parts[0].kind == Expr::Kind::binary ? "write `x = x + 1;`" : "");
+        if (statement.parts[0].kind != Expr::Kind::call)
+            cursor_.fail(statement.position, "the value of this expression is not used",
+                         "assign it to a variable, as in `x = x + 1;`");
     }
 
-    Statement branch_statement() {
-        const Cursor::Level level{cursor_};
-        Statement made;
-        made.kind = Statement::Kind::branch;
-        made.place = cursor_.next().place;
-        made.parts.push_back(condition());
-        made.body = block();
-        if (!cursor_.take("else")) return made;
-        if (cursor_.sees("if"))
-            made.otherwise.push_back(branch_statement());
-        else
-            made.otherwise = block();
-        return made;
+    Statement parse_if() {
+        Statement statement;
+        statement.kind = Statement::Kind::if_statement;
+        statement.position = cursor_.next().position;
+        statement.parts.push_back(parse_condition());
+        statement.body = parse_block();
+        if (!cursor_.accept("else")) return statement;
+        if (!cursor_.peek_is("if")) {
+            statement.else_body = parse_block();
+            return statement;
+        }
+        const Cursor::NestingLevel level{cursor_};  // the tree of a long chain is deep
+        statement.else_body.push_back(parse_if());
+        return statement;
     }
-    Statement while_statement() {
-        Statement made;
-        made.kind = Statement::Kind::loop;
-        made.place = cursor_.next().place;
-        made.parts.push_back(condition());
-        made.body = block();
-        return made;
+    Statement parse_while() {
+        Statement statement;
+        statement.kind = Statement::Kind::while_statement;
+        statement.position = cursor_.next().position;
+        statement.parts.push_back(parse_condition());
+        statement.body = parse_block();
+        return statement;
     }
-    Statement for_statement() {
-        Statement made;
-        made.kind = Statement::Kind::each;
-        made.place = cursor_.next().place;
-        constexpr const char* kHow = "for (item in list) { … }";
-        cursor_.need("(", kHow);
-        made.name = cursor_.name("a variable").text;
-        cursor_.need("in", kHow);
-        made.parts.push_back(parse_expression(cursor_));
-        cursor_.need(")");
-        made.body = block();
-        return made;
+    Statement parse_for() {
+        Statement statement;
+        statement.kind = Statement::Kind::for_statement;
+        statement.position = cursor_.next().position;
+        constexpr const char* kHint = "write `for (item in list) { … }`";
+        cursor_.expect("(", kHint);
+        statement.name = cursor_.expect_name("a variable").text;
+        cursor_.expect("in", kHint);
+        statement.parts.push_back(parse_expression(cursor_));
+        cursor_.expect(")");
+        statement.body = parse_block();
+        return statement;
     }
-    Expr condition() {
-        cursor_.need("(", "the condition stands in parentheses");
+    Expr parse_condition() {
+        cursor_.expect("(", "put the condition in parentheses");
         auto condition = parse_expression(cursor_);
-        cursor_.need(")", cursor_.sees("=") ? "compare with `==`" : "");
+        cursor_.expect(")", cursor_.peek_is("=") ? "use `==` to compare values" : "");
         return condition;
     }
 
-    void test() {
-        const Place place = cursor_.next().place;
-        Test test{place, cursor_.text("what a test shows"), {}};
-        cursor_.need("{");
-        while (!cursor_.sees("}") && !cursor_.at_end() && !cursor_.begins_declaration()) {
+    void parse_test() {
+        const Position position = cursor_.next().position;
+        Test test{position, cursor_.expect_string("the name of a test"), {}};
+        cursor_.expect("{");
+        while (!cursor_.peek_is("}") && !cursor_.at_end() && !cursor_.at_declaration()) {
             try {
-                test.steps.push_back(step());
-            } catch (const Mistake&) {
+                test.steps.push_back(parse_step());
+            } catch (const ParseFailure&) {
                 cursor_.recover();
             }
         }
-        cursor_.need("}");
+        cursor_.expect("}");
         file_.tests.push_back(std::move(test));
     }
 
-    Step step() {
+    Step parse_step() {
         Step step;
-        step.place = cursor_.peek().place;
-        if (cursor_.take("given")) {
+        step.position = cursor_.peek().position;
+        if (cursor_.accept("given")) {
             step.kind = Step::Kind::given;
             step.parts.push_back(parse_expression(cursor_));
-            cursor_.need("=");
+            cursor_.expect("=");
             step.parts.push_back(parse_expression(cursor_));
-        } else if (cursor_.take("expect")) {
-            const bool event = cursor_.sees("event") && cursor_.peek(1).kind == Token::Kind::text;
+        } else if (cursor_.accept("expect")) {
+            const bool event =
+                cursor_.peek_is("event") && cursor_.peek(1).kind == Token::Kind::text;
             step.kind = event ? Step::Kind::event : Step::Kind::expect;
             if (event) cursor_.next();
             step.parts.push_back(parse_expression(cursor_));
-            if (event && cursor_.take(",")) step.parts.push_back(parse_expression(cursor_));
+            if (event && cursor_.accept(",")) step.parts.push_back(parse_expression(cursor_));
         } else {
             step.kind = Step::Kind::call;
             step.parts.push_back(parse_expression(cursor_));
-            cursor_.need("by", "name who calls, e.g. `vote(\"P1\") by \"alice\";`");
-            step.who = cursor_.text("a caller");
-            if (cursor_.take("as")) {
-                do step.roles.push_back(cursor_.name("a role").text);
-                while (cursor_.take(","));
+            cursor_.expect("by", "add the wallet that calls, as in `vote(\"P1\") by \"alice\";`");
+            step.caller = cursor_.expect_string("the name of the calling wallet");
+            if (cursor_.accept("as")) {
+                do step.roles.push_back(cursor_.expect_name("a role").text);
+                while (cursor_.accept(","));
             }
-            if (cursor_.take("fails")) step.refusal = cursor_.text("a refusal");
+            if (cursor_.accept("fails")) step.refusal = cursor_.expect_string("the error message");
         }
-        cursor_.need(";");
+        cursor_.expect(";");
         return step;
     }
 
@@ -330,14 +333,16 @@ class Parser {
 
 }  // namespace
 
-File parse(std::string_view source, std::vector<Diagnostic>& faults) {
+File parse(std::string_view source, std::vector<Diagnostic>& diagnostics) {
     if (source.size() > kSourceBytesMax) {
-        faults.push_back(
-            {{}, "a source has at most " + std::to_string(kSourceBytesMax) + " bytes", ""});
+        diagnostics.push_back({{},
+                               "this file is too large: " + std::to_string(source.size()) +
+                                   " bytes; the limit is " + std::to_string(kSourceBytesMax),
+                               "move some of the actions to another file"});
         return {};
     }
-    auto tokens = lex(source, faults);
-    return Parser{Cursor{std::move(tokens), faults}}.run();
+    auto tokens = lex(source, diagnostics);
+    return Parser{Cursor{std::move(tokens), diagnostics}}.run();
 }
 
 }  // namespace lang

@@ -10,8 +10,9 @@ namespace lang {
 inline constexpr std::size_t kSourceBytesMax = 32 * 1024;
 inline constexpr int kNestingMax = 64;  // of expressions, statements and types
 
-/// The tree of a source (docs/CONTRACTS.md).  After a mistake it goes on with the next statement or
-/// declaration, so several are found at once; with any, the tree is not for use.
-File parse(std::string_view source, std::vector<Diagnostic>& faults);
+/// Parses a source (grammar: docs/CONTRACTS.md).  After an error it continues with the next
+/// statement or declaration, to find several errors at once.  If it reports any, the tree is
+/// incomplete.
+File parse(std::string_view source, std::vector<Diagnostic>& diagnostics);
 
 }  // namespace lang

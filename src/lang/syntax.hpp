@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The tree of a source.  The parser builds it, the checker writes types and bindings into it, the
-// generator reads it.  One struct per sort of node with a `kind`, so that a walk is a switch.
+// The syntax tree of a contract.  The parser builds it.  The checker adds types and variable
+// numbers.  The generator reads it.  Expressions, statements and test steps are one struct each,
+// with a `kind` that says which of the members are used.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -15,14 +16,26 @@ namespace lang {
 
 struct Field;
 
-/// What a value is.  Integers and booleans are words of the machine, all else are handles.
+/// The type of a value.  The machine holds integers and booleans as words, and all other values as
+/// handles.
 struct Type {
-    enum class Kind { none, integer, boolean, text, value, record, list, unknown };
+    enum class Kind {
+        none,     // the result of a function that returns nothing
+        integer,  // int
+        boolean,  // bool
+        text,     // string
+        value,    // any JSON value
+        record,
+        list,
+        unknown,  // after an error, to avoid further ones; also the items of `[]`
+    };
     Kind kind = Kind::none;
-    std::string name = "nothing";                      // as messages call it
-    std::shared_ptr<const std::vector<Field>> fields;  // of a record, in the order of their names
+    std::string name = "nothing";                      // as diagnostics call it
+    std::shared_ptr<const std::vector<Field>> fields;  // of a record, sorted by name
     std::shared_ptr<const Type> item;                  // of a list
-    std::size_t size = 1;  // of the type written out: a shared part counts wherever it stands
+    /// Number of members and items, including those of nested types.  A type that is used twice
+    /// counts twice.
+    std::size_t size = 1;
 
     [[nodiscard]] bool is(Kind other) const { return kind == other; }
     [[nodiscard]] bool is_word() const { return is(Kind::integer) || is(Kind::boolean); }
@@ -34,21 +47,22 @@ struct Field {
     bool optional = false;
 };
 
-/// A type as the source writes it, with the bounds that arguments must keep.
-struct Shape {
-    Place place;
-    std::string name;  // int, bool, string, value, or a declared type; "[]", "{}"
-    std::optional<std::int64_t> least;
-    std::optional<std::int64_t> most;
-    std::vector<std::string> choices;  // of a string
-    std::vector<Shape> item;           // one, of "[]"
+/// A type as it is written in the source, with the limits for arguments, such as `int(0..100)`.
+struct TypeExpr {
+    Position position;
+    /// `int`, `bool`, `string`, `value` or a declared type; "[]" for a list, "{}" for a record.
+    std::string name;
+    std::optional<std::int64_t> min;
+    std::optional<std::int64_t> max;
+    std::vector<std::string> choices;  // of a string: the allowed values
+    std::vector<TypeExpr> item;        // of "[]": exactly one
     struct Member;
     std::vector<Member> members;  // of "{}"
 };
-struct Shape::Member {
-    Place place;
+struct TypeExpr::Member {
+    Position position;
     std::string name;
-    Shape shape;
+    TypeExpr type_expr;
     bool optional = false;
 };
 
@@ -68,41 +82,41 @@ struct Expr {
         binary,  // parts[0] text parts[1]
     };
     Kind kind = Kind::name;
-    Place place;
+    Position position;
     std::string text;
-    std::int64_t number = 0;  // of an integer; 1 or 0 of a boolean
+    std::int64_t number = 0;  // of an integer; 1 or 0 for a boolean
     std::vector<Expr> parts;
     std::vector<std::string> names;
     int depth = 1;
-    // Written by the checker:
+    // Set by the checker:
     Type type;
-    int variable = -1;        // a local one's number in its function
-    bool collection = false;  // an index into a collection: a record
+    int variable = -1;        // index in Function::variables, if this is the name of a variable
+    bool collection = false;  // true if this is COLLECTION[KEY], a record
 };
 
 struct Statement {
     enum class Kind {
-        let,      // name = parts[0]
-        assign,   // parts[0] = parts[1]
-        erase,    // parts[0]
-        branch,   // if parts[0] body else otherwise
-        loop,     // while parts[0] body
-        each,     // for name in parts[0] body
-        stop,     // break
-        next,     // continue
-        give,     // return [parts[0]]
-        require,  // parts[0], parts[1]
-        fail,     // parts[0]
-        emit,     // parts[0], parts[1]
-        run,      // a call, parts[0]
+        let,                 // let name = parts[0];
+        assign,              // parts[0] = parts[1];
+        delete_statement,    // delete parts[0];
+        if_statement,        // if (parts[0]) { body } else { else_body }
+        while_statement,     // while (parts[0]) { body }
+        for_statement,       // for (name in parts[0]) { body }
+        break_statement,     // break;
+        continue_statement,  // continue;
+        return_statement,    // return [parts[0]];
+        require,             // require(parts[0], parts[1]);
+        fail,                // fail(parts[0]);
+        emit,                // emit(parts[0], parts[1]);
+        call,                // parts[0];
     };
-    Kind kind = Kind::run;
-    Place place;
+    Kind kind = Kind::call;
+    Position position;
     std::string name;
     std::vector<Expr> parts;
     std::vector<Statement> body;
-    std::vector<Statement> otherwise;
-    int variable = -1;  // of let and each, by the checker
+    std::vector<Statement> else_body;
+    int variable = -1;  // of let and for: index in Function::variables, set by the checker
 };
 
 struct Variable {
@@ -111,62 +125,64 @@ struct Variable {
 };
 
 struct Parameter {
-    Place place;
+    Position position;
     std::string name;
-    Shape shape;
+    TypeExpr type_expr;
 };
 
+/// An action or a function.
 struct Function {
-    Place place;
+    Position position;
     std::string name;
-    bool action = false;
+    bool is_action = false;
     std::vector<Parameter> parameters;
-    std::optional<Shape> result;
-    std::vector<std::string> roles;   // of an action: any of them; none: everybody
+    std::optional<TypeExpr> result;
+    /// Of an action: callers need one of these roles.  If there are none, anyone may call it.
+    std::vector<std::string> roles;
     std::optional<std::int64_t> gas;  // of an action
     std::vector<Statement> body;
-    // Written by the checker; the parameters come first.
-    std::vector<Variable> variables;
-    Type type;  // of the result
+    // Set by the checker:
+    std::vector<Variable> variables;  // the parameters first
+    Type result_type;
 };
 
 struct TypeDeclaration {
-    Place place;
+    Position position;
     std::string name;
-    std::string base;  // `= BASE with`; may be empty
-    std::vector<Shape::Member> members;
+    std::string base;  // of `type NAME = BASE with { … }`, otherwise empty
+    std::vector<TypeExpr::Member> members;
 };
 
 struct Collection {
-    Place place;
+    Position position;
     std::string name;
-    Shape shape;
+    TypeExpr type_expr;
 };
 
 struct Constant {
-    Place place;
+    Position position;
     std::string name;
     Expr value;
 };
 
-/// One line of a test.
+/// One statement of a test.
 struct Step {
     enum class Kind {
-        given,   // parts[0] = parts[1]: a record before
-        call,    // parts[0] by `who`
-        expect,  // parts[0] is true
-        event,   // the last call said parts[0] [, parts[1]]
+        given,   // given parts[0] = parts[1];
+        call,    // parts[0] by "caller" as roles fails "refusal";
+        expect,  // expect parts[0];
+        event,   // expect event parts[0] [, parts[1]];
     };
     Kind kind = Kind::expect;
-    Place place;
+    Position position;
     std::vector<Expr> parts;
-    std::string who;
+    std::string caller;
     std::vector<std::string> roles;
-    std::optional<std::string> refusal;  // of a call: the words with which it must fail
+    std::optional<std::string> refusal;  // the message with which the call must fail
 };
 
 struct Test {
-    Place place;
+    Position position;
     std::string name;
     std::vector<Step> steps;
 };

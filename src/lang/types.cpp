@@ -5,6 +5,7 @@
 
 #include "base/assert.hpp"
 #include "base/nearest.hpp"
+#include "lang/parser.hpp"
 
 namespace lang {
 
@@ -14,7 +15,8 @@ namespace {
 
 using enum Type::Kind;
 
-constexpr std::int64_t kTextMax = 10'000;  // code points, where a string says no bound
+// Limits of arguments whose type has none.
+constexpr std::int64_t kTextMax = 10'000;  // code points
 constexpr std::int64_t kItemsMax = 100;
 
 const char* name_of(Type::Kind kind) {
@@ -31,11 +33,22 @@ const char* name_of(Type::Kind kind) {
     return "?";
 }
 
+std::string size_hint() {
+    return "the limit is " + std::to_string(kTypeSizeMax) +
+           " members, including the members of nested types";
+}
+
+/// Subtracts `count`, but stops at 0.  Returns whether something is left.
+bool take(std::size_t& bytes, std::size_t count) {
+    bytes -= std::min(bytes, count);
+    return bytes > 0;
+}
+
 }  // namespace
 
-Type simple(Type::Kind kind) { return {kind, name_of(kind), nullptr, nullptr}; }
+Type basic_type(Type::Kind kind) { return {kind, name_of(kind), nullptr, nullptr}; }
 
-Type record_of(std::vector<Field> fields, std::string name) {
+Type make_record_type(std::vector<Field> fields, std::string name) {
     std::size_t size = 1;
     for (const Field& field : fields) size += field.type.size;
     std::ranges::sort(fields, {}, &Field::name);
@@ -43,7 +56,7 @@ Type record_of(std::vector<Field> fields, std::string name) {
             nullptr, size};
 }
 
-Type list_of(Type item) {
+Type make_list_type(Type item) {
     const std::string name = '[' + item.name + ']';
     const auto size = item.size + 1;
     return {list, name, nullptr, std::make_shared<const Type>(std::move(item)), size};
@@ -54,133 +67,168 @@ const Field* find_field(const Type& type, std::string_view name) {
     return at == type.fields->end() || at->name != name ? nullptr : &*at;
 }
 
-bool fits(const Type& from, const Type& to) {
+bool contains_value(const Type& type) {
+    if (type.is(list)) return contains_value(*type.item);
+    if (!type.is(record)) return type.is(value);
+    return std::ranges::any_of(*type.fields,
+                               [](const Field& field) { return contains_value(field.type); });
+}
+
+bool is_assignable(const Type& from, const Type& to) {
     if (from.is(unknown) || to.is(unknown)) return true;
     if (to.is(value)) return !from.is(none);
     if (from.kind != to.kind) return false;
-    if (to.is(list)) return from.item == to.item || fits(*from.item, *to.item);
+    if (to.is(list)) return from.item == to.item || is_assignable(*from.item, *to.item);
     if (!to.is(record) || from.fields == to.fields) return true;
+    // Both lists of members are sorted by name.
     auto have = from.fields->begin();
-    return std::ranges::all_of(*to.fields, [&](const Field& wanted) {
-        while (have != from.fields->end() && have->name < wanted.name) ++have;
-        if (have == from.fields->end() || have->name != wanted.name) return wanted.optional;
-        return fits(have->type, wanted.type) && (wanted.optional || !have->optional);
+    return std::ranges::all_of(*to.fields, [&](const Field& expected) {
+        while (have != from.fields->end() && have->name < expected.name) ++have;
+        if (have == from.fields->end() || have->name != expected.name) return expected.optional;
+        return is_assignable(have->type, expected.type) && (expected.optional || !have->optional);
     });
 }
 
-Types::Types(const File& file, std::vector<Diagnostic>& faults) : faults_{faults} {
+TypeTable::TypeTable(const File& file, std::vector<Diagnostic>& diagnostics)
+    : diagnostics_{diagnostics} {
     for (const auto& type : file.types) {
-        if (known_.contains(type.name))
-            faults_.push_back({type.place, "type " + type.name + " is declared twice", ""});
-        known_[type.name].declaration = &type;
+        if (entries_.contains(type.name))
+            report(type.position, "type " + quoted(type.name) + " is declared twice");
+        entries_[type.name].declaration = &type;
     }
-    for (const auto& type : file.types) declared(known_.at(type.name));
+    for (const auto& type : file.types) resolve_declaration(entries_.at(type.name));
 }
 
-std::vector<std::string> Types::names() const {
+void TypeTable::report(Position position, std::string message, std::string hint) {
+    diagnostics_.push_back({position, std::move(message), std::move(hint)});
+}
+
+std::vector<std::string> TypeTable::names() const {
     std::vector<std::string> names{"bool", "int", "string", "value"};
-    for (const auto& [name, known] : known_) names.push_back(name);
+    for (const auto& [name, entry] : entries_) names.push_back(name);
     return names;
 }
 
-Type Types::resolve(const Shape& shape) {
-    Type type = named(shape);
+Type TypeTable::resolve(const TypeExpr& type_expr) {
+    Type type = resolve_name(type_expr);
     if (type.size > kTypeSizeMax) {
-        faults_.push_back({shape.place, "this type is too large",
-                           "it has more than " + std::to_string(kTypeSizeMax) + " members"});
-        return simple(unknown);
+        report(type_expr.position, "this type is too large", size_hint());
+        return basic_type(unknown);
     }
-    check_bounds(shape, type);
+    check_limits(type_expr, type);
     return type;
 }
 
-Type Types::named(const Shape& shape) {
-    if (shape.name == "[]") return list_of(resolve(shape.item.at(0)));
-    if (shape.name == "{}") return record_of(fields_of(shape.members), "a record");
+Type TypeTable::resolve_name(const TypeExpr& type_expr) {
+    if (type_expr.name == "[]") return make_list_type(resolve(type_expr.item.at(0)));
+    if (type_expr.name == "{}")
+        return make_record_type(resolve_members(type_expr.members), "a record");
     for (const auto kind : {integer, boolean, text, value})
-        if (shape.name == name_of(kind)) return simple(kind);
-    const auto known = known_.find(shape.name);
-    if (known != known_.end()) return declared(known->second);
-    const auto meant = faults_.size() < kDiagnosticsMax ? base::nearest(shape.name, names()) : "";
-    faults_.push_back({shape.place, "there is no type " + shape.name,
-                       meant.empty() ? "" : "did you mean " + meant + "?"});
-    return simple(unknown);
+        if (type_expr.name == name_of(kind)) return basic_type(kind);
+    const auto entry = entries_.find(type_expr.name);
+    if (entry != entries_.end()) return resolve_declaration(entry->second);
+    const auto similar =
+        diagnostics_.size() < kDiagnosticsMax ? base::closest_match(type_expr.name, names()) : "";
+    report(type_expr.position, "unknown type " + quoted(type_expr.name),
+           similar.empty() ? "" : "did you mean `" + similar + "`?");
+    return basic_type(unknown);
 }
 
-Type Types::declared(Known& known) {
-    const auto& declaration = *known.declaration;
-    if (known.state == Known::State::done) return known.type;
-    if (known.state == Known::State::busy) {
-        faults_.push_back({declaration.place, "type " + declaration.name + " contains itself", ""});
-        return simple(unknown);
+Type TypeTable::resolve_declaration(Entry& entry) {
+    const auto& declaration = *entry.declaration;
+    if (entry.state == Entry::State::resolved) return entry.type;
+    if (entry.state == Entry::State::resolving) {
+        report(declaration.position, "type " + quoted(declaration.name) + " contains itself",
+               "store the key of the other record instead of the record");
+        return basic_type(unknown);
     }
-    known.state = Known::State::busy;
+    // A source can declare thousands of types that each contain the next one.  They could overflow
+    // the stack.
+    if (resolving_ == kNestingMax) {
+        report(declaration.position, "type " + quoted(declaration.name) + " is nested too deeply",
+               "the limit is " + std::to_string(kNestingMax) + " levels");
+        return basic_type(unknown);
+    }
+    entry.state = Entry::State::resolving;
+    ++resolving_;
     std::vector<Field> fields;
-    bool good = true;
+    bool valid = true;
     if (!declaration.base.empty()) {
-        Shape base;
-        base.place = declaration.place;
-        base.name = declaration.base;
-        const Type extended = resolve(base);
-        good = extended.is(record);
-        if (good)
-            fields = *extended.fields;
-        else if (!extended.is(unknown))
-            faults_.push_back({declaration.place, extended.name + " has no members to extend", ""});
+        TypeExpr base_expr;
+        base_expr.position = declaration.position;
+        base_expr.name = declaration.base;
+        const Type base = resolve(base_expr);
+        valid = base.is(record);
+        if (valid)
+            fields = *base.fields;
+        else if (!base.is(unknown))
+            report(declaration.position, base.name + " has no members and cannot be extended");
     }
-    for (auto& field : fields_of(declaration.members)) {
+    for (auto& field : resolve_members(declaration.members)) {
         if (std::ranges::find(fields, field.name, &Field::name) != fields.end())
-            faults_.push_back(
-                {declaration.place, "member " + field.name + " stands there twice", ""});
+            report(declaration.position, "member " + quoted(field.name) + " is declared twice",
+                   "type " + quoted(declaration.base) + " has a member with this name");
         fields.push_back(std::move(field));
     }
-    known.type = good ? record_of(std::move(fields), declaration.name) : simple(unknown);
-    if (known.type.size > kTypeSizeMax) {
-        faults_.push_back({declaration.place, "type " + declaration.name + " is too large",
-                           "it has more than " + std::to_string(kTypeSizeMax) + " members"});
-        known.type = simple(unknown);
+    entry.type =
+        valid ? make_record_type(std::move(fields), declaration.name) : basic_type(unknown);
+    if (entry.type.size > kTypeSizeMax) {
+        report(declaration.position, "type " + quoted(declaration.name) + " is too large",
+               size_hint());
+        entry.type = basic_type(unknown);
     }
-    known.state = Known::State::done;
-    return known.type;
+    entry.state = Entry::State::resolved;
+    --resolving_;
+    return entry.type;
 }
 
-std::vector<Field> Types::fields_of(const std::vector<Shape::Member>& members) {
+std::vector<Field> TypeTable::resolve_members(const std::vector<TypeExpr::Member>& members) {
     std::vector<Field> fields;
     for (const auto& member : members) {
         if (std::ranges::find(fields, member.name, &Field::name) != fields.end())
-            faults_.push_back({member.place, "member " + member.name + " stands here twice", ""});
-        fields.push_back({member.name, resolve(member.shape), member.optional});
+            report(member.position, "member " + quoted(member.name) + " is declared twice");
+        fields.push_back({member.name, resolve(member.type_expr), member.optional});
     }
     return fields;
 }
 
-void Types::check_bounds(const Shape& shape, const Type& type) {
-    const auto fault = [&](std::string message, std::string hint = {}) {
-        faults_.push_back({shape.place, std::move(message), std::move(hint)});
-    };
-    if (!shape.choices.empty() && !type.is(text))
-        fault("only a string is one of several words", "e.g. string(\"open\", \"closed\")");
-    if (!shape.least) return;
+void TypeTable::check_limits(const TypeExpr& type_expr, const Type& type) {
+    if (type.is(unknown)) return;
+    const Position position = type_expr.position;
+    if (!type_expr.choices.empty() && !type.is(text))
+        report(position, "only string can have a list of allowed values",
+               "write string(\"open\", \"closed\")");
+    if (!type_expr.min) return;
     if (!type.is(integer) && !type.is(text) && !type.is(list))
-        fault(type.name + " has no bounds", "int(0..100), string(1..20) and [T](0..10) have");
-    if (!type.is(integer) && *shape.least < 0) fault("a length is not below 0");
-    const auto limit = base::kJsonIntegerMax;
-    if (*shape.least < -limit || *shape.most > limit)
-        fault("a number in a record has at most 53 bits");
+        report(position, type.name + " cannot have limits",
+               "types with limits are int(0..100), string(1..20) and [T](0..10)");
+    if (!type.is(integer) && *type_expr.min < 0) report(position, "a length cannot be negative");
+    if (*type_expr.min < -base::kJsonIntegerMax || *type_expr.max > base::kJsonIntegerMax)
+        report(position, "this limit is too large",
+               "numbers in arguments and records have at most 53 bits");
 }
 
-std::vector<Shape::Member> Types::all_members(const TypeDeclaration& type) const {
-    std::vector<Shape::Member> members;
-    if (!type.base.empty()) members = all_members(*known_.at(type.base).declaration);
+std::vector<TypeExpr::Member> TypeTable::all_members(const TypeDeclaration& type) const {
+    std::vector<TypeExpr::Member> members;
+    if (!type.base.empty()) members = all_members(*entries_.at(type.base).declaration);
     members.insert(members.end(), type.members.begin(), type.members.end());
     return members;
 }
 
-Json Types::object_schema(const std::vector<Shape::Member>& members) const {
+std::optional<Json> TypeTable::schema(const TypeExpr& type_expr) const {
+    std::size_t bytes = kSchemaBytesMax;
+    auto json = schema(type_expr, bytes);
+    if (bytes == 0) return std::nullopt;
+    return json;
+}
+
+Json TypeTable::object_schema(const std::vector<TypeExpr::Member>& members,
+                              std::size_t& bytes) const {
     auto properties = Json::object();
     Json::Array required;
     for (const auto& member : members) {
-        properties.set(member.name, schema(member.shape));
+        if (!take(bytes, member.name.size())) return {};
+        properties.set(member.name, schema(member.type_expr, bytes));
         if (!member.optional) required.emplace_back(member.name);
     }
     std::ranges::sort(required, {}, [](const Json& name) { return *name.string(); });
@@ -190,28 +238,32 @@ Json Types::object_schema(const std::vector<Shape::Member>& members) const {
                          {"type", "object"}});
 }
 
-Json Types::schema(const Shape& shape) const {
-    if (shape.name == "bool") return Json::object({{"type", "boolean"}});
-    if (shape.name == "int")
-        return Json::object({{"maximum", shape.most.value_or(base::kJsonIntegerMax)},
-                             {"minimum", shape.least.value_or(-base::kJsonIntegerMax)},
+Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
+    const auto& [position, name, min, max, choices, item, members] = type_expr;
+    std::size_t length = std::string_view{R"({"type":"boolean"})"}.size();  // the shortest schema
+    for (const auto& choice : choices) length += choice.size() + 3;
+    if (!take(bytes, length)) return {};
+    if (name == "bool") return Json::object({{"type", "boolean"}});
+    if (name == "int")
+        return Json::object({{"maximum", max.value_or(base::kJsonIntegerMax)},
+                             {"minimum", min.value_or(-base::kJsonIntegerMax)},
                              {"type", "integer"}});
-    if (shape.name == "string" && !shape.choices.empty())
-        return Json::object({{"enum", Json::Array(shape.choices.begin(), shape.choices.end())},
+    if (name == "string" && !choices.empty())
+        return Json::object(
+            {{"enum", Json::Array(choices.begin(), choices.end())}, {"type", "string"}});
+    if (name == "string")
+        return Json::object({{"maxLength", max.value_or(kTextMax)},
+                             {"minLength", min.value_or(0)},
                              {"type", "string"}});
-    if (shape.name == "string")
-        return Json::object({{"maxLength", shape.most.value_or(kTextMax)},
-                             {"minLength", shape.least.value_or(0)},
-                             {"type", "string"}});
-    if (shape.name == "[]")
-        return Json::object({{"items", schema(shape.item.at(0))},
-                             {"maxItems", shape.most.value_or(kItemsMax)},
-                             {"minItems", shape.least.value_or(0)},
+    if (name == "[]")
+        return Json::object({{"items", schema(item.at(0), bytes)},
+                             {"maxItems", max.value_or(kItemsMax)},
+                             {"minItems", min.value_or(0)},
                              {"type", "array"}});
-    if (shape.name == "{}") return object_schema(shape.members);
-    const auto known = known_.find(shape.name);
-    JOT_ASSERT(known != known_.end());
-    return object_schema(all_members(*known->second.declaration));
+    if (name == "{}") return object_schema(members, bytes);
+    const auto entry = entries_.find(name);
+    JOT_ASSERT(entry != entries_.end());
+    return object_schema(all_members(*entry->second.declaration), bytes);
 }
 
 }  // namespace lang

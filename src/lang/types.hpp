@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,45 +10,63 @@
 
 namespace lang {
 
-Type simple(Type::Kind kind);
-Type record_of(std::vector<Field> fields, std::string name);
-Type list_of(Type item);
-const Field* find_field(const Type& record, std::string_view name);
+/// A type without members or items.
+Type basic_type(Type::Kind kind);
+Type make_record_type(std::vector<Field> fields, std::string name);
+Type make_list_type(Type item);
+/// Returns a member of a record type, or null if it has no such member.
+const Field* find_field(const Type& type, std::string_view name);
 
-/// A few lines double a type again and again, and a comparison walks it as if written out.
-inline constexpr std::size_t kTypeSizeMax = 1'000;  // members and items, of the type written out
+/// Limit of Type::size.  Without it, a few lines could declare a type with billions of members,
+/// because each declaration can double the previous one.
+inline constexpr std::size_t kTypeSizeMax = 1'000;
 
-/// Whether a value of one type may stand where another is expected: records by their members
-/// (more than are asked for do no harm), everything where `value` stands.
-bool fits(const Type& from, const Type& to);
+/// Limit for the JSON Schema of an action's arguments.  A token cannot contain a longer one.  A few
+/// lines could otherwise produce gigabytes, because a schema repeats a type at each use.
+inline constexpr std::size_t kSchemaBytesMax = 64 * 1024;
 
-/// The declared types of a file: what a shape means to the checker, and to whoever calls.
-class Types {
+/// Whether the type is `value`, or has members or items of this type.
+bool contains_value(const Type& type);
+
+/// Whether a value of type `from` can be used where `to` is expected.  A record may have more
+/// members than `to`.  Every value can be used as `value`.
+bool is_assignable(const Type& from, const Type& to);
+
+/// The declared types of a file.
+class TypeTable {
   public:
-    Types(const File& file, std::vector<Diagnostic>& faults);
+    /// Reports types that are declared twice or contain themselves.
+    TypeTable(const File& file, std::vector<Diagnostic>& diagnostics);
 
-    /// Notes unknown names, wrong bounds, types that contain themselves.
-    Type resolve(const Shape& shape);
-    /// JSON Schema, in the subset that a `function+jwt` takes (SPEC 5, Schemas).
-    /// Requires: it resolved.
-    [[nodiscard]] base::Json schema(const Shape& shape) const;
-    [[nodiscard]] std::vector<std::string> names() const;
+    /// Returns the type.  Reports unknown names and invalid limits.
+    Type resolve(const TypeExpr& type_expr);
+    /// Returns the JSON Schema for arguments of this type, in the subset that functions may use
+    /// (SPEC, section 5, "Schemas").  Returns nullopt if it is longer than kSchemaBytesMax.
+    /// Requires that `resolve` reported no error.
+    [[nodiscard]] std::optional<base::Json> schema(const TypeExpr& type_expr) const;
 
   private:
-    struct Known {
+    struct Entry {
         const TypeDeclaration* declaration = nullptr;
-        enum class State { untouched, busy, done } state = State::untouched;
+        enum class State { unresolved, resolving, resolved } state = State::unresolved;
         Type type;
     };
-    Type named(const Shape& shape);
-    Type declared(Known& known);
-    void check_bounds(const Shape& shape, const Type& type);
-    [[nodiscard]] std::vector<Field> fields_of(const std::vector<Shape::Member>& members);
-    [[nodiscard]] std::vector<Shape::Member> all_members(const TypeDeclaration& type) const;
-    [[nodiscard]] base::Json object_schema(const std::vector<Shape::Member>& members) const;
+    Type resolve_name(const TypeExpr& type_expr);
+    Type resolve_declaration(Entry& entry);
+    void check_limits(const TypeExpr& type_expr, const Type& type);
+    [[nodiscard]] std::vector<std::string> names() const;
+    [[nodiscard]] std::vector<Field> resolve_members(const std::vector<TypeExpr::Member>& members);
+    [[nodiscard]] std::vector<TypeExpr::Member> all_members(const TypeDeclaration& type) const;
+    // Both subtract the length of the schema, or a little less, from `bytes`.  When 0 bytes are
+    // left, the result is incomplete.
+    [[nodiscard]] base::Json schema(const TypeExpr& type_expr, std::size_t& bytes) const;
+    [[nodiscard]] base::Json object_schema(const std::vector<TypeExpr::Member>& members,
+                                           std::size_t& bytes) const;
+    void report(Position position, std::string message, std::string hint = {});
 
-    std::map<std::string, Known> known_;
-    std::vector<Diagnostic>& faults_;
+    std::map<std::string, Entry> entries_;
+    int resolving_ = 0;  // number of declarations that are being resolved
+    std::vector<Diagnostic>& diagnostics_;
 };
 
 }  // namespace lang

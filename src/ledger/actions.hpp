@@ -1,37 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <optional>
+#include <cstdint>
+#include <span>
 #include <string_view>
 
-#include "ledger/rules.hpp"
+#include "ledger/apply.hpp"
 
 namespace ledger {
 
-/// The actions that the law itself knows and carries out under law 1.
-enum class LawAction {
-    evidence,
-    register_function,
-    register_wallet,
-    retire_function,
-    revoke_wallet,
-    set_key,
-    set_params,
-    set_roles,
+/// Who may use an action of the protocol.
+enum class Permission {
+    admin,
+    admin_or_owner,  // admins, and the wallet that the argument `wallet` names
+    any_wallet,
 };
 
-/// Nothing for a name that the law does not carry out.
-std::optional<LawAction> law_action(std::string_view name);
-/// Every name that only the law may ever use, those of later laws included.
-bool is_reserved_action(std::string_view name);
-/// For a refusal: since when the function is no more.
-std::string retired_words(std::string_view name, const base::Json& height);
-/// Admins use all of them; anybody gives evidence, and a wallet sets its own key.
-bool may_use(LawAction action, const base::Json& arguments, const Wallet& sender);
-/// Gas.
-std::int64_t price(LawAction action);
+/// An action that the protocol defines.  The table in actions.cpp contains all of them.
+struct ProtocolAction {
+    /// Applies the action to `changes`.  `arguments` is the whole action, also its member `action`.
+    /// Refuses with rules of chapters 1, 2, 4 and 5.  After a refusal, `changes` can be incomplete,
+    /// so the caller must discard them.  Requires: the sender has permission.
+    using Apply = base::RuleResult<void>(const base::Json& arguments, const TxContext& context,
+                                         Overlay& changes, ValidationCache& cache);
+    std::string_view name;
+    std::int64_t gas;
+    Permission permission;
+    Apply* apply;
+};
 
-/// Requires: the sender may use it.  Refuses by a rule of chapters 2 and 5.
-base::Judged<void> apply_law_action(LawAction action, const base::Json& arguments,
-                                    const Place& place, Overlay& changes, Cache& cache);
+std::span<const ProtocolAction> protocol_actions();
+/// Returns null if the protocol does not define an action with this name.
+const ProtocolAction* find_protocol_action(std::string_view name);
+
+/// The gas of the action.  `propose_change` also pays for the actions that it proposes.
+std::int64_t gas_of(const ProtocolAction& action, const base::Json& arguments);
+
+/// Returns true if this wallet may use the action with these arguments.
+bool may_use(const ProtocolAction& action, const base::Json& arguments, const Wallet& sender);
 
 }  // namespace ledger

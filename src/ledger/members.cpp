@@ -3,8 +3,9 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
+#include <utility>
 
-#include "base/assert.hpp"
 #include "ledger/limits.hpp"
 
 namespace ledger {
@@ -15,21 +16,28 @@ using base::Refusal;
 
 namespace {
 
-/// The roles whose holders the law counts.
-constexpr std::array<std::string_view, 2> kCounted{"admin", "witness"};
-
 using Roles = std::vector<std::string>;
 
-bool has(const Roles& roles, std::string_view role) {
+/// The roles without which no block could repair a mistake.  For each there is a record roles/ROLE.
+struct ListedRole {
+    std::string_view name;
+    std::size_t wallets_max;
+};
+constexpr std::array kListedRoles{ListedRole{"admin", kAdminsMax}, ListedRole{"miner", kMinersMax},
+                                  ListedRole{"witness", kWitnessesMax}};
+
+bool contains(const Roles& roles, std::string_view role) {
     return std::ranges::find(roles, role) != roles.end();
 }
 
-/// A `wallet+jwt`: signed by the key in it, for this network, in its time.
+/// What a valid `wallet+jwt` registers.
 struct Registration {
     jose::PublicKey key;
     std::string name;
 };
-base::Judged<Registration> check_wallet_token(const Json& token, const Place& place, Cache& cache) {
+
+base::RuleResult<Registration> check_wallet_token(const Json& token, const TxContext& context,
+                                                  ValidationCache& cache) {
     const auto* text = token.string();
     if (text == nullptr) return Refusal{Fault::bad_arguments, "/token"};
     const auto jws = jose::parse_jws(*text, jose::Typ::wallet);
@@ -40,8 +48,8 @@ base::Judged<Registration> check_wallet_token(const Json& token, const Place& pl
         return Refusal{Fault::payload_members, "wallet token"};
     const auto key = jose::PublicKey::from_jwk(*payload->find("jwk"));
     if (!key) return Refusal{key.fault(), "wallet token: jwk"};
-    if (key->bits() > place.params.key_bits_max)
-        return Refusal{Fault::weak_key, "wallet token: over key_bits_max"};
+    if (key->bits() > context.params.key_bits_max)
+        return Refusal{Fault::weak_key, "wallet token: the key has more bits than key_bits_max"};
     const auto* name = payload->find("name")->string();
     if (name == nullptr || !is_label(*name))
         return Refusal{Fault::payload_value, "wallet token: name"};
@@ -50,20 +58,22 @@ base::Judged<Registration> check_wallet_token(const Json& token, const Place& pl
     if (iat == nullptr || exp == nullptr || *iat < 0)
         return Refusal{Fault::payload_value, "wallet token: iat, exp"};
     if (jws->kid != key->id()) return Fault::no_possession;
-    if (const auto good = cache.verifier.verify(*jws, *key); !good)
-        return Refusal{good.fault(), "wallet token"};
-    if (*iat > place.time.seconds || *exp < place.time.seconds ||
+    if (const auto valid = cache.verifier.verify(*jws, *key); !valid)
+        return Refusal{valid.fault(), "wallet token"};
+    if (*iat > context.time.seconds || *exp < context.time.seconds ||
         *exp - *iat > kRegistrationLifetimeMax)
         return Fault::registration_expired;
-    // Wallets of block 2 were made before anybody could know the network's id.
+    // The wallet tokens in block 2 are made before the network has an id.
     const Json* aud = payload->find("aud");
-    if (aud == nullptr ? place.height.value != 2
-                       : aud->string() == nullptr || *aud->string() != place.network.hex())
-        return Fault::registration_network;
+    if (aud == nullptr && context.height.value != 2)
+        return Refusal{Fault::registration_network,
+                       "the token does not name a network. Its owner can make another one with "
+                       "`jotchain wallet token --network ID`"};
+    if (aud != nullptr && *aud != Json{context.network.hex()}) return Fault::registration_network;
     return Registration{*key, *name};
 }
 
-base::Judged<Roles> check_roles(const Json& value) {
+base::RuleResult<Roles> parse_roles(const Json& value) {
     const auto* list = value.array();
     if (list == nullptr || list->size() > kRolesMax) return Fault::bad_role;
     Roles roles;
@@ -76,34 +86,34 @@ base::Judged<Roles> check_roles(const Json& value) {
     return roles;
 }
 
-RecordKey holders_key(std::string_view role) { return {"roles", std::string{role}}; }
+RecordKey role_key(std::string_view role) { return {"roles", std::string{role}}; }
 
-/// Keeps `roles/ROLE` in step; the last admin stays.
-base::Judged<void> count(const base::WalletId& id, const Roles& before, const Roles& after,
-                         Overlay& changes) {
-    for (const auto role : kCounted) {
-        if (has(before, role) == has(after, role)) continue;
-        auto list = holders(changes, role);
-        if (has(after, role)) {
-            if (list.size() == kHoldersMax) return Refusal{Fault::role_full, std::string{role}};
-            list.insert(std::ranges::lower_bound(list, id), id);
+/// Updates the records roles/ROLE when the roles of a wallet change.  Refuses with `role_full` and
+/// `last_of_role`.
+base::RuleResult<void> update_role_records(const base::WalletId& id, const Roles& before,
+                                           const Roles& after, Overlay& changes) {
+    for (const auto& [role, wallets_max] : kListedRoles) {
+        if (contains(before, role) == contains(after, role)) continue;
+        auto wallets = wallets_with_role(changes, role);
+        if (contains(after, role)) {
+            if (wallets.size() == wallets_max) return Refusal{Fault::role_full, std::string{role}};
+            wallets.insert(std::ranges::lower_bound(wallets, id), id);
         } else {
-            std::erase(list, id);
-            if (role == "admin" && list.empty()) return Fault::last_admin;
+            std::erase(wallets, id);
+            if (wallets.empty()) return Refusal{Fault::last_of_role, std::string{role}};
         }
         Json::Array ids;
-        for (const auto& holder : list) ids.emplace_back(base::text(holder));
-        changes.put(holders_key(role), Json::object({{"wallets", std::move(ids)}}));
+        for (const auto& wallet : wallets) ids.emplace_back(base::text(wallet));
+        changes.put(role_key(role), Json::object({{"wallets", std::move(ids)}}));
     }
     return {};
 }
 
-/// The wallet's record with some members set anew.
-void change(const base::WalletId& id, Overlay& changes,
-            const std::vector<std::pair<std::string, Json>>& members) {
+/// Sets one member of the record of a wallet.
+void set_member(const base::WalletId& id, const char* name, const Json& value, Overlay& changes) {
     const RecordKey key{"wallets", base::text(id)};
     auto record = *base::parse_json(*changes.get(key));
-    for (const auto& [name, value] : members) record.set(name, value);
+    record.set(name, value);
     changes.put(key, record);
 }
 
@@ -111,8 +121,9 @@ Json to_json(const Roles& roles) { return Json::Array(roles.begin(), roles.end()
 
 }  // namespace
 
-std::vector<base::WalletId> holders(const contract::RecordView& view, std::string_view role) {
-    const auto record = view.get(holders_key(role));
+std::vector<base::WalletId> wallets_with_role(const contract::RecordView& state,
+                                              std::string_view role) {
+    const auto record = state.get(role_key(role));
     if (!record) return {};
     std::vector<base::WalletId> ids;
     const auto json = base::parse_json(*record);
@@ -121,10 +132,10 @@ std::vector<base::WalletId> holders(const contract::RecordView& view, std::strin
     return ids;
 }
 
-base::Judged<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std::string name,
-                              const Roles& roles) {
+base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std::string name,
+                                  const Roles& roles) {
     const base::WalletId id{key.id().hash};
-    if (const auto good = count(id, {}, roles, changes); !good) return good;
+    if (const auto updated = update_role_records(id, {}, roles, changes); !updated) return updated;
     changes.put({"wallets", base::text(id)}, Json::object({{"jwk", jose::to_jwk(key)},
                                                            {"name", std::move(name)},
                                                            {"roles", to_json(roles)}}));
@@ -132,63 +143,102 @@ base::Judged<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std:
     return {};
 }
 
-base::Judged<Wallet> standing_wallet(const contract::RecordView& view, const Json& id) {
+namespace {
+
+/// Returns the wallet with this id, also if it is revoked.
+base::RuleResult<Wallet> find_any_wallet(const contract::RecordView& state, const Json& id) {
     const auto* text = id.string();
     const auto wallet_id = text == nullptr ? base::Result<base::WalletId>{Fault::bad_base64url}
                                            : base::id_from_text<base::WalletId>(*text);
     if (!wallet_id) return Refusal{Fault::bad_arguments, "/wallet"};
-    auto wallet = find_wallet(view, *wallet_id);
+    auto wallet = find_wallet(state, *wallet_id);
     if (!wallet) return Refusal{Fault::no_such_wallet, *text};
-    if (wallet->revoked)
-        return Refusal{Fault::no_such_wallet,
-                       "revoked in block " + std::to_string(*wallet->revoked)};
     return std::move(*wallet);
 }
 
-base::Judged<void> register_wallet(const Json& arguments, const Place& place, Overlay& changes,
-                                   Cache& cache) {
+}  // namespace
+
+base::RuleResult<Wallet> find_active_wallet(const contract::RecordView& state, const Json& id) {
+    auto wallet = find_any_wallet(state, id);
+    if (wallet && wallet->revoked)
+        return Refusal{Fault::no_such_wallet,
+                       "revoked in block " + std::to_string(*wallet->revoked)};
+    return wallet;
+}
+
+base::RuleResult<void> register_wallet(const Json& arguments, const TxContext& context,
+                                       Overlay& changes, ValidationCache& cache) {
     if (!base::has_members(arguments, {"action", "roles", "token"}))
-        return Refusal{Fault::bad_arguments, "register_wallet takes roles and token"};
-    const auto roles = check_roles(*arguments.find("roles"));
+        return Refusal{Fault::bad_arguments, "register_wallet takes the arguments roles and token"};
+    const auto roles = parse_roles(*arguments.find("roles"));
     if (!roles) return roles.error();
-    const auto registration = check_wallet_token(*arguments.find("token"), place, cache);
+    const auto registration = check_wallet_token(*arguments.find("token"), context, cache);
     if (!registration) return registration.error();
-    if (changes.get({"keys", base::text(registration->key.id())}))
-        return Refusal{Fault::key_used, base::text(registration->key.id())};
+    const auto key = base::text(registration->key.id());
+    if (changes.get({"keys", key})) return Refusal{Fault::key_used, key};
     return add_wallet(changes, registration->key, registration->name, *roles);
 }
 
-base::Judged<void> revoke_wallet(const Json& arguments, const Place& place, Overlay& changes) {
+base::RuleResult<void> revoke_wallet(const Json& arguments, const TxContext& context,
+                                     Overlay& changes, ValidationCache& /*cache*/) {
     if (!base::has_members(arguments, {"action", "wallet"}))
-        return Refusal{Fault::bad_arguments, "revoke_wallet takes wallet"};
-    const auto wallet = standing_wallet(changes, *arguments.find("wallet"));
+        return Refusal{Fault::bad_arguments, "revoke_wallet takes the argument wallet"};
+    const auto wallet = find_active_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
-    if (const auto good = count(wallet->id, wallet->roles, {}, changes); !good) return good;
-    change(wallet->id, changes, {{"revoked", place.height.value}});
+    if (const auto updated = update_role_records(wallet->id, wallet->roles, {}, changes); !updated)
+        return updated;
+    set_member(wallet->id, "revoked", context.height.value, changes);
     return {};
 }
 
-base::Judged<void> set_roles(const Json& arguments, Overlay& changes) {
-    if (!base::has_members(arguments, {"action", "roles", "wallet"}))
-        return Refusal{Fault::bad_arguments, "set_roles takes roles and wallet"};
-    const auto wallet = standing_wallet(changes, *arguments.find("wallet"));
+base::RuleResult<void> restore_wallet(const Json& arguments, const TxContext& /*context*/,
+                                      Overlay& changes, ValidationCache& /*cache*/) {
+    if (!base::has_members(arguments, {"action", "wallet"}))
+        return Refusal{Fault::bad_arguments, "restore_wallet takes the argument wallet"};
+    const auto wallet = find_any_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
-    const auto roles = check_roles(*arguments.find("roles"));
-    if (!roles) return roles.error();
-    if (const auto good = count(wallet->id, wallet->roles, *roles, changes); !good) return good;
-    change(wallet->id, changes, {{"roles", to_json(*roles)}});
+    if (!wallet->revoked) return Refusal{Fault::no_such_wallet, "the wallet is not revoked"};
+    if (const auto updated = update_role_records(wallet->id, {}, wallet->roles, changes); !updated)
+        return updated;
+    const RecordKey key{"wallets", base::text(wallet->id)};
+    auto record = *base::parse_json(*changes.get(key));
+    record.erase("revoked");
+    changes.put(key, record);
     return {};
 }
 
-/// The record of the key that was given up keeps it whole: what it signed can still be held against
-/// its wallet.
-base::Judged<void> set_key(const Json& arguments, const Place& place, Overlay& changes,
-                           Cache& cache) {
+/// Names only the differences, so that a change that was proposed long ago does not revert later
+/// ones.
+base::RuleResult<void> set_roles(const Json& arguments, const TxContext& /*context*/,
+                                 Overlay& changes, ValidationCache& /*cache*/) {
+    if (!base::has_members(arguments, {"action", "give", "take", "wallet"}))
+        return Refusal{Fault::bad_arguments, "set_roles takes the arguments give, take and wallet"};
+    const auto wallet = find_active_wallet(changes, *arguments.find("wallet"));
+    if (!wallet) return wallet.error();
+    const auto give = parse_roles(*arguments.find("give"));
+    if (!give) return give.error();
+    const auto take = parse_roles(*arguments.find("take"));
+    if (!take) return take.error();
+    Roles roles;
+    std::ranges::set_union(wallet->roles, *give, std::back_inserter(roles));
+    std::erase_if(roles, [&](const std::string& role) { return contains(*take, role); });
+    if (roles.size() > kRolesMax) return Fault::bad_role;
+    if (const auto updated = update_role_records(wallet->id, wallet->roles, roles, changes);
+        !updated)
+        return updated;
+    set_member(wallet->id, "roles", to_json(roles), changes);
+    return {};
+}
+
+/// The record of the replaced key contains the key from now on, because votes that it signed can
+/// still prove equivocation.
+base::RuleResult<void> set_key(const Json& arguments, const TxContext& context, Overlay& changes,
+                               ValidationCache& cache) {
     if (!base::has_members(arguments, {"action", "token", "wallet"}))
-        return Refusal{Fault::bad_arguments, "set_key takes token and wallet"};
-    const auto wallet = standing_wallet(changes, *arguments.find("wallet"));
+        return Refusal{Fault::bad_arguments, "set_key takes the arguments token and wallet"};
+    const auto wallet = find_active_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
-    const auto registration = check_wallet_token(*arguments.find("token"), place, cache);
+    const auto registration = check_wallet_token(*arguments.find("token"), context, cache);
     if (!registration) return registration.error();
     const auto id = base::text(wallet->id);
     const auto key = base::text(registration->key.id());
@@ -196,16 +246,17 @@ base::Judged<void> set_key(const Json& arguments, const Place& place, Overlay& c
     changes.put({"keys", base::text(wallet->key.id())},
                 Json::object({{"jwk", jose::to_jwk(wallet->key)}, {"wallet", id}}));
     changes.put({"keys", key}, Json::object({{"wallet", id}}));
-    change(wallet->id, changes, {{"jwk", jose::to_jwk(registration->key)}});
+    set_member(wallet->id, "jwk", jose::to_jwk(registration->key), changes);
     return {};
 }
 
-void take_witness_role(const Wallet& wallet, Overlay& changes) {
+base::RuleResult<void> remove_witness_role(const Wallet& wallet, Overlay& changes) {
     auto roles = wallet.roles;
     std::erase(roles, "witness");
-    const auto counted = count(wallet.id, wallet.roles, roles, changes);
-    JOT_ASSERT(counted.has_value());  // only the last admin could stay
-    change(wallet.id, changes, {{"roles", to_json(roles)}});
+    if (const auto updated = update_role_records(wallet.id, wallet.roles, roles, changes); !updated)
+        return updated;
+    set_member(wallet.id, "roles", to_json(roles), changes);
+    return {};
 }
 
 }  // namespace ledger

@@ -1,38 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "ledger/rules.hpp"
+#include "ledger/apply.hpp"
 
 namespace ledger {
 
-// Who belongs to a network.  A wallet's id is the thumbprint of its first key and never changes:
-// roles, votes, ownership and `seq` hang on it and outlive a change of key.  Nothing is ever
-// removed: a revoked wallet's record stays, and so does every key that was once used.
+// Registration of wallets.
+//
+// The id of a wallet is the thumbprint of its first key.  It never changes, so roles, votes,
+// ownership and `seq` remain when the wallet replaces its key.  Records are never deleted: the
+// record of a revoked wallet remains, and so does a record for each key that was ever registered.
 
-/// Adds wallets/ID and keys/ID of a wallet whose key was never used; `role_full`.
-base::Judged<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std::string name,
-                              const std::vector<std::string>& roles);
+/// Writes the records wallets/ID and keys/ID.  Refuses with `role_full`.  Requires: the key was
+/// never registered.
+base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std::string name,
+                                  const std::vector<std::string>& roles);
 
-/// The wallet with this id; `no_such_wallet` also when it was revoked.
-base::Judged<Wallet> standing_wallet(const contract::RecordView& view, const base::Json& id);
+/// Returns the wallet with this id.  Refuses with `no_such_wallet`, also if the wallet is revoked.
+base::RuleResult<Wallet> find_active_wallet(const contract::RecordView& state,
+                                            const base::Json& id);
 
-/// The actions of chapter 5 on members; each takes the arguments as they stand in the transaction.
-base::Judged<void> register_wallet(const base::Json& arguments, const Place& place,
-                                   Overlay& changes, Cache& cache);
-base::Judged<void> revoke_wallet(const base::Json& arguments, const Place& place, Overlay& changes);
-base::Judged<void> set_roles(const base::Json& arguments, Overlay& changes);
-base::Judged<void> set_key(const base::Json& arguments, const Place& place, Overlay& changes,
-                           Cache& cache);
+/// Actions of the protocol: see ProtocolAction::Apply.
+base::RuleResult<void> register_wallet(const base::Json& arguments, const TxContext& context,
+                                       Overlay& changes, ValidationCache& cache);
+base::RuleResult<void> revoke_wallet(const base::Json& arguments, const TxContext& context,
+                                     Overlay& changes, ValidationCache& cache);
+base::RuleResult<void> restore_wallet(const base::Json& arguments, const TxContext& context,
+                                      Overlay& changes, ValidationCache& cache);
+base::RuleResult<void> set_roles(const base::Json& arguments, const TxContext& context,
+                                 Overlay& changes, ValidationCache& cache);
+base::RuleResult<void> set_key(const base::Json& arguments, const TxContext& context,
+                               Overlay& changes, ValidationCache& cache);
 
-/// Takes the role `witness` from a wallet, if it has it.
-void take_witness_role(const Wallet& wallet, Overlay& changes);
+/// Removes the role `witness` from a wallet that has it.  Refuses with `last_of_role`.
+base::RuleResult<void> remove_witness_role(const Wallet& wallet, Overlay& changes);
 
-/// The wallets with role `admin` or `witness` that are not revoked, by id: `roles/ROLE`, which the
-/// law keeps because it must count them.
-std::vector<base::WalletId> holders(const contract::RecordView& view, std::string_view role);
+/// The record roles/ROLE for the role `admin`, `miner` or `witness`: the wallets that have the role
+/// and are not revoked, sorted by id.
+std::vector<base::WalletId> wallets_with_role(const contract::RecordView& state,
+                                              std::string_view role);
 
 }  // namespace ledger

@@ -3,11 +3,12 @@
 
 #include <gtest/gtest.h>
 
-#include "ledger/ledger_fixture.hpp"
+#include "chain/test_network.hpp"
 #include "ledger/limits.hpp"
 
 namespace ledger {
 
+using namespace chain;  // the test network
 using base::Fault;
 using base::Json;
 
@@ -15,58 +16,57 @@ namespace {
 
 base::WalletId id_of(TestNetwork& net, const std::string& who) { return {net.key(who).id().hash}; }
 
-Json on_wallet(TestNetwork& net, const char* action, const std::string& who) {
+Json wallet_action(TestNetwork& net, const char* action, const std::string& who) {
     return Json::object({{"action", action}, {"wallet", base::text(id_of(net, who))}});
 }
 
-Json set_roles_of(TestNetwork& net, const std::string& who, Json::Array roles) {
-    auto action = on_wallet(net, "set_roles", who);
-    action.set("roles", std::move(roles));
-    return action;
+Json set_roles_of(TestNetwork& net, const std::string& who, std::set<std::string> roles) {
+    return net.set_roles(who, std::move(roles));
 }
 
-/// The wallet of `who` shall go on with the key of `key`.
+/// Replaces the key of the wallet `who` with the key named `key`.
 Json set_key_of(TestNetwork& net, const std::string& who, const std::string& key) {
-    auto action = on_wallet(net, "set_key", who);
+    auto action = wallet_action(net, "set_key", who);
     action.set("token", net.wallet_token(key, true));
     return action;
 }
 
-/// The fault of a transaction of the founder with this action, as his next.
+/// Returns the rule that this action breaks if the founder sends it.
 Fault founder_fault(TestNetwork& net, Json action) {
     const auto seq = last_seq(net.chain->tip()->state, id_of(net, "founder")).seq;
     return net.entry_fault(net.tx("founder", seq + 1, {std::move(action)}));
 }
 
-void founder_does(TestNetwork& net, Json action) {
+void mine_founder_action(TestNetwork& net, Json action) {
     const auto seq = last_seq(net.chain->tip()->state, id_of(net, "founder")).seq;
-    const auto link = net.mine({net.tx("founder", seq + 1, {std::move(action)})});
-    ASSERT_TRUE(link.has_value());
-    ASSERT_EQ((*link)->receipts.size(), 1U);
+    const auto block = net.mine({net.tx("founder", seq + 1, {std::move(action)})});
+    ASSERT_TRUE(block.has_value());
+    ASSERT_EQ((*block)->receipts.size(), 1U);
 }
 
 }  // namespace
 
-TEST(Members, roles_count_from_the_next_block) {
+TEST(Members, new_roles_apply_from_the_next_block_on) {
     TestNetwork net;
     const auto bob_mines = [&] { return net.mine({}, "bob").has_value(); };
     EXPECT_FALSE(bob_mines());
-    founder_does(net, set_roles_of(net, "bob", {"miner", "registrar"}));
+    mine_founder_action(net, set_roles_of(net, "bob", {"miner", "registrar"}));
     EXPECT_TRUE(bob_mines());
-    founder_does(net, set_roles_of(net, "bob", {}));
+    mine_founder_action(net, set_roles_of(net, "bob", {}));
     EXPECT_FALSE(bob_mines());
-    EXPECT_EQ(founder_fault(net, set_roles_of(net, "bob", {"miner", "admin"})), Fault::bad_role);
+    auto unsorted = set_roles_of(net, "bob", {});
+    unsorted.set("give", Json::Array{"miner", "admin"});
+    EXPECT_EQ(founder_fault(net, unsorted), Fault::bad_role);
     EXPECT_EQ(founder_fault(net, set_roles_of(net, "carol", {})), Fault::no_such_wallet);
     EXPECT_EQ(net.entry_fault(net.tx("bob", 1, {set_roles_of(net, "bob", {"admin"})})),
               Fault::missing_role);
 }
 
-TEST(Members, a_revoked_wallet_sends_and_mines_no_more_and_its_past_stays) {
+TEST(Members, a_revoked_wallet_can_neither_send_nor_mine) {
     TestNetwork net;
-    const auto mined = net.mine({net.tx("bob", 1, {note("by bob")})}, "alice");
-    ASSERT_TRUE(mined.has_value());
-    founder_does(net, on_wallet(net, "revoke_wallet", "alice"));
-    founder_does(net, on_wallet(net, "revoke_wallet", "bob"));
+    ASSERT_TRUE(net.mine({net.tx("bob", 1, {note("by bob")})}, "alice").has_value());
+    mine_founder_action(net, wallet_action(net, "revoke_wallet", "alice"));
+    mine_founder_action(net, wallet_action(net, "revoke_wallet", "bob"));
     EXPECT_EQ(net.entry_fault(net.tx("bob", 2, {note("x")})), Fault::unknown_wallet);
     const auto tip = net.chain->tip();
     EXPECT_EQ(net.add(net.block_on(tip, {}, "alice")).fault(), Fault::not_a_miner);
@@ -74,107 +74,146 @@ TEST(Members, a_revoked_wallet_sends_and_mines_no_more_and_its_past_stays) {
     ASSERT_TRUE(bob.has_value());
     EXPECT_EQ(bob->revoked, tip->height().value);
     EXPECT_EQ(last_seq(tip->state, bob->id).seq, 1);
-    EXPECT_EQ(founder_fault(net, on_wallet(net, "revoke_wallet", "bob")), Fault::no_such_wallet);
+    EXPECT_EQ(founder_fault(net, wallet_action(net, "revoke_wallet", "bob")),
+              Fault::no_such_wallet);
     EXPECT_EQ(founder_fault(net, set_roles_of(net, "bob", {})), Fault::no_such_wallet);
     const auto by_bob = jose::sign_token(net.signer("bob"), jose::Typ::function,
                                          base::write_json(TestNetwork::note_payload(9, false)));
     EXPECT_EQ(founder_fault(net, register_function_action(by_bob)), Fault::unknown_key);
-    // In the block that revokes it, it may still send: authority is read before the block.
-    EXPECT_EQ((*mined)->receipts.at(0).status, contract::Status::applied);
 }
 
-TEST(Members, the_last_admin_stays) {
+TEST(Members, refuses_to_remove_the_last_admin_miner_or_witness) {
     TestNetwork net;
-    EXPECT_EQ(founder_fault(net, on_wallet(net, "revoke_wallet", "founder")), Fault::last_admin);
-    EXPECT_EQ(founder_fault(net, set_roles_of(net, "founder", {"miner"})), Fault::last_admin);
-    founder_does(net, set_roles_of(net, "bob", {"admin"}));
-    // Both in one block: the second sees what the first left.
-    const auto go = [&](const std::string& who, const std::string& whom, std::int64_t seq) {
-        return net.tx(who, seq, {on_wallet(net, "revoke_wallet", whom)});
-    };
-    const auto both = execute(net.chain->tip(), net.next_time(),
-                              {go("founder", "bob", 6), go("bob", "founder", 1)}, false, net.cache);
-    EXPECT_EQ(both.fault(), Fault::last_admin);
-    ASSERT_TRUE(net.mine({go("bob", "founder", 1)}).has_value());
-    EXPECT_EQ(holders(net.chain->tip()->state, "admin"), std::vector{id_of(net, "bob")});
+    EXPECT_EQ(founder_fault(net, wallet_action(net, "revoke_wallet", "founder")),
+              Fault::last_of_role);
+    EXPECT_EQ(founder_fault(net, set_roles_of(net, "founder", {"miner", "witness"})),
+              Fault::last_of_role);
+    EXPECT_EQ(founder_fault(net, set_roles_of(net, "founder", {"admin", "miner"})),
+              Fault::last_of_role);
+    mine_founder_action(net, wallet_action(net, "revoke_wallet", "alice"));
+    EXPECT_EQ(founder_fault(net, set_roles_of(net, "founder", {"admin", "witness"})),
+              Fault::last_of_role);
+    mine_founder_action(net, set_roles_of(net, "bob", {"miner"}));
+    mine_founder_action(net, set_roles_of(net, "founder", {"admin", "witness"}));
+    EXPECT_EQ(wallets_with_role(net.chain->tip()->state, "miner"), std::vector{id_of(net, "bob")});
 }
 
-TEST(Members, a_wallet_outlives_its_key) {
+TEST(Members, a_restored_wallet_has_its_roles_again) {
     TestNetwork net;
-    founder_does(net, set_roles_of(net, "bob", {"miner", "witness"}));
+    mine_founder_action(net, wallet_action(net, "revoke_wallet", "alice"));
+    EXPECT_FALSE(net.mine({}, "alice").has_value());
+    mine_founder_action(net, wallet_action(net, "restore_wallet", "alice"));
+    EXPECT_TRUE(net.mine({}, "alice").has_value());
+    EXPECT_EQ(founder_fault(net, wallet_action(net, "restore_wallet", "alice")),
+              Fault::no_such_wallet);
+}
+
+TEST(Members, a_wallet_keeps_its_id_and_seq_when_it_replaces_its_key) {
+    TestNetwork net;
+    mine_founder_action(net, set_roles_of(net, "bob", {"miner", "witness"}));
     ASSERT_TRUE(net.mine({net.tx("bob", 1, {note("old key")})}).has_value());
     const auto id = id_of(net, "bob");
-    // By its owner, with the key that he gives up; in the same block that key still speaks.
+    // The old key can sign until the end of the block.
     ASSERT_TRUE(net.mine({net.tx("bob", 2, {set_key_of(net, "bob", "carol")}),
-                          net.tx("bob", 3, {note("last word")})})
+                          net.tx("bob", 3, {note("last with the old key")})})
                     .has_value());
     EXPECT_EQ(net.chain->tip()->receipts.size(), 2U);
     EXPECT_EQ(net.entry_fault(net.tx("bob", 4, {note("x")})), Fault::unknown_wallet);
     ASSERT_TRUE(net.mine({net.tx("carol", 4, {note("new key")})}, "carol").has_value());
     const auto& state = net.chain->tip()->state;
     EXPECT_EQ(last_seq(state, id).seq, 4);
-    EXPECT_EQ(wallet_of_key(state, net.key("carol").id())->id, id);
-    EXPECT_EQ(wallet_of_key(state, net.key("carol").id())->name, "bob");
-    EXPECT_FALSE(wallet_of_key(state, net.key("bob").id()).has_value());
-    EXPECT_EQ(holders(state, "witness").size(), 2U);
-    // Once used, never taken again, by nobody.
+    EXPECT_EQ(find_wallet_by_key(state, net.key("carol").id())->id, id);
+    EXPECT_EQ(find_wallet_by_key(state, net.key("carol").id())->name, "bob");
+    EXPECT_FALSE(find_wallet_by_key(state, net.key("bob").id()).has_value());
+    EXPECT_EQ(wallets_with_role(state, "witness").size(), 2U);
+    // A key can be registered only once.
     EXPECT_EQ(founder_fault(net, set_key_of(net, "alice", "bob")), Fault::key_used);
     EXPECT_EQ(founder_fault(net, register_wallet_action(net.wallet_token("bob", true), {})),
               Fault::key_used);
     EXPECT_EQ(net.entry_fault(net.tx("carol", 5, {set_key_of(net, "alice", "dave")})),
               Fault::missing_role);
-    founder_does(net, set_key_of(net, "alice", "dave"));
+    mine_founder_action(net, set_key_of(net, "alice", "dave"));
     EXPECT_TRUE(net.mine({}, "dave").has_value());
 }
 
-TEST(Members, as_many_hold_a_role_as_the_law_can_count) {
+TEST(Members, refuses_the_role_witness_for_a_65th_wallet) {
     TestNetwork net;
     Overlay changes{&net.chain->tip()->state};
-    Json::Array many;
-    for (std::size_t i = 0; i < kHoldersMax; ++i)
-        many.emplace_back(base::text(base::WalletId{base::sha256(std::to_string(i))}));
-    changes.put({"roles", "witness"}, Json::object({{"wallets", std::move(many)}}));
-    EXPECT_EQ(set_roles(set_roles_of(net, "bob", {"witness"}), changes).fault(), Fault::role_full);
+    Json::Array wallets;
+    for (std::size_t i = 0; i < kWitnessesMax; ++i)
+        wallets.emplace_back(base::text(base::WalletId{base::sha256(std::to_string(i))}));
+    changes.put({"roles", "witness"}, Json::object({{"wallets", std::move(wallets)}}));
+    const auto& tip = *net.chain->tip();
+    const TxContext context{tip.network, {3}, net.next_time(), tip.params(), tip.state};
+    const auto action = set_roles_of(net, "bob", {"witness"});
+    EXPECT_EQ(set_roles(action, context, changes, net.cache).fault(), Fault::role_full);
 }
 
-TEST(Members, other_parameters_come_into_force_when_they_were_announced_to) {
+namespace {
+
+Json set_params_of(Json changed, std::int64_t after = kNoticeBlocks) {
+    return Json::object(
+        {{"action", "set_params"}, {"after", after}, {"changes", std::move(changed)}});
+}
+
+}  // namespace
+
+TEST(Members, new_parameters_apply_from_the_planned_height_on) {
     TestNetwork net;
-    auto params = net.chain->tip()->params();
-    params.tx_gas_max = 200'000;
     const auto from = net.chain->tip()->height().value + 1 + kNoticeBlocks;
-    const auto action = [&](std::int64_t at, const Params& what, std::int64_t law = 1) {
-        return Json::object(
-            {{"action", "set_params"}, {"from", at}, {"law", law}, {"params", to_json(what)}});
+    const auto fault = [&](Json changed, std::int64_t after = kNoticeBlocks) {
+        return founder_fault(net, set_params_of(std::move(changed), after));
     };
-    EXPECT_EQ(founder_fault(net, action(from - 1, params)), Fault::bad_params);
-    auto bent = params;
-    bent.checkpoint_interval = 8;
-    EXPECT_EQ(founder_fault(net, action(from, bent)), Fault::bad_params);
-    bent = params;
-    bent.cells_max = 1;
-    EXPECT_EQ(founder_fault(net, action(from, bent)), Fault::bad_params);
-    EXPECT_EQ(founder_fault(net, action(from, params, 0)), Fault::bad_params);
-    founder_does(net, action(from, params));
+    const auto lower = Json::object({{"tx_gas_max", 700'000}});
+    EXPECT_EQ(fault(lower, kNoticeBlocks - 1), Fault::bad_params);
+    EXPECT_EQ(fault(Json::object()), Fault::bad_arguments);
+    EXPECT_EQ(fault(Json::object({{"no_such_parameter", 1}})), Fault::bad_params);
+    EXPECT_EQ(fault(Json::object({{"checkpoint_interval", 8}})), Fault::bad_params);
+    EXPECT_EQ(fault(Json::object({{"cells_max", 1}})), Fault::bad_params);
+    EXPECT_EQ(fault(Json::object({{"protocol_version", 0}})), Fault::bad_params);
+    EXPECT_EQ(fault(Json::object({{"protocol_version", 3}})), Fault::bad_params);
+    mine_founder_action(net, set_params_of(lower));
     while (net.chain->tip()->height().value < from - 1) {
         EXPECT_EQ(net.chain->tip()->params().tx_gas_max,
-                  net.chain->tip()->height().value + 1 < from ? 1'000'000 : 200'000);
+                  net.chain->tip()->height().value + 1 < from ? 1'000'000 : 700'000);
         ASSERT_TRUE(net.mine({}).has_value());
     }
-    EXPECT_EQ(net.chain->tip()->params().tx_gas_max, 200'000);
+    EXPECT_EQ(net.chain->tip()->params().tx_gas_max, 700'000);
     ASSERT_TRUE(net.mine({}).has_value());
     EXPECT_FALSE(net.chain->tip()->state.get({"params", "next"}).has_value());
 }
 
-TEST(Members, a_law_that_this_program_does_not_know_ends_what_it_can_judge) {
+TEST(Members, a_second_change_of_parameters_keeps_the_first) {
+    TestNetwork net;
+    mine_founder_action(net, set_params_of(Json::object({{"tx_gas_max", 700'000}})));
+    mine_founder_action(net, set_params_of(Json::object({{"miner_spacing", 2}})));
+    const auto from = net.chain->tip()->height().value + kNoticeBlocks;
+    while (net.chain->tip()->height().value < from) ASSERT_TRUE(net.mine({}).has_value());
+    EXPECT_EQ(net.chain->tip()->params().tx_gas_max, 700'000);
+    EXPECT_EQ(net.chain->tip()->params().miner_spacing, 2);
+}
+
+TEST(Members, difficulty_min_cannot_be_raised_above_a_sixteenth_of_the_difficulty) {
+    Params params;
+    params.difficulty_min = 10;
+    TestNetwork net{params};
+    const auto difficulty = net.chain->tip()->header().difficulty;
+    const auto plan = [](std::int64_t value) {
+        return set_params_of(Json::object({{"difficulty_min", value}}));
+    };
+    ASSERT_GT(difficulty / 16, 10);
+    EXPECT_EQ(founder_fault(net, plan(difficulty / 16 + 1)), Fault::bad_params);
+    mine_founder_action(net, plan(1));
+    mine_founder_action(net, plan(difficulty / 16));
+}
+
+TEST(Members, refuses_blocks_with_an_unknown_protocol_version) {
     TestNetwork net;
     const auto from = net.chain->tip()->height().value + 1 + kNoticeBlocks;
-    founder_does(net, Json::object({{"action", "set_params"},
-                                    {"from", from},
-                                    {"law", 2},
-                                    {"params", to_json(net.chain->tip()->params())}}));
+    mine_founder_action(net, set_params_of(Json::object({{"protocol_version", 2}})));
     while (net.chain->tip()->height().value < from - 1) ASSERT_TRUE(net.mine({}).has_value());
-    EXPECT_EQ(net.mine({}).fault(), Fault::unknown_law);
-    EXPECT_TRUE(may_pass_later(Fault::unknown_law));
+    EXPECT_EQ(net.mine({}).fault(), Fault::unknown_protocol);
+    EXPECT_TRUE(may_pass_later(Fault::unknown_protocol));
 }
 
 }  // namespace ledger

@@ -10,17 +10,17 @@ namespace ledger {
 
 namespace {
 
-constexpr std::size_t kKnownWalletsMax = 10'000;
+constexpr std::size_t kWalletCacheMax = 10'000;
 
-/// A record that the law wrote itself: it parses, or the law is broken.
-base::Json own_record(std::string_view text) {
+/// Parses a record that the protocol has written, so it is valid.
+base::Json parse_record(std::string_view text) {
     auto json = base::parse_json(text);
     JOT_ASSERT(json.has_value());
     return std::move(*json);
 }
 
 Wallet read_wallet(const base::WalletId& id, std::string_view record) {
-    const auto json = own_record(record);
+    const auto json = parse_record(record);
     const auto key = jose::PublicKey::from_jwk(*json.find("jwk"));
     JOT_ASSERT(key.has_value());
     Wallet wallet{id, *json.find("name")->string(), *key, {}, std::nullopt};
@@ -30,59 +30,57 @@ Wallet read_wallet(const base::WalletId& id, std::string_view record) {
     return wallet;
 }
 
-base::WalletId wallet_named_by(std::string_view key_record) {
+/// Returns the wallet that a record keys/THUMBPRINT names.
+base::WalletId read_wallet_id(std::string_view key_record) {
     const auto id =
-        base::id_from_text<base::WalletId>(*own_record(key_record).find("wallet")->string());
+        base::id_from_text<base::WalletId>(*parse_record(key_record).find("wallet")->string());
     JOT_ASSERT(id.has_value());
     return *id;
 }
 
 }  // namespace
 
-base::Hash RecordSum::leaf(const base::Hash& key, const Record& record) {
-    std::string data{'\0'};
-    data += base::view(key);
-    data += base::view(base::sha256(record.text));
-    return base::sha256(data);
+base::Hash RecordHasher::leaf(const base::Hash& key, const Record& record) {
+    return base::sha256_of(
+        {std::string_view{"\0", 1}, base::view(key), base::view(base::sha256(record.text))});
 }
 
-base::Hash RecordSum::node(const Sum& left, const Sum& right) {
-    std::string data{'\x01'};
-    data += base::view(left);
-    data += base::view(right);
-    return base::sha256(data);
+base::Hash RecordHasher::node(const Hash& left, const Hash& right) {
+    return base::sha256_of({"\x01", base::view(left), base::view(right)});
 }
 
 base::Hash key_hash(const RecordKey& key) {
-    return base::sha256_of({key.collection, std::string_view{"", 1}, key.key});
+    return base::sha256_of({key.collection, std::string_view{"\0", 1}, key.key});
+}
+
+const RecordTrie& State::trie_of(std::string_view collection) const {
+    return contract::is_protocol_collection(collection) ? protocol_ : contracts_;
 }
 
 std::optional<std::string_view> State::get(const RecordKey& key) const {
-    const auto& tree = contract::is_law_collection(key.collection) ? law_ : contracts_;
-    const Record* record = tree.find(key_hash(key));
+    const Record* record = trie_of(key.collection).find(key_hash(key));
     if (record == nullptr) return std::nullopt;
     return record->text;
 }
 
-Trie<Record, RecordSum>::Path State::path_to(const RecordKey& key) const {
-    const auto& tree = contract::is_law_collection(key.collection) ? law_ : contracts_;
-    return tree.path_to(key_hash(key));
+RecordTrie::Path State::path_to(const RecordKey& key) const {
+    return trie_of(key.collection).path_to(key_hash(key));
 }
 
 State State::with(const RecordDiff& diff) const {
     State after = *this;
     for (const auto& [key, text] : diff) {
-        auto& tree = contract::is_law_collection(key.collection) ? after.law_ : after.contracts_;
-        const auto place = key_hash(key);
-        tree = text ? tree.put(place, Record{key, *text}) : tree.erase(place);
+        auto& trie =
+            contract::is_protocol_collection(key.collection) ? after.protocol_ : after.contracts_;
+        const auto hash = key_hash(key);
+        trie = text ? trie.put(hash, Record{key, *text}) : trie.erase(hash);
     }
     return after;
 }
 
 std::vector<Record> State::collection(std::string_view name) const {
     std::vector<Record> records;
-    const auto& tree = contract::is_law_collection(name) ? law_ : contracts_;
-    tree.for_each([&](const base::Hash&, const Record& record) {
+    trie_of(name).for_each([&](const base::Hash&, const Record& record) {
         if (record.key.collection == name) records.push_back(record);
     });
     std::ranges::sort(records, {}, &Record::key);
@@ -106,7 +104,7 @@ void Overlay::put(const RecordKey& key, const base::Json& value) {
     diff_[key] = base::write_json(value);
 }
 
-void Overlay::take(const RecordDiff& diff) {
+void Overlay::apply(const RecordDiff& diff) {
     for (const auto& [key, text] : diff) diff_[key] = text;
 }
 
@@ -114,38 +112,40 @@ bool Wallet::has_role(std::string_view role) const {
     return std::ranges::find(roles, role) != roles.end();
 }
 
-std::optional<Wallet> find_wallet(const contract::RecordView& view, const base::WalletId& id) {
-    const auto record = view.get({"wallets", base::text(id)});
+std::optional<Wallet> find_wallet(const contract::RecordView& state, const base::WalletId& id) {
+    const auto record = state.get({"wallets", base::text(id)});
     if (!record) return std::nullopt;
     return read_wallet(id, *record);
 }
 
-std::optional<Wallet> wallet_of_key(const contract::RecordView& view, const base::KeyId& key) {
-    const auto wallet = KnownWallets{}.of_key(view, key);
+std::optional<Wallet> find_wallet_by_key(const contract::RecordView& state,
+                                         const base::KeyId& key) {
+    const auto wallet = WalletCache{}.find_by_key(state, key);
     return wallet == nullptr ? std::nullopt : std::optional{*wallet};
 }
 
-std::shared_ptr<const Wallet> KnownWallets::of_key(const contract::RecordView& view,
-                                                   const base::KeyId& key) {
-    const auto key_text = view.get({"keys", base::text(key)});
-    if (!key_text) return nullptr;
-    const auto before = known_.find(key);
-    const bool same_id = before != known_.end() && before->second.key_text == *key_text;
-    const auto id = same_id ? before->second.wallet->id : wallet_named_by(*key_text);
-    const auto wallet_text = view.get({"wallets", base::text(id)});
-    JOT_ASSERT(wallet_text.has_value());
-    if (same_id && before->second.wallet_text == *wallet_text) return before->second.wallet;
-    auto wallet = std::make_shared<const Wallet>(read_wallet(id, *wallet_text));
-    if (wallet->key.id() != key) return nullptr;  // a key that the wallet gave up
-    if (known_.size() >= kKnownWalletsMax) known_.clear();
-    known_.insert_or_assign(key, Known{std::string{*key_text}, std::string{*wallet_text}, wallet});
+std::shared_ptr<const Wallet> WalletCache::find_by_key(const contract::RecordView& state,
+                                                       const base::KeyId& key) {
+    const auto key_record = state.get({"keys", base::text(key)});
+    if (!key_record) return nullptr;
+    const auto cached = wallets_.find(key);
+    const bool same_id = cached != wallets_.end() && cached->second.key_record == *key_record;
+    const auto id = same_id ? cached->second.wallet->id : read_wallet_id(*key_record);
+    const auto wallet_record = state.get({"wallets", base::text(id)});
+    JOT_ASSERT(wallet_record.has_value());
+    if (same_id && cached->second.wallet_record == *wallet_record) return cached->second.wallet;
+    auto wallet = std::make_shared<const Wallet>(read_wallet(id, *wallet_record));
+    if (wallet->key.id() != key) return nullptr;  // the wallet has replaced this key
+    if (wallets_.size() >= kWalletCacheMax) wallets_.clear();
+    wallets_.insert_or_assign(
+        key, CachedWallet{std::string{*key_record}, std::string{*wallet_record}, wallet});
     return wallet;
 }
 
-LastSeq last_seq(const contract::RecordView& view, const base::WalletId& id) {
-    const auto record = view.get({"seqs", base::text(id)});
+LastSeq last_seq(const contract::RecordView& state, const base::WalletId& id) {
+    const auto record = state.get({"seqs", base::text(id)});
     if (!record) return {};
-    const auto json = own_record(*record);
+    const auto json = parse_record(*record);
     return {*json.find("seq")->integer(), *json.find("height")->integer()};
 }
 

@@ -25,50 +25,54 @@ struct Record {
     std::string text;  // canonical JSON (RFC 8785)
 };
 
-/// The compact sparse Merkle tree of SPEC 3: empty = 32 zero bytes, a leaf
-/// H(0 ‖ keyhash ‖ valuehash), else H(1 ‖ left ‖ right).
-struct RecordSum {
-    using Sum = base::Hash;
-    static Sum leaf(const base::Hash& key, const Record& record);
-    static Sum node(const Sum& left, const Sum& right);
-    static Sum empty() { return {}; }
+/// The hashes of the compact sparse Merkle tree that SPEC section 3, State roots, defines.
+struct RecordHasher {
+    using Hash = base::Hash;
+    static Hash leaf(const base::Hash& key, const Record& record);
+    static Hash node(const Hash& left, const Hash& right);
+    static Hash empty() { return {}; }
 };
+using RecordTrie = Trie<Record, RecordHasher>;
 
-/// Every record after a block.  Immutable; a copy costs nothing.
+/// All records after a block.  Immutable, and cheap to copy.
 class State final : public contract::RecordView {
   public:
     [[nodiscard]] std::optional<std::string_view> get(const RecordKey& key) const override;
+    /// Returns the state after these changes.
     [[nodiscard]] State with(const RecordDiff& diff) const;
-    /// Over the contracts' collections.
-    [[nodiscard]] base::Hash state_root() const { return contracts_.sum(); }
-    /// Over the law's own collections.
-    [[nodiscard]] base::Hash ledger_root() const { return law_.sum(); }
-    /// What proves the record, or that there is none, to whoever has its tree's root.
-    [[nodiscard]] Trie<Record, RecordSum>::Path path_to(const RecordKey& key) const;
-    /// All records of a collection, in the order of their keys' bytes.
+    /// The root of the collections of contracts.
+    [[nodiscard]] base::Hash state_root() const { return contracts_.root_hash(); }
+    /// The root of the collections of the protocol.
+    [[nodiscard]] base::Hash ledger_root() const { return protocol_.root_hash(); }
+    /// The path to the record in its tree, for proofs.
+    [[nodiscard]] RecordTrie::Path path_to(const RecordKey& key) const;
+    /// All records of a collection, sorted by the bytes of their keys.
     [[nodiscard]] std::vector<Record> collection(std::string_view name) const;
-    /// Names of the contracts' collections that hold anything.
+    /// The names of all contract collections that contain records.
     [[nodiscard]] std::vector<std::string> collections() const;
 
   private:
-    Trie<Record, RecordSum> law_;
-    Trie<Record, RecordSum> contracts_;
+    [[nodiscard]] const RecordTrie& trie_of(std::string_view collection) const;
+
+    RecordTrie protocol_;
+    RecordTrie contracts_;
 };
 
-/// SHA-256(collection ‖ 0 ‖ key): a record's place in its tree.
+/// SHA-256(collection ‖ 0 ‖ key), which gives the position of the record in its tree.
 base::Hash key_hash(const RecordKey& key);
 
-/// Changes on top of a view that stays as it is.
+/// Changes on top of a view that does not change.
 class Overlay final : public contract::RecordView {
   public:
-    /// Requires: `below` outlives this.  By pointer, so that one on top of another is no copy.
+    /// Requires: `below` outlives the overlay.  It is a pointer, so that an overlay on top of
+    /// another one is not mistaken for a copy.
     explicit Overlay(const contract::RecordView* below) : below_{below} {}
     Overlay(const Overlay&) = delete;
     Overlay& operator=(const Overlay&) = delete;
     [[nodiscard]] std::optional<std::string_view> get(const RecordKey& key) const override;
     void put(const RecordKey& key, const base::Json& value);
     void erase(const RecordKey& key) { diff_[key] = std::nullopt; }
-    void take(const RecordDiff& diff);
+    void apply(const RecordDiff& diff);
     [[nodiscard]] const RecordDiff& diff() const { return diff_; }
 
   private:
@@ -76,41 +80,43 @@ class Overlay final : public contract::RecordView {
     RecordDiff diff_;
 };
 
-/// A registered wallet as its record says it.
+/// The record of a registered wallet.
 struct Wallet {
     base::WalletId id;
     std::string name;
     jose::PublicKey key;
-    std::vector<std::string> roles;  // sorted
-    std::optional<std::int64_t> revoked;
+    std::vector<std::string> roles;       // sorted
+    std::optional<std::int64_t> revoked;  // height of the block that revoked it
     [[nodiscard]] bool has_role(std::string_view role) const;
 };
 
-/// The wallet for which this key speaks.
-std::optional<Wallet> wallet_of_key(const contract::RecordView& view, const base::KeyId& key);
-std::optional<Wallet> find_wallet(const contract::RecordView& view, const base::WalletId& id);
+std::optional<Wallet> find_wallet(const contract::RecordView& state, const base::WalletId& id);
+/// Returns the wallet whose present key has this thumbprint, also if the wallet is revoked.
+std::optional<Wallet> find_wallet_by_key(const contract::RecordView& state, const base::KeyId& key);
 
-/// Wallets met before, each beside the records it was read from: while these are the same texts,
-/// on whatever branch, it is the same wallet.
-class KnownWallets {
+/// Decoded wallets, with the texts of the two records from which each was read.  If a state has the
+/// same texts, it has the same wallet.
+class WalletCache {
   public:
-    /// As wallet_of_key; null when there is none.
-    std::shared_ptr<const Wallet> of_key(const contract::RecordView& view, const base::KeyId& key);
+    /// Like find_wallet_by_key.  Returns null if there is no such wallet.
+    std::shared_ptr<const Wallet> find_by_key(const contract::RecordView& state,
+                                              const base::KeyId& key);
 
   private:
-    struct Known {
-        std::string key_text;
-        std::string wallet_text;
+    struct CachedWallet {
+        std::string key_record;
+        std::string wallet_record;
         std::shared_ptr<const Wallet> wallet;
     };
-    std::map<base::KeyId, Known> known_;
+    std::map<base::KeyId, CachedWallet> wallets_;
 };
 
-/// The last `seq` that the wallet used, and the block that used it; 0 before the first.
+/// The last `seq` that a wallet has used, and the height of the block.  Both are 0 before the
+/// first.
 struct LastSeq {
     std::int64_t seq = 0;
     std::int64_t height = 0;
 };
-LastSeq last_seq(const contract::RecordView& view, const base::WalletId& id);
+LastSeq last_seq(const contract::RecordView& state, const base::WalletId& id);
 
 }  // namespace ledger

@@ -10,26 +10,34 @@
 
 namespace ledger {
 
-/// No summary: for indices.
-struct NoSum {
-    using Sum = struct Nothing {};
+/// For tries that need no root hash.
+struct NoHasher {
+    struct Hash {};
     template <class Value>
-    static Sum leaf(const base::Hash&, const Value&) {
+    static Hash leaf(const base::Hash&, const Value&) {
         return {};
     }
-    static Sum node(const Sum&, const Sum&) { return {}; }
-    static Sum empty() { return {}; }
+    static Hash node(const Hash&, const Hash&) { return {}; }
+    static Hash empty() { return {}; }
 };
 
-/// An immutable map from hashes: a binary trie over the key's bits, highest bit of its first byte
-/// first, in which a subtree with one leaf is that leaf.  `put` and `erase` give a new trie that
-/// shares all but one path, so the state after every block is kept for the price of its changes,
-/// and a reorganisation undoes nothing.  `Summary` adds a value per subtree (the Merkle hash).
-/// The same set of keys and values has the same shape in whatever order it came.
-template <class Value, class Summary = NoSum>
+/// An immutable map with hashes as keys.
+///
+/// It is a binary trie over the bits of the key, beginning with the highest bit of the first byte.
+/// A subtree with only one leaf is replaced by this leaf, so the shape depends only on the keys,
+/// not on the order in which they were added.
+///
+/// `put` and `erase` return a new trie, which shares everything but one path with the old one.  So
+/// the state after every block can be kept in memory, and a reorganisation has nothing to undo.
+///
+/// `Hasher` defines the hash of each subtree (see RecordHasher).
+template <class Value, class Hasher = NoHasher>
 class Trie {
   public:
-    using Sum = typename Summary::Sum;
+    using Hash = typename Hasher::Hash;
+    using Leaf = std::pair<base::Hash, Value>;
+
+    Trie() = default;
 
     [[nodiscard]] const Value* find(const base::Hash& key) const {
         const Node* node = root_.get();
@@ -41,41 +49,41 @@ class Trie {
         return Trie{insert(root_, 0, std::make_shared<const Leaf>(key, std::move(value)))};
     }
     [[nodiscard]] Trie erase(const base::Hash& key) const { return Trie{remove(root_, 0, key)}; }
-    [[nodiscard]] Sum sum() const { return sum_of(root_); }
-    /// What shows that a key is there, or that it is not.
+    [[nodiscard]] Hash root_hash() const { return hash_of(root_); }
+
+    /// The path from the root towards a key.  It proves that the key is in the trie, or that it is
+    /// not.
     struct Path {
-        std::vector<Sum> beside;  // of the subtrees that the way down leaves aside, topmost first
-        /// What stands at its end: the key's own leaf, or one whose key begins with the same bits,
-        /// or null.  Lives as long as the trie.
-        const std::pair<base::Hash, Value>* end = nullptr;
+        std::vector<Hash> siblings;  // of the subtrees on the path, beginning at the root
+        /// The leaf at the end of the path.  It can have another key that begins with the same
+        /// bits.  Null if the path ends at an empty subtree.  Valid as long as the trie.
+        const Leaf* leaf = nullptr;
     };
     [[nodiscard]] Path path_to(const base::Hash& key) const {
         Path path;
         const Node* node = root_.get();
         for (std::size_t depth = 0; node != nullptr && !node->is_leaf(); ++depth) {
             const bool right = bit(key, depth);
-            path.beside.push_back(sum_of(right ? node->left : node->right));
+            path.siblings.push_back(hash_of(right ? node->left : node->right));
             node = (right ? node->right : node->left).get();
         }
-        path.end = node == nullptr ? nullptr : node->leaf.get();
+        path.leaf = node == nullptr ? nullptr : node->leaf.get();
         return path;
     }
-    /// In the order of the keys.
+
+    /// Visits the leaves in the order of their keys.
     void for_each(const std::function<void(const base::Hash&, const Value&)>& visit) const {
-        walk(root_, visit);
+        visit_all(root_, visit);
     }
 
-    Trie() = default;
-
   private:
-    using Leaf = std::pair<base::Hash, Value>;
     struct Node;
     using NodePtr = std::shared_ptr<const Node>;
     struct Node {
-        std::shared_ptr<const Leaf> leaf;  // null: an inner node with at least two leaves below
+        std::shared_ptr<const Leaf> leaf;  // null for an inner node, which has two leaves or more
         NodePtr left;
         NodePtr right;
-        [[no_unique_address]] Sum sum;
+        [[no_unique_address]] Hash hash;
         [[nodiscard]] bool is_leaf() const { return leaf != nullptr; }
     };
 
@@ -84,16 +92,16 @@ class Trie {
     static bool bit(const base::Hash& key, std::size_t depth) {
         return ((key.at(depth / 8) >> (7 - (depth % 8))) & 1U) != 0;
     }
-    static Sum sum_of(const NodePtr& node) {
-        return node == nullptr ? Summary::empty() : node->sum;
+    static Hash hash_of(const NodePtr& node) {
+        return node == nullptr ? Hasher::empty() : node->hash;
     }
     static NodePtr make_leaf(std::shared_ptr<const Leaf> leaf) {
-        const auto sum = Summary::leaf(leaf->first, leaf->second);
-        return std::make_shared<const Node>(Node{std::move(leaf), nullptr, nullptr, sum});
+        const auto hash = Hasher::leaf(leaf->first, leaf->second);
+        return std::make_shared<const Node>(Node{std::move(leaf), nullptr, nullptr, hash});
     }
     static NodePtr make_node(NodePtr left, NodePtr right) {
-        const auto sum = Summary::node(sum_of(left), sum_of(right));
-        return std::make_shared<const Node>(Node{nullptr, std::move(left), std::move(right), sum});
+        const auto hash = Hasher::node(hash_of(left), hash_of(right));
+        return std::make_shared<const Node>(Node{nullptr, std::move(left), std::move(right), hash});
     }
     static NodePtr insert(const NodePtr& node, std::size_t depth,
                           std::shared_ptr<const Leaf> leaf) {
@@ -120,12 +128,12 @@ class Trie {
         return right ? make_node(std::move(other), std::move(side))
                      : make_node(std::move(side), std::move(other));
     }
-    static void walk(const NodePtr& node,
-                     const std::function<void(const base::Hash&, const Value&)>& visit) {
+    static void visit_all(const NodePtr& node,
+                          const std::function<void(const base::Hash&, const Value&)>& visit) {
         if (node == nullptr) return;
         if (node->is_leaf()) return visit(node->leaf->first, node->leaf->second);
-        walk(node->left, visit);
-        walk(node->right, visit);
+        visit_all(node->left, visit);
+        visit_all(node->right, visit);
     }
 
     NodePtr root_;

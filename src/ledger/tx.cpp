@@ -13,13 +13,13 @@ using base::Refusal;
 
 namespace {
 
-/// A member that is an integer of at least `min`.
-const std::int64_t* whole(const Json& payload, std::string_view name, std::int64_t min) {
+/// Returns the member if it is an integer of at least `min`, otherwise null.
+const std::int64_t* integer_from(const Json& payload, std::string_view name, std::int64_t min) {
     const auto* value = payload.find(name)->integer();
     return value != nullptr && *value >= min ? value : nullptr;
 }
 
-base::Judged<std::vector<Json>> parse_actions(const Json& value) {
+base::RuleResult<std::vector<Json>> parse_actions(const Json& value) {
     const auto* list = value.array();
     if (list == nullptr || list->empty() || list->size() > kActionsMax)
         return Refusal{Fault::payload_value, "actions"};
@@ -33,7 +33,7 @@ base::Judged<std::vector<Json>> parse_actions(const Json& value) {
 
 }  // namespace
 
-base::Judged<Transaction> parse_tx(std::string_view token) {
+base::RuleResult<Transaction> parse_tx(std::string_view token) {
     auto jws = jose::parse_jws(token, jose::Typ::transaction);
     if (!jws) return jws.fault();
     const auto payload = base::parse_json(jws->payload);
@@ -44,34 +44,54 @@ base::Judged<Transaction> parse_tx(std::string_view token) {
     const auto network = base::id_from_hex<base::NetworkId>(aud == nullptr ? "" : *aud);
     if (!network) return Refusal{Fault::payload_value, "aud"};
     for (const auto* name : {"exp", "iat"})
-        if (whole(*payload, name, 0) == nullptr) return Refusal{Fault::payload_value, name};
-    if (whole(*payload, "seq", 1) == nullptr) return Refusal{Fault::payload_value, "seq"};
+        if (integer_from(*payload, name, 0) == nullptr) return Refusal{Fault::payload_value, name};
+    if (integer_from(*payload, "seq", 1) == nullptr) return Refusal{Fault::payload_value, "seq"};
     auto actions = parse_actions(*payload->find("actions"));
     if (!actions) return actions.error();
-    return Transaction{std::string{token},
+    return Transaction{token.size(),
                        {base::sha256(token)},
                        std::move(*jws),
                        *network,
-                       *whole(*payload, "seq", 1),
-                       {*whole(*payload, "iat", 0)},
-                       {*whole(*payload, "exp", 0)},
+                       *integer_from(*payload, "seq", 1),
+                       {*integer_from(*payload, "iat", 0)},
+                       {*integer_from(*payload, "exp", 0)},
                        std::move(*actions)};
 }
 
-base::Result<SignedTx> SignedTx::check(Transaction tx, const jose::PublicKey& key,
-                                       jose::Verifier& verifier) {
+base::Result<VerifiedTx> VerifiedTx::verify(Transaction tx, const jose::PublicKey& key,
+                                            jose::Verifier& verifier) {
     if (key.id() != tx.jws.kid) return Fault::unknown_key;
     const auto verified = verifier.verify(tx.jws, key);
     if (!verified) return verified.fault();
-    return SignedTx{std::move(tx)};
+    tx.jws = {{}, 0, tx.jws.typ, tx.jws.kid, {}, {}, {}};
+    return VerifiedTx{std::move(tx)};
 }
 
-std::string tx_payload(const Intent& intent) {
-    return base::write_json(Json::object({{"actions", Json::Array(intent.actions)},
-                                          {"aud", intent.network.hex()},
-                                          {"exp", intent.exp.seconds},
-                                          {"iat", intent.iat.seconds},
-                                          {"seq", intent.seq}}));
+const VerifiedTx* VerifiedTxCache::find(const base::EntryId& id) const {
+    const auto found = transactions_.find(id);
+    return found == transactions_.end() ? nullptr : &found->second;
+}
+
+void VerifiedTxCache::add(const VerifiedTx& tx) {
+    while (!transactions_.empty() && bytes_ + tx->bytes > kBytesMax) {
+        bytes_ -= transactions_.begin()->second->bytes;
+        transactions_.erase(transactions_.begin());
+    }
+    transactions_.emplace(tx->id, tx);
+    bytes_ += tx->bytes;
+}
+
+void VerifiedTxCache::clear() {
+    transactions_.clear();
+    bytes_ = 0;
+}
+
+std::string tx_payload(const TxFields& fields) {
+    return base::write_json(Json::object({{"actions", Json::Array(fields.actions)},
+                                          {"aud", fields.network.hex()},
+                                          {"exp", fields.exp.seconds},
+                                          {"iat", fields.iat.seconds},
+                                          {"seq", fields.seq}}));
 }
 
 Json register_wallet_action(std::string_view wallet_token, const std::set<std::string>& roles) {

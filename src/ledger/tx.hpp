@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -11,9 +13,9 @@
 
 namespace ledger {
 
-/// A `transaction+jwt` whose shape is right; its signature is still open.
+/// A parsed `transaction+jwt` whose signature is not verified.
 struct Transaction {
-    std::string token;
+    std::size_t bytes = 0;  // of its token
     base::EntryId id;
     jose::Jws jws;
     base::NetworkId network;  // aud
@@ -23,45 +25,69 @@ struct Transaction {
     std::vector<base::Json> actions;  // each {"action": NAME, …}
 };
 
-/// Chapter 2 of the rules, all but the signature.
-base::Judged<Transaction> parse_tx(std::string_view token);
+/// Parses a token.  Refuses with rules of chapters 1 and 2.
+base::RuleResult<Transaction> parse_tx(std::string_view token);
 
-/// A transaction whose signature holds under the key that its `kid` names.  Only `check` makes
-/// one, so whoever holds one need not ask.
-class SignedTx {
+/// A transaction with a valid signature.  Only `verify` creates objects of this type.
+///
+/// Of `jws`, only `kid` remains.  The rest would need much memory, because VerifiedTxCache contains
+/// thousands of transactions.
+class VerifiedTx {
   public:
     [[nodiscard]] const Transaction& operator*() const { return tx_; }
     [[nodiscard]] const Transaction* operator->() const { return &tx_; }
 
-    /// `unknown_key` when this is not the key that kid names, or `bad_signature`.
-    static base::Result<SignedTx> check(Transaction tx, const jose::PublicKey& key,
-                                        jose::Verifier& verifier);
+    /// Refuses with `unknown_key` if `kid` names another key, or with `bad_signature`.
+    static base::Result<VerifiedTx> verify(Transaction tx, const jose::PublicKey& key,
+                                           jose::Verifier& verifier);
 
   private:
-    explicit SignedTx(Transaction tx) : tx_{std::move(tx)} {}
+    explicit VerifiedTx(Transaction tx) : tx_{std::move(tx)} {}
     Transaction tx_;
 };
 
-/// The payload of a transaction: what a wallet signs.
-struct Intent {
+/// Transactions that were verified lately.  Any registered wallet can fill it, also with
+/// transactions that no block can contain.  So it limits the bytes of their tokens: the parsed
+/// actions can need almost twenty times as much memory.
+class VerifiedTxCache {
+  public:
+    static constexpr std::size_t kBytesMax = 16 << 20;  // about 20,000 usual transactions
+
+    /// Returns null if the cache does not contain the transaction.
+    [[nodiscard]] const VerifiedTx* find(const base::EntryId& id) const;
+    /// Adds a transaction that the cache does not contain.  Removes others if necessary.
+    void add(const VerifiedTx& tx);
+    void clear();
+    [[nodiscard]] std::size_t bytes() const { return bytes_; }
+
+  private:
+    std::map<base::EntryId, VerifiedTx> transactions_;
+    std::size_t bytes_ = 0;
+};
+
+/// The content of a transaction.
+struct TxFields {
     base::NetworkId network;
     std::int64_t seq = 1;
     base::Time iat;
     base::Time exp;
     std::vector<base::Json> actions;
 };
-std::string tx_payload(const Intent& intent);
+/// Returns the payload that the wallet signs.
+std::string tx_payload(const TxFields& fields);
 
-/// {"action":"register_wallet","roles":[…],"token":…}; roles sorted and distinct.
+/// Returns {"action":"register_wallet","roles":[…],"token":…}.
 base::Json register_wallet_action(std::string_view wallet_token,
                                   const std::set<std::string>& roles);
+/// Returns {"action":"register_function","token":…}.
 base::Json register_function_action(std::string_view function_token);
 
-/// The payload of a `wallet+jwt`; no network: valid in block 2 alone.
+/// Returns the payload of a `wallet+jwt`.  If `network` is null, the token is only valid in
+/// block 2.
 std::string wallet_payload(std::string_view name, const jose::PublicKey& key,
                            const base::NetworkId* network, base::Time iat, base::Time exp);
 
-/// 1 to 64 code points without control characters.
+/// Returns true if the name has 1 to 64 code points and no control characters.
 bool is_label(std::string_view name);
 
 }  // namespace ledger

@@ -10,7 +10,6 @@ using base::Refusal;
 namespace {
 
 base::Result<Checkpoint> parse_checkpoint(const Json& value) {
-    if (!base::has_members(value, {"height", "id"})) return Fault::payload_value;
     const auto* height = value.find("height")->integer();
     const auto* text = value.find("id")->string();
     const auto id = base::id_from_hex<base::BlockId>(text == nullptr ? "" : *text);
@@ -22,14 +21,14 @@ Json to_json(const Checkpoint& checkpoint) {
     return Json::object({{"height", checkpoint.height.value}, {"id", checkpoint.id.hex()}});
 }
 
-/// One link of votes spans the other: its source lies lower and its target higher.
-bool around(const Vote& outer, const Vote& inner) {
+/// Returns true if the source of `outer` is lower and its target is higher.
+bool surrounds(const Vote& outer, const Vote& inner) {
     return outer.source.height < inner.source.height && inner.target.height < outer.target.height;
 }
 
 }  // namespace
 
-base::Judged<Vote> parse_vote(std::string_view token) {
+base::RuleResult<Vote> parse_vote(std::string_view token) {
     auto jws = jose::parse_jws(token, jose::Typ::vote);
     if (!jws) return jws.fault();
     const auto payload = base::parse_json(jws->payload);
@@ -38,23 +37,37 @@ base::Judged<Vote> parse_vote(std::string_view token) {
     const auto* aud = payload->find("aud")->string();
     const auto network = base::id_from_hex<base::NetworkId>(aud == nullptr ? "" : *aud);
     if (!network) return Refusal{Fault::payload_value, "aud"};
-    const auto source = parse_checkpoint(*payload->find("source"));
+    const Json& from = *payload->find("source");
+    if (!base::has_members(from, {"height", "id"})) return Refusal{Fault::payload_value, "source"};
+    const auto source = parse_checkpoint(from);
     if (!source) return Refusal{source.fault(), "source"};
-    const auto target = parse_checkpoint(*payload->find("target"));
-    if (!target || target->height <= source->height) return Refusal{Fault::payload_value, "target"};
+    const Json& to = *payload->find("target");
+    if (!base::has_members(to, {"finality", "height", "id"}))
+        return Refusal{Fault::payload_value, "target"};
+    const auto target = parse_checkpoint(to);
+    const auto* hash = to.find("finality")->string();
+    const auto finality = base::hash_from_hex(hash == nullptr ? "" : *hash);
+    if (!target || !finality || target->height <= source->height)
+        return Refusal{Fault::payload_value, "target"};
+    if (jws->header != jose::protected_header(jose::Typ::vote, jws->kid) ||
+        jws->payload != vote_payload(*network, *source, *target, *finality))
+        return Refusal{Fault::payload_value, "the vote is not in canonical form"};
     return Vote{
-        std::string{token}, {base::sha256(token)}, std::move(*jws), *network, *source, *target};
+        std::string{token}, {base::sha256(token)}, std::move(*jws), *network, *source, *target,
+        *finality};
 }
 
 std::string vote_payload(const base::NetworkId& network, const Checkpoint& source,
-                         const Checkpoint& target) {
+                         const Checkpoint& target, const base::Hash& finality) {
+    auto to = to_json(target);
+    to.set("finality", base::hex(finality));
     return base::write_json(Json::object(
-        {{"aud", network.hex()}, {"source", to_json(source)}, {"target", to_json(target)}}));
+        {{"aud", network.hex()}, {"source", to_json(source)}, {"target", std::move(to)}}));
 }
 
-bool conflict(const Vote& a, const Vote& b) {
-    if (a.source == b.source && a.target == b.target) return false;  // one vote, perhaps respelled
-    return a.target.height == b.target.height || around(a, b) || around(b, a);
+bool is_equivocation(const Vote& a, const Vote& b) {
+    if (a.jws.payload == b.jws.payload) return false;  // the same vote
+    return a.target.height == b.target.height || surrounds(a, b) || surrounds(b, a);
 }
 
 }  // namespace ledger

@@ -9,14 +9,14 @@
 
 namespace ledger {
 
-/// A block whose height is a multiple of `checkpoint_interval`, on some chain.
+/// A block that a vote names as its source or target.
 struct Checkpoint {
     base::Height height;
     base::BlockId id;
     bool operator==(const Checkpoint&) const = default;
 };
 
-/// A `vote+jwt` whose shape is right; its signature is still open.
+/// A parsed `vote+jwt` whose signature is not verified.
 struct Vote {
     std::string token;
     base::EntryId id;
@@ -24,18 +24,23 @@ struct Vote {
     base::NetworkId network;  // aud
     Checkpoint source;
     Checkpoint target;
+    /// SHA-256 of the record `finality/now` in the state of the target.  With it, votes prove who
+    /// the next witnesses are.
+    base::Hash finality{};
 };
 
-/// Chapter 2 of the rules, all but the signature; `payload_value` unless the source lies below the
-/// target.
-base::Judged<Vote> parse_vote(std::string_view token);
+/// Parses a token.  Refuses with rules of chapters 1 and 2, among them `payload_value` if the
+/// target is not higher than the source.  Header and payload must be in canonical form, so that a
+/// vote has only one text.
+base::RuleResult<Vote> parse_vote(std::string_view token);
 
-/// What a witness signs.
+/// Returns the payload that a witness signs.
 std::string vote_payload(const base::NetworkId& network, const Checkpoint& source,
-                         const Checkpoint& target);
+                         const Checkpoint& target, const base::Hash& finality);
 
-/// Two votes that no honest witness signs both: for one target height, or one around the other
-/// (Casper FFG's two rules, Buterin and Griffith 2017).
-bool conflict(const Vote& a, const Vote& b);
+/// Returns true if no honest witness signs both votes: they differ and have targets of the same
+/// height, or one surrounds the other (Casper FFG, Buterin and Griffith 2017).  Requires: the same
+/// key signed both.
+bool is_equivocation(const Vote& a, const Vote& b);
 
 }  // namespace ledger

@@ -7,16 +7,19 @@
 
 namespace miner {
 
-/// Searches on its own threads, at the lowest priority of the system.
+/// Searches for nonces on its own threads.  Any thread may call its functions.
 class Miner {
   public:
-    /// `found` is called on a mining thread, once per job at most: enqueue and return.
-    Miner(int threads, std::function<void(Solution)> found);
+    /// `on_solution` is called on a mining thread and must return quickly.  The solution can belong
+    /// to an earlier job than the last one, and there can be two solutions for the same job.
+    Miner(int threads, std::function<void(Solution)> on_solution);
     ~Miner();
-    /// Drops the job before within one batch, at most 20 ms.
-    void mine(const Job& job);
-    void rest();
-    /// Attempts since the start.
+    /// Starts a job, which replaces the previous one.  Each thread first finishes its batch for the
+    /// previous job, which takes a few milliseconds.
+    void start(const Job& job);
+    /// Stops the search until the next job.
+    void pause();
+    /// Returns the number of attempts since the constructor.
     [[nodiscard]] std::uint64_t hashes_done() const;
 
   private:
@@ -24,10 +27,12 @@ class Miner {
     std::unique_ptr<Shared> shared_;
 };
 
-/// Blocks until a nonce is found, on all cores.
-Solution mine_here(const Job& job);
+/// Finds a nonce on the calling thread.  Used for the first blocks of a network, which have a low
+/// difficulty.
+Solution find_nonce(const Job& job);
 
-/// Attempts per second of one thread, measured for about 0.2 s.
-double measure_rate();
+/// Measures how many attempts one thread makes per second of CPU time.  The result does not depend
+/// on the load of the machine.  Takes 0.1 s of CPU time.
+double measure_hash_rate();
 
 }  // namespace miner

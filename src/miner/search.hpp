@@ -11,12 +11,13 @@
 
 namespace miner {
 
-/// A block that lacks its nonce: SHA-256(head + base64url(front + nonce + `"}`)) must meet the
-/// difficulty.  `front` ends with `"nonce":"`.
+/// A block without its nonce.  The miner searches for a nonce with which SHA-256(header +
+/// base64url(payload_start + nonce + `"}`)) meets the difficulty.  `payload_start` ends with
+/// `"nonce":"`.
 struct Job {
     std::uint64_t number = 0;
-    std::string head;
-    std::string front;
+    std::string header;
+    std::string payload_start;
     std::int64_t difficulty = 1;
 };
 
@@ -26,35 +27,30 @@ struct Solution {
     base::Hash work_hash{};
 };
 
-/// A job laid out so that only the last compression depends on the counter: the nonce's length is
-/// chosen so that the text ends 53 to 55 bytes into its last chunk, and the counting characters are
-/// whole base64 groups inside it.  What comes before is compressed once.
-class Layout {
+/// Searches for the nonce of one job with one SHA-256 compression per attempt: it chooses a length
+/// of the nonce with which only the last chunk depends on the counter (see search.cpp).
+class NonceSearch {
   public:
-    explicit Layout(const Job& job);
+    explicit NonceSearch(const Job& job);
 
-    /// Tries `count` counters from `from` on; the first that meets the difficulty.
-    [[nodiscard]] std::optional<std::uint64_t> search(std::uint64_t from,
-                                                      std::uint64_t count) const;
+    /// Tries `count` counters, beginning with `from`.  Returns the first that meets the difficulty.
+    [[nodiscard]] std::optional<std::uint64_t> run(std::uint64_t from, std::uint64_t count) const;
     [[nodiscard]] std::string nonce(std::uint64_t counter) const;
     [[nodiscard]] base::Hash work_hash(std::uint64_t counter) const;
-    [[nodiscard]] bool meets(const base::Hash& hash) const;
-    [[nodiscard]] std::uint64_t counters() const { return kCounters; }
 
   private:
-    // Nine bytes of the nonce count; each holds six bits, so the counter has 54.
-    static constexpr std::size_t kDigits = 9;
-    static constexpr std::uint64_t kCounters = std::uint64_t{1} << (6 * kDigits);
+    // Nine characters of the nonce count.  Each represents six bits, so the counter has 54 bits.
+    static constexpr std::size_t kCounterDigits = 9;
 
     void put_counter(std::array<std::uint8_t, kChunk>& chunk, std::uint64_t counter) const;
 
-    std::string filler_;  // the nonce's characters before the counting ones
-    std::string after_;   // and behind them
+    std::string before_counter_;  // the part of the nonce before the counter
+    std::string after_counter_;   // the part of the nonce after the counter
     Midstate midstate_{};
-    std::array<std::uint8_t, kChunk> last_{};  // the last chunk, padded, the counter's place zero
-    std::size_t place_ = 0;                    // of the counter's text in the last chunk
+    std::array<std::uint8_t, kChunk> last_chunk_{};  // with the padding of SHA-256
+    std::size_t counter_offset_ = 0;                 // position of the counter in the last chunk
     std::int64_t difficulty_;
-    std::uint32_t top_limit_ = 0;  // no better hash begins with more than this
+    std::uint32_t first_word_max_ = 0;  // limit for the first 32 bits of the hash
 };
 
 }  // namespace miner

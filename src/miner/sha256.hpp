@@ -9,14 +9,14 @@
 
 namespace miner {
 
-/// SHA-256 (FIPS 180-4) between compressions: what a midstate is.
+/// The state of SHA-256 (FIPS 180-4) after some chunks of the text.
 using Midstate = std::array<std::uint32_t, 8>;
 inline constexpr std::size_t kChunk = 64;  // bytes per compression
 
 Midstate initial_state();
-/// One compression.  Requires: 64 bytes at `chunk`.
+/// Processes one chunk.  Requires: 64 bytes at `chunk`.
 void compress(Midstate& state, const std::uint8_t* chunk);
-/// The state as the digest's 32 bytes.
+/// Returns the hash that the state represents after the last chunk.
 base::Hash digest(const Midstate& state);
 
 }  // namespace miner

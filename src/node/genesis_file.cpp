@@ -3,35 +3,42 @@
 
 #include <algorithm>
 
-#include "ledger/genesis.hpp"
-#include "ledger/verify.hpp"
+#include "api/documents.hpp"
+#include "chain/genesis.hpp"
+#include "chain/verify.hpp"
 #include "node/node.hpp"
 
 namespace node {
 
 using base::Json;
 
-Beginning read_genesis_file(const std::string& name, const std::string& text, base::Time now,
-                            Journal& journal) {
-    ledger::Cache cache;
-    const auto verified = ledger::verify_file(text, now, cache);
+GenesisBlocks read_genesis_file(const std::string& name, const std::string& text, base::Time now,
+                                Logger& log) {
+    ledger::ValidationCache cache;
+    const auto verified = chain::verify_file(text, now, cache);
+    if (!verified && verified.fault() == base::Fault::time_in_future)
+        throw StartupError{"The blocks in " + name +
+                           " are newer than the time of this computer's clock. Set the clock and "
+                           "try again."};
     if (!verified)
-        throw Unfit{name + " is refused: " + std::string{base::rule(verified.fault()).says} + " (" +
-                    verified.error().detail + ", rule " +
-                    std::string{base::rule(verified.fault()).number} + ")"};
-    Beginning read{verified->tip, {}};
+        throw StartupError{name + " is not valid: " + api::sentence(verified.error()) + " (rule " +
+                           std::string{base::rule(verified.fault()).number} + ' ' +
+                           std::string{base::rule(verified.fault()).name} +
+                           "). If the file was damaged, delete it and join the network again with "
+                           "`jotchain join`."};
+    GenesisBlocks read{verified->tip, {}};
     while (read.genesis->parent != nullptr) {
-        read.registrations.push_back(read.genesis->block);
+        read.registrations.push_back(read.genesis->content);
         read.genesis = read.genesis->parent;
     }
     std::ranges::reverse(read.registrations);
-    journal.say("checked",
-                std::to_string(verified->blocks) +
-                    " blocks: signatures, links, work, roots checked",
-                Json::object({{"blocks", verified->blocks},
-                              {"network", read.genesis->id().hex()},
-                              {"name", ledger::network_name(*read.genesis)}}));
-    journal.say("registered", "Functions and wallets registered successfully.");
+    log.write("checked",
+              std::to_string(verified->blocks) +
+                  " blocks are valid: signatures, proof of work, entries and state",
+              Json::object({{"blocks", verified->blocks},
+                            {"network", read.genesis->id().hex()},
+                            {"name", chain::network_name(*read.genesis)}}));
+    log.write("registered", "Functions and wallets registered successfully.");
     return read;
 }
 

@@ -3,20 +3,20 @@
 #include <string>
 #include <vector>
 
-#include "ledger/chain.hpp"
-#include "node/journal.hpp"
+#include "chain/chain.hpp"
+#include "node/logger.hpp"
 
 namespace node {
 
-/// A network's beginning as its file says it.
-struct Beginning {
-    ledger::LinkPtr genesis;
-    std::vector<ledger::Block> registrations;  // blocks 1 and 2
+/// The first blocks of a network.
+struct GenesisBlocks {
+    chain::ValidBlockPtr genesis;
+    std::vector<chain::Block> registrations;  // blocks 1 and 2
 };
 
-/// Checks signatures, links, work, roots and execution; says so.  Throws Unfit with the rule that
-/// was broken.
-Beginning read_genesis_file(const std::string& name, const std::string& text, base::Time now,
-                            Journal& journal);
+/// Validates the text of a genesis file and logs the result.  `name` is the file name for messages.
+/// Throws StartupError if the file is not valid.
+GenesisBlocks read_genesis_file(const std::string& name, const std::string& text, base::Time now,
+                                Logger& log);
 
 }  // namespace node

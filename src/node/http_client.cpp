@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
 #include <cstddef>
 #include <optional>
@@ -39,11 +40,11 @@ struct Address {
     [[nodiscard]] std::string origin() const { return (tls ? "https://" : "http://") + host_port; }
 };
 
-Address split(const std::string& url) {
+Address parse_url(const std::string& url) {
     Address to;
     to.tls = url.starts_with("https://");
     if (!to.tls && !url.starts_with("http://"))
-        throw NoAnswer{"not an http:// or https:// address: " + url};
+        throw ConnectionError{"This address does not begin with http:// or https://: " + url};
     const auto rest = url.substr(url.find("//") + 2);
     const auto slash = std::min(rest.find('/'), rest.size());
     to.host_port = rest.substr(0, slash);
@@ -57,7 +58,7 @@ Address split(const std::string& url) {
     return to;
 }
 
-void dial(Socket& socket, const Address& to, int timeout_seconds) {
+void connect(Socket& socket, const Address& to, int timeout_seconds) {
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
     addrinfo* found = nullptr;
@@ -73,9 +74,11 @@ void dial(Socket& socket, const Address& to, int timeout_seconds) {
         }
         ::freeaddrinfo(found);
     }
-    if (socket.fd < 0) throw NoAnswer{"no node answers at " + to.origin() + ": is it running?"};
+    if (socket.fd < 0)
+        throw ConnectionError{"No node answers at " + to.origin() + ". Is it running?"};
 }
 
+/// `name` must be in small letters.  Returns an empty string if there is no such header.
 std::string header_value(std::string_view head, std::string_view name) {
     const auto lower = [](char c) {
         return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
@@ -84,10 +87,8 @@ std::string header_value(std::string_view head, std::string_view name) {
         const auto end = std::min(head.find("\r\n"), head.size());
         const auto line = head.substr(0, end);
         head.remove_prefix(std::min(end + 2, head.size()));
-        const auto same = [&](char a, char b) { return lower(a) == b; };
         if (line.size() > name.size() && line[name.size()] == ':' &&
-            std::equal(name.begin(), name.end(), line.begin(),
-                       [&](char b, char a) { return same(a, b); })) {
+            std::ranges::equal(line.substr(0, name.size()), name, {}, lower)) {
             auto value = line.substr(name.size() + 1);
             while (value.starts_with(' ')) value.remove_prefix(1);
             return std::string{value};
@@ -98,44 +99,55 @@ std::string header_value(std::string_view head, std::string_view name) {
 
 }  // namespace
 
-HttpReply http_request(std::string_view method, const std::string& url, std::string_view body,
+HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body,
                        int timeout_seconds) {
-    const auto address = split(url);
+    const auto address = parse_url(url);
     Socket socket;
-    dial(socket, address, timeout_seconds);
+    connect(socket, address, timeout_seconds);
     std::optional<TlsClient> tls;
     if (address.tls) tls.emplace(socket.fd, address.host);
     std::string out{method};
     out += ' ' + address.path + " HTTP/1.1\r\nHost: " + address.host_port +
-           "\r\nConnection: close\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n";
-    out += body;
+           "\r\nConnection: close\r\nContent-Length: " + std::to_string(body.bytes.size()) + "\r\n";
+    if (!body.type.empty()) out.append("Content-Type: ").append(body.type).append("\r\n");
+    out.append("\r\n").append(body.bytes);
     for (std::string_view rest = out; !rest.empty();) {
         const auto sent =
             tls ? tls->send(rest) : ::send(socket.fd, rest.data(), rest.size(), MSG_NOSIGNAL);
-        if (sent <= 0) break;  // it may have answered already
+        if (sent <= 0) break;  // the response may be there already
         rest.remove_prefix(static_cast<std::size_t>(sent));
     }
+    const auto closed_early = [&address] {
+        return ConnectionError{address.origin() +
+                               " closed the connection before the response was complete."};
+    };
     std::string in;
     std::string piece(65'536, '\0');
-    for (;;) {
+    std::size_t expected = 0;  // bytes of the whole response, if it has a Content-Length
+    while (expected == 0 || in.size() < expected) {
         const auto got =
             tls ? tls->receive(piece) : ::recv(socket.fd, piece.data(), piece.size(), 0);
-        if (got < 0) throw NoAnswer{address.origin() + " did not answer in time"};
+        if (got < 0 && errno == EAGAIN)
+            throw ConnectionError{address.origin() + " did not respond within " +
+                                  std::to_string(timeout_seconds) + " s."};
+        if (got < 0 || (got == 0 && expected > 0)) throw closed_early();
         if (got == 0) break;
         in.append(piece, 0, static_cast<std::size_t>(got));
-        if (in.size() > kReplyBytesMax) throw NoAnswer{"the answer is too large"};
+        if (in.size() > kReplyBytesMax)
+            throw ConnectionError{"The response of " + address.origin() +
+                                  " is larger than 64 MiB."};
         const auto end = in.find("\r\n\r\n");
         if (end == std::string::npos) continue;
         std::size_t length = 0;
         const auto stated = header_value(std::string_view{in}.substr(0, end), "content-length");
         std::from_chars(stated.data(), stated.data() + stated.size(), length);
-        if (!stated.empty() && in.size() >= end + 4 + length) break;
+        if (!stated.empty()) expected = end + 4 + length;
     }
     const auto end = in.find("\r\n\r\n");
     HttpReply reply;
     if (end == std::string::npos || !in.starts_with("HTTP/1.") || in.size() < 12 ||
         std::from_chars(in.data() + 9, in.data() + 12, reply.status).ec != std::errc{})
-        throw NoAnswer{address.origin() + " broke off its answer"};
+        throw closed_early();
     reply.type = header_value(std::string_view{in}.substr(0, end), "content-type");
     reply.body = in.substr(end + 4);
     return reply;

@@ -6,8 +6,8 @@
 
 namespace node {
 
-/// Nobody listens there, or it broke off.
-class NoAnswer : public std::runtime_error {
+/// The server cannot be reached, its certificate is invalid, or the connection was lost.
+class ConnectionError : public std::runtime_error {
   public:
     using runtime_error::runtime_error;
 };
@@ -18,9 +18,15 @@ struct HttpReply {
     std::string body;
 };
 
-/// One request to `http://HOST:PORT/PATH` or `https://…`; the reply has at most 64 MiB.
-/// Throws NoAnswer, also when the server cannot show that it is HOST.
-HttpReply http_request(std::string_view method, const std::string& url, std::string_view body = {},
+/// The body of a POST request.
+struct HttpBody {
+    std::string_view type;  // e.g. application/json
+    std::string_view bytes;
+};
+
+/// Sends a request to `http://HOST:PORT/PATH` or `https://…` and returns the response, which has at
+/// most 64 MiB.  Throws ConnectionError.
+HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body = {},
                        int timeout_seconds = 40);
 
 }  // namespace node

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Beast parses, Asio's coroutines move the bytes.  The parser is fed by hand instead of through
-// Beast's composed operations: half the compile time, and a deadline that provably covers a whole
-// header or body.  For this compiler: no braced list and no capturing lambda inside a co_await
-// expression (both are miscompiled), and no io.stop(), which leaves frames behind.
+// Boost.Beast parses the requests, and coroutines of Boost.Asio read and write the bytes.  This
+// file does not use Beast's functions that read a whole message, because they double the compile
+// time and set a deadline for each read instead of one for the whole header or body.
+//
+// g++ 12 miscompiles braced lists and capturing lambdas inside a co_await expression, so there are
+// none here.  Calling io.stop() would leak the frames of the coroutines.
 #include "node/http_server.hpp"
 
-#include <utility>  // Boost.Asio 1.74 forgets it
+#include <utility>  // Boost.Asio 1.74 needs it, but does not include it
 
 #include <boost/asio.hpp>
 #include <boost/beast/core.hpp>
@@ -35,6 +37,10 @@ using std::chrono::seconds;
 
 namespace {
 
+// A client that does not receive this much of a response within `body_seconds` is disconnected, so
+// that it does not keep a large response in memory.
+constexpr std::size_t kWriteBytes = 256 << 10;
+
 using Parser = http::request_parser<http::string_body>;
 
 auto into(error_code& error) { return asio::redirect_error(asio::use_awaitable, error); }
@@ -45,34 +51,34 @@ std::string title(int status) {
 }
 api::Response problem(int status) { return api::problem(status, title(status)); }
 
-/// Where a handler leaves its answer; whoever drops it unanswered answers 500.
-struct Answer {
+/// The response to one request.  The handler sets it, and the connection waits for it.
+struct PendingReply {
     std::mutex mutex;
-    std::optional<api::Response> response;
+    std::optional<Reply> reply;
     std::function<void()> wake;
 
-    void put(api::Response value) {
+    void set(Reply value) {
         std::function<void()> call;
         {
             const std::scoped_lock lock{mutex};
-            if (response) return;
-            response = std::move(value);
+            if (reply) return;
+            reply = std::move(value);
             call = wake;
         }
         if (call) call();
     }
-    std::optional<api::Response> get() {
+    std::optional<Reply> get() {
         const std::scoped_lock lock{mutex};
-        return response;
+        return reply;
     }
 };
 
-/// Shared by the copies of one Respond; the last of them to go answers if nobody did.
+/// All copies of one Respond share this.  Its destructor responds with 500 if no copy was called.
 struct Promise {
-    std::shared_ptr<Answer> answer;
-    explicit Promise(std::shared_ptr<Answer> a) : answer{std::move(a)} {}
+    std::shared_ptr<PendingReply> pending;
+    explicit Promise(std::shared_ptr<PendingReply> p) : pending{std::move(p)} {}
     Promise(const Promise&) = delete;
-    ~Promise() { answer->put(problem(500)); }
+    ~Promise() { pending->set(problem(500)); }
 };
 
 bool is_bad_syntax(const error_code& error) {
@@ -87,7 +93,7 @@ struct HttpServer::Impl {
     asio::io_context io;
     tcp::acceptor acceptor{io};
     std::vector<std::thread> threads;
-    std::mutex mutex;  // guards what follows
+    std::mutex mutex;  // guards the members below
     bool stopping = false;
     std::set<std::shared_ptr<beast::tcp_stream>> connections;
     std::map<std::string, std::size_t> per_address;
@@ -101,7 +107,7 @@ struct HttpServer::Impl {
         acceptor.bind(at, error);
         if (error)
             throw std::system_error{error.value(), std::generic_category(),
-                                    "the API cannot listen on " + options.address + ':' +
+                                    "The API cannot listen on " + options.address + ':' +
                                         std::to_string(options.port)};
         acceptor.listen(128);
         asio::co_spawn(io, accept(), asio::detached);
@@ -127,18 +133,19 @@ struct HttpServer::Impl {
         return stopping;
     }
 
-    /// A place for one more connection, or nothing.
-    bool enter(const std::shared_ptr<beast::tcp_stream>& stream, const std::string& client) {
+    /// Returns false if there are too many connections.
+    bool add_connection(const std::shared_ptr<beast::tcp_stream>& stream,
+                        const std::string& client) {
         const std::scoped_lock lock{mutex};
+        if (stopping || connections.size() >= api::kHttpConnectionsMax) return false;
         auto& count = per_address[client];
-        if (stopping || connections.size() >= api::kHttpConnectionsMax ||
-            count >= api::kHttpConnectionsPerAddressMax)
-            return false;
+        if (count >= api::kHttpConnectionsPerAddressMax) return false;
         ++count;
         connections.insert(stream);
         return true;
     }
-    void leave(const std::shared_ptr<beast::tcp_stream>& stream, const std::string& client) {
+    void remove_connection(const std::shared_ptr<beast::tcp_stream>& stream,
+                           const std::string& client) {
         const std::scoped_lock lock{mutex};
         connections.erase(stream);
         if (--per_address[client] == 0) per_address.erase(client);
@@ -151,7 +158,7 @@ struct HttpServer::Impl {
             tcp::socket socket{strand};
             co_await acceptor.async_accept(socket, into(error));
             if (error == asio::error::operation_aborted || is_stopping()) co_return;
-            if (error) {  // out of descriptors: wait rather than spin
+            if (error) {  // probably out of file descriptors: try again later
                 asio::steady_timer pause{io, std::chrono::milliseconds{50}};
                 co_await pause.async_wait(into(error));
                 continue;
@@ -161,7 +168,7 @@ struct HttpServer::Impl {
             socket.set_option(tcp::no_delay(true), error);
             const auto stream = std::make_shared<beast::tcp_stream>(std::move(socket));
             const std::string client = remote.address().to_string();
-            if (!enter(stream, client)) continue;
+            if (!add_connection(stream, client)) continue;
             asio::co_spawn(strand, run(stream, client, remote.address().is_loopback()),
                            asio::detached);
         }
@@ -172,19 +179,21 @@ struct HttpServer::Impl {
         try {
             co_await serve(*stream, client, loopback);
         } catch (const std::exception&) {
-            // The connection is lost; nothing else is.
+            // Only this connection is affected.
         }
-        // Linger: unread bytes would reset the connection before the answer is read.
+        // Read what the client still sends.  If the socket were closed with unread bytes, the
+        // kernel would reset the connection, and the client could lose the response.
         error_code error;
         stream->socket().shutdown(tcp::socket::shutdown_send, error);
         stream->expires_after(seconds{2});
         std::array<char, 8192> waste{};
         while (!error && !is_stopping())
             co_await stream->async_read_some(asio::buffer(waste), into(error));
-        leave(stream, client);
+        remove_connection(stream, client);
     }
 
-    /// Feeds the parser until its header, or its end; the deadline set before covers all of it.
+    /// Reads until the header, or the whole request, is complete.  The deadline that the caller has
+    /// set covers all reads.
     static awaitable<void> parse(beast::tcp_stream& stream, beast::flat_buffer& in, Parser& parser,
                                  bool header_only, error_code& error) {
         error = {};
@@ -210,23 +219,28 @@ struct HttpServer::Impl {
         }
     }
 
-    awaitable<api::Response> ask(beast::tcp_stream& stream, const api::Request& request) {
-        const auto answer = std::make_shared<Answer>();
+    awaitable<Reply> call_handler(beast::tcp_stream& stream, const api::Request& request) {
+        const auto pending = std::make_shared<PendingReply>();
         auto wake = std::make_shared<asio::steady_timer>(stream.get_executor(),
-                                                         seconds{options.answer_seconds});
-        answer->wake = [wake] { asio::post(wake->get_executor(), [wake] { wake->cancel(); }); };
+                                                         seconds{options.response_seconds});
+        pending->wake = [wake] { asio::post(wake->get_executor(), [wake] { wake->cancel(); }); };
         try {
-            const auto promise = std::make_shared<Promise>(answer);
-            handler(request, [promise](api::Response response) {
-                promise->answer->put(std::move(response));
-            });
+            const auto promise = std::make_shared<Promise>(pending);
+            handler(request,
+                    [promise](Reply response) { promise->pending->set(std::move(response)); });
         } catch (const std::exception&) {
-            answer->put(problem(500));
+            pending->set(problem(500));
         }
         error_code ignored;
-        while (!answer->get() && wake->expiry() > asio::steady_timer::clock_type::now())
+        while (!pending->get() && wake->expiry() > asio::steady_timer::clock_type::now())
             co_await wake->async_wait(into(ignored));
-        co_return answer->get().value_or(problem(504));
+        auto reply = pending->get().value_or(problem(504));
+        try {
+            reply.finish();
+        } catch (const std::exception&) {
+            reply = problem(500);
+        }
+        co_return reply;
     }
 
     awaitable<void> serve(beast::tcp_stream& stream, const std::string& client, bool loopback) {
@@ -247,7 +261,7 @@ struct HttpServer::Impl {
             parser.body_limit(api::kHttpBodyBytesMax);
             co_await parse(stream, in, parser, true, error);
             auto& header = parser.get();
-            std::optional<api::Response> response;
+            std::optional<Reply> response;
             if (error == http::error::header_limit || error == http::error::buffer_overflow)
                 response = problem(431);
             else if (error == http::error::body_limit)
@@ -274,20 +288,22 @@ struct HttpServer::Impl {
             keep = !response && parser.is_done() && header.keep_alive();
             if (!response) {
                 const auto request = request_of(parser, client, loopback);
-                response = co_await ask(stream, request);
+                response = co_await call_handler(stream, request);
+                // A page of another site must not use up the connections of its user.
+                if ((*response)->status == 403) keep = false;
             }
-            stream.expires_after(seconds{options.body_seconds});
-            co_await write(stream, *response, keep, header.method() == http::verb::head, error);
+            const bool head = header.method() == http::verb::head;
+            co_await write(stream, *response, keep, head, error);
             if (error) co_return;
         }
     }
 
     awaitable<void> read_body(beast::tcp_stream& stream, beast::flat_buffer& in, Parser& parser,
                               error_code& error) {
-        static constexpr std::string_view kGoOn = "HTTP/1.1 100 Continue\r\n\r\n";
+        static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
         stream.expires_after(seconds{options.body_seconds});
         if (beast::iequals(parser.get()[http::field::expect], "100-continue")) {
-            const auto buffer = asio::buffer(kGoOn);
+            const auto buffer = asio::buffer(kContinue);
             co_await asio::async_write(stream, buffer, into(error));
         }
         co_await parse(stream, in, parser, false, error);
@@ -306,22 +322,44 @@ struct HttpServer::Impl {
         request.host = text(header[http::field::host]);
         request.loopback = loopback;
         request.if_none_match = text(header[http::field::if_none_match]);
+        request.content_type = text(header[http::field::content_type]);
+        request.origin = text(header[http::field::origin]);
+        request.fetch_site = text(header["Sec-Fetch-Site"]);
+        request.fetch_mode = text(header["Sec-Fetch-Mode"]);
         return request;
     }
 
-    static awaitable<void> write(beast::tcp_stream& stream, const api::Response& response,
-                                 bool keep, bool head, error_code& error) {
-        std::string out = "HTTP/1.1 " + std::to_string(response.status) + ' ' +
-                          title(response.status) +
-                          "\r\nServer: jotchain\r\nContent-Type: " + response.type +
-                          "\r\nContent-Length: " + std::to_string(response.body.size()) +
+    awaitable<void> write(beast::tcp_stream& stream, const Reply& response, bool keep, bool head,
+                          error_code& error) {
+        std::string out = "HTTP/1.1 " + std::to_string(response->status) + ' ' +
+                          title(response->status) +
+                          "\r\nServer: jotchain\r\nContent-Type: " + response->type +
+                          "\r\nContent-Length: " + std::to_string(response->body.size()) +
                           "\r\nX-Content-Type-Options: nosniff\r\n";
         if (!keep) out += "Connection: close\r\n";
-        for (const auto& [name, value] : response.headers) out += name + ": " + value + "\r\n";
+        for (const auto& [name, value] : response->headers) out += name + ": " + value + "\r\n";
         out += "\r\n";
-        if (!head && response.status != 304) out += response.body;
-        const auto buffer = asio::buffer(out);
-        co_await asio::async_write(stream, buffer, into(error));
+        std::string_view rest{response->body};
+        if (head || response->status == 304) rest = {};
+        const bool large = rest.size() > kWriteBytes;
+        if (large) discard_unsent(stream, true);
+        for (std::string_view header{out}; !header.empty() || !rest.empty(); header = {}) {
+            const auto piece = rest.substr(0, kWriteBytes);
+            rest.remove_prefix(piece.size());
+            const std::array buffers{asio::buffer(header.data(), header.size()),
+                                     asio::buffer(piece.data(), piece.size())};
+            stream.expires_after(seconds{options.body_seconds});
+            co_await asio::async_write(stream, buffers, into(error));
+            if (error) co_return;
+        }
+        if (large) discard_unsent(stream, false);
+    }
+
+    /// Sets whether the kernel discards unsent bytes when the connection is closed.  Otherwise it
+    /// keeps up to 4 MB for minutes if the client does not read.
+    static void discard_unsent(beast::tcp_stream& stream, bool discard) {
+        error_code ignored;
+        stream.socket().set_option(asio::socket_base::linger{discard, 0}, ignored);
     }
 };
 

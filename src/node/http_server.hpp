@@ -3,6 +3,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "api/request.hpp"
 
@@ -10,34 +11,55 @@ namespace node {
 
 struct HttpOptions {
     std::string address = "127.0.0.1";
-    int port = 0;  // 0: the kernel's choice
+    int port = 0;  // 0: any free port
     int threads = 2;
-    int header_seconds = 10;  // for a whole header
-    int body_seconds = 20;    // for a whole body; an answer gets more with its size
-    int idle_seconds = 60;    // between two requests
-    int answer_seconds = 30;  // for the handler, then 504
+    int header_seconds = 10;    // to receive the header
+    int body_seconds = 20;      // to receive the body, and to send each 256 KiB of a response
+    int idle_seconds = 60;      // between two requests
+    int response_seconds = 30;  // for the handler; after that, the client gets 504
 };
 
-/// Any thread, at any time, also after the server is gone: the first call answers, others are
-/// ignored.  When the last copy goes without a call, the client gets 500.
-using Respond = std::function<void(api::Response)>;
-/// Called on a server's thread; may answer later.  Must not block.
+/// A response that several connections can send without a copy for each.
+class Reply {
+  public:
+    Reply(api::Response response)  // NOLINT: implicit, for handlers
+        : response_{std::make_shared<const api::Response>(std::move(response))} {}
+    Reply(std::shared_ptr<const api::Response> response)  // NOLINT: implicit, for handlers
+        : response_{std::move(response)} {}
+    /// The server's thread calls `make`, so that it does not delay the thread that responds.  If it
+    /// throws, the client gets 500.
+    explicit Reply(std::function<api::Response()> make) : make_{std::move(make)} {}
+
+    /// Calls `make`.  Required before the response is used.
+    void finish() {
+        if (make_) response_ = std::make_shared<const api::Response>(std::exchange(make_, {})());
+    }
+    const api::Response* operator->() const { return response_.get(); }
+
+  private:
+    std::shared_ptr<const api::Response> response_;  // null until `make` was called
+    std::function<api::Response()> make_;
+};
+
+/// Sends the response.  Any thread may call it at any time, also after the server was destroyed.
+/// Calls after the first one do nothing.  If the last copy is destroyed without a call, the client
+/// gets 500.
+using Respond = std::function<void(Reply)>;
+/// Handles a request on a thread of the server.  Must not block; may respond later.
 using Handler = std::function<void(const api::Request&, Respond)>;
 
-/// HTTP/1.1, bounded in every direction (api/request.hpp).
+/// An HTTP/1.1 server.  api/request.hpp has the limits for headers, bodies and connections.
 class HttpServer {
   public:
-    /// Listens, or throws std::system_error.
+    /// Starts to listen.  Throws std::system_error if that fails.
     HttpServer(HttpOptions options, Handler handler);
-    /// Stops.
+    /// Closes all connections, also those that wait for a response, and joins the threads.  The
+    /// handler is not called afterwards.  A handler must not call this.
     ~HttpServer();
     HttpServer(const HttpServer&) = delete;
     HttpServer& operator=(const HttpServer&) = delete;
 
     [[nodiscard]] int port() const;
-    /// Ends every connection, unanswered requests too, and blocks until the threads are gone.  The
-    /// handler is not called afterwards.  Not from a handler.
-    void stop();
 
   private:
     struct Impl;

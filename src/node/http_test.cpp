@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <arpa/inet.h>
 #include <gtest/gtest.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <chrono>
 #include <thread>
 
 #include "node/http_client.hpp"
@@ -13,8 +15,8 @@ namespace node {
 
 namespace {
 
-/// Sends bytes as they are; what comes back until the other end closes.
-std::string raw(int port, const std::string& bytes) {
+/// Sends the bytes unchanged, and returns what the server sends until it closes the connection.
+std::string send_raw(int port, const std::string& bytes) {
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_in to{};
     to.sin_family = AF_INET;
@@ -40,80 +42,101 @@ std::string raw(int port, const std::string& bytes) {
     return answer;
 }
 
-struct Door {
+/// A server whose handler returns what it received.
+struct TestServer {
     std::thread later;
-    HttpServer server{{}, [this](const api::Request& request, Respond respond) {
-                          handle(request, std::move(respond));
-                      }};
-    ~Door() {
+    HttpServer http{{}, [this](const api::Request& request, Respond respond) {
+                        handle(request, std::move(respond));
+                    }};
+    ~TestServer() {
         if (later.joinable()) later.join();
     }
     void handle(const api::Request& request, Respond respond) {
         if (request.path == "/throw") throw std::runtime_error{"inside"};
         if (request.path == "/drop") return;
-        if (request.path == "/later") {
-            later = std::thread{[respond] { respond({200, "text/plain", "later", {}}); }};
+        if (request.path == "/make") {
+            later = std::thread{[respond] {
+                respond(Reply{[responder = std::this_thread::get_id()] {
+                    const bool same = std::this_thread::get_id() == responder;
+                    return api::Response{200, "text/plain", same ? "same" : "other", {}};
+                }});
+            }};
             return;
         }
-        respond({200,
-                 "text/plain",
-                 request.method + ' ' + request.path + '?' + request.query + ' ' +
-                     std::to_string(request.body.size()) + ' ' + request.client +
-                     (request.loopback ? " here" : " there"),
-                 {}});
+        if (request.path == "/make/throw")
+            return respond(Reply{[]() -> api::Response { throw std::runtime_error{"inside"}; }});
+        if (request.path == "/later") {
+            later = std::thread{[respond] {
+                respond(api::Response{200, "text/plain", "later", {}});
+            }};
+            return;
+        }
+        respond(api::Response{200,
+                              "text/plain",
+                              request.method + ' ' + request.path + '?' + request.query + ' ' +
+                                  std::to_string(request.body.size()) + ' ' + request.client +
+                                  (request.loopback ? " here" : " there"),
+                              {}});
     }
     [[nodiscard]] std::string url(const std::string& path) const {
-        return "http://127.0.0.1:" + std::to_string(server.port()) + path;
+        return "http://127.0.0.1:" + std::to_string(http.port()) + path;
     }
     int status(const std::string& bytes) {
-        const auto answer = raw(server.port(), bytes);
+        const auto answer = send_raw(http.port(), bytes);
         return answer.size() < 12 ? 0 : std::stoi(answer.substr(9, 3));
     }
 };
 
 }  // namespace
 
-TEST(Http, a_request_arrives_as_plain_values_and_its_answer_comes_back) {
-    Door door;
-    const auto reply = http_request("POST", door.url("/a/b?c=d"), std::string(1'000, 'x'));
+TEST(Http, delivers_a_request_to_the_handler_and_returns_its_response) {
+    TestServer server;
+    const auto reply =
+        http_request("POST", server.url("/a/b?c=d"), {"text/plain", std::string(1'000, 'x')});
     EXPECT_EQ(reply.status, 200);
     EXPECT_EQ(reply.type, "text/plain");
     EXPECT_EQ(reply.body, "POST /a/b?c=d 1000 127.0.0.1 here");
-    EXPECT_EQ(http_request("GET", door.url("/later")).body, "later");
+    EXPECT_EQ(http_request("GET", server.url("/later")).body, "later");
 }
 
-TEST(Http, a_handler_that_fails_leaks_nothing) {
-    Door door;
-    for (const char* path : {"/throw", "/drop"}) {
-        const auto reply = http_request("GET", door.url(path));
+TEST(Http, makes_a_slow_response_on_its_own_thread) {
+    TestServer server;
+    EXPECT_EQ(http_request("GET", server.url("/make")).body, "other");
+}
+
+TEST(Http, does_not_reveal_why_a_handler_failed) {
+    TestServer server;
+    for (const char* path : {"/throw", "/drop", "/make/throw"}) {
+        const auto reply = http_request("GET", server.url(path));
         EXPECT_EQ(reply.status, 500) << path;
         EXPECT_EQ(reply.body.find("inside"), std::string::npos);
     }
 }
 
-TEST(Http, what_is_too_large_or_malformed_is_refused_by_number) {
-    Door door;
+TEST(Http, refuses_malformed_and_too_large_requests_with_the_right_status) {
+    TestServer server;
     const std::string end = " HTTP/1.1\r\nHost: h\r\nConnection: close\r\n";
     const auto length = [&](std::size_t n) {
         return "POST /" + end + "Content-Length: " + std::to_string(n) + "\r\n\r\n" +
                std::string(n, 'x');
     };
-    EXPECT_EQ(door.status(length(api::kHttpBodyBytesMax)), 200);
-    EXPECT_EQ(door.status(length(api::kHttpBodyBytesMax + 1)), 413);
-    EXPECT_EQ(door.status("GET /" + end + "X: " + std::string(api::kHttpHeaderBytesMax, 'x') +
-                          "\r\n\r\n"),
+    EXPECT_EQ(server.status(length(api::kHttpBodyBytesMax)), 200);
+    EXPECT_EQ(server.status(length(api::kHttpBodyBytesMax + 1)), 413);
+    EXPECT_EQ(server.status("GET /" + end + "X: " + std::string(api::kHttpHeaderBytesMax, 'x') +
+                            "\r\n\r\n"),
               431);
-    EXPECT_EQ(door.status("GET / HTTP/1.1\r\nConnection: close\r\n\r\n"), 400);  // no Host
-    EXPECT_EQ(door.status("nonsense\r\n\r\n"), 400);
-    EXPECT_EQ(door.status("GET /" + end + "Content-Length: 1\r\nContent-Length: 2\r\n\r\nx"), 400);
+    EXPECT_EQ(server.status("GET / HTTP/1.1\r\nConnection: close\r\n\r\n"), 400);  // no Host
+    EXPECT_EQ(server.status("nonsense\r\n\r\n"), 400);
+    EXPECT_EQ(server.status("GET /" + end + "Content-Length: 1\r\nContent-Length: 2\r\n\r\nx"),
+              400);
 }
 
-TEST(Http, one_connection_more_than_an_address_may_have_is_closed) {
-    Door door;
-    std::vector<int> held;
+TEST(Http, closes_connections_above_the_limit_for_one_address) {
+    TestServer server;
+    std::vector<int> sockets;
     sockaddr_in to{};
     to.sin_family = AF_INET;
-    to.sin_port = htons(static_cast<std::uint16_t>(door.server.port()));
+    to.sin_port = htons(static_cast<std::uint16_t>(server.http.port()));
     to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     const auto answers = [&](int fd) {
         const std::string ask = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
@@ -125,25 +148,52 @@ TEST(Http, one_connection_more_than_an_address_may_have_is_closed) {
     };
     std::size_t answered = 0;
     for (std::size_t i = 0; i <= api::kHttpConnectionsPerAddressMax; ++i) {
-        held.push_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-        ASSERT_EQ(::connect(held.back(), reinterpret_cast<const sockaddr*>(&to), sizeof to), 0);
-        answered += answers(held.back()) ? 1 : 0;
+        sockets.push_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+        ASSERT_EQ(::connect(sockets.back(), reinterpret_cast<const sockaddr*>(&to), sizeof to), 0);
+        answered += answers(sockets.back()) ? 1 : 0;
     }
     EXPECT_EQ(answered, api::kHttpConnectionsPerAddressMax);
-    for (const int fd : held) ::close(fd);
+    for (const int fd : sockets) ::close(fd);
 }
 
-TEST(Http, nobody_there_is_said_in_plain_words) {
+TEST(Http, disconnects_clients_that_do_not_read_and_frees_their_response) {
+    const auto large = std::make_shared<const api::Response>(
+        200, "text/plain", std::string(std::size_t{64} << 20, 'x'));
+    HttpServer server{{.body_seconds = 1},
+                      [large](const api::Request&, const Respond& respond) { respond(large); }};
+    sockaddr_in to{};
+    to.sin_family = AF_INET;
+    to.sin_port = htons(static_cast<std::uint16_t>(server.port()));
+    to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    std::vector<pollfd> clients;
+    for (int i = 0; i < 8; ++i) {
+        const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        ASSERT_EQ(::connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to), 0);
+        const std::string ask = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
+        ASSERT_GT(::send(fd, ask.data(), ask.size(), MSG_NOSIGNAL), 0);
+        clients.push_back({fd, 0, 0});  // no events: only errors and the end are reported
+    }
+    for (auto& client : clients) {
+        EXPECT_EQ(::poll(&client, 1, 60'000), 1) << "still connected";
+        ::close(client.fd);
+    }
+    // The server deletes its copies of the pointer a moment later.
+    for (int i = 0; i < 6'000 && large.use_count() > 2; ++i)
+        std::this_thread::sleep_for(std::chrono::milliseconds{10});
+    EXPECT_EQ(large.use_count(), 2);  // this test and the handler
+}
+
+TEST(Http, says_that_no_node_answers_at_the_address) {
     int port = 0;
     {
-        Door door;
-        port = door.server.port();
+        TestServer server;
+        port = server.http.port();
     }
     try {
         (void)http_request("GET", "http://127.0.0.1:" + std::to_string(port) + "/");
         FAIL() << "something answered";
-    } catch (const NoAnswer& said) {
-        EXPECT_NE(std::string{said.what()}.find("is it running?"), std::string::npos);
+    } catch (const ConnectionError& error) {
+        EXPECT_NE(std::string{error.what()}.find("Is it running?"), std::string::npos);
     }
 }
 

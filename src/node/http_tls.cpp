@@ -22,18 +22,19 @@ TlsClient::TlsClient(int socket, const std::string& host) : impl_{std::make_uniq
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
     impl_->ssl.reset(SSL_new(context));
     SSL* ssl = impl_->ssl.get();
-    if (ssl == nullptr || SSL_set_fd(ssl, socket) != 1) throw NoAnswer{"TLS cannot start"};
-    // An address is compared with the certificate's addresses, a name with its names.
+    if (ssl == nullptr || SSL_set_fd(ssl, socket) != 1)
+        throw ConnectionError{"TLS is not available."};
+    // The certificate must contain this IP address, or else this host name.
     if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) != 1 &&
         (SSL_set1_host(ssl, host.c_str()) != 1 || SSL_set_tlsext_host_name(ssl, host.c_str()) != 1))
-        throw NoAnswer{"not a host: " + host};
+        throw ConnectionError{"This is not a host name: " + host};
     if (SSL_connect(ssl) == 1) return;
     const auto why = SSL_get_verify_result(ssl);
     ERR_clear_error();
     if (why != X509_V_OK)
-        throw NoAnswer{"the certificate of " + host +
-                       " is refused: " + X509_verify_cert_error_string(why)};
-    throw NoAnswer{host + " does not speak TLS 1.2 or 1.3"};
+        throw ConnectionError{"The certificate of " + host +
+                              " is not valid: " + X509_verify_cert_error_string(why)};
+    throw ConnectionError{host + " does not support TLS 1.2 or 1.3."};
 }
 
 TlsClient::~TlsClient() = default;

@@ -7,19 +7,22 @@
 
 namespace node {
 
-/// The client's end of TLS 1.2 or 1.3 over a connected, blocking socket that it does not own.
+/// The client side of a TLS connection.  The caller owns the socket, which must be connected and
+/// blocking.
 class TlsClient {
   public:
-    /// Shakes hands.  The certificate must be HOST's (a name or a numeric address) and lead to one
-    /// that this machine trusts, or that `SSL_CERT_FILE` or `SSL_CERT_DIR` name.  Throws NoAnswer.
+    /// Performs the handshake with TLS 1.2 or 1.3.  The certificate must be valid for `host`, a
+    /// name or an IP address, and signed by an authority that this machine trusts or that the
+    /// variables SSL_CERT_FILE or SSL_CERT_DIR name.  Throws ConnectionError otherwise.
     TlsClient(int socket, const std::string& host);
     ~TlsClient();
     TlsClient(const TlsClient&) = delete;
     TlsClient& operator=(const TlsClient&) = delete;
 
-    /// Bytes sent; 0 or less when the connection is gone.
+    /// Returns the number of bytes sent, or 0 or less if the connection was lost.
     std::ptrdiff_t send(std::string_view bytes);
-    /// Bytes received into BUFFER, 0 at the end, less when it broke off or took too long.
+    /// Returns the number of bytes received into `buffer`, 0 at the end of the response, or less
+    /// than 0 after a timeout or if the connection was lost.
     std::ptrdiff_t receive(std::string& buffer);
 
   private:

@@ -7,16 +7,24 @@
 
 namespace node {
 
-/// `peers.json`: where peers were found, HOST:PORT, newest last: hints for the next start, no more.
+/// `peers.json`: up to 32 addresses (HOST:PORT) to which the node connects after the next start.
+///
+/// Anyone can connect again and again, and name another port each time.  So only peers that have
+/// delivered something useful replace other addresses.  They are last in the file.
 class KnownPeers {
   public:
     explicit KnownPeers(const store::DataDir& dir) : dir_{dir} {}
-    /// What the file holds; of a damaged one what can be read.
+    /// Reads the file.  Ignores everything in it that is not an address.
     const std::vector<std::string>& load();
-    /// Writes the file when something changes; the oldest of more than 32 is forgotten.
-    void remember(const std::string& address);
+    /// Adds the address of a peer of this network if there is a free slot.
+    void add(const std::string& address);
+    /// Adds the address of a peer that has delivered a valid block or transaction.  If there is no
+    /// free slot, it replaces another peer, or else the oldest useful one.
+    void add_useful(const std::string& address);
 
   private:
+    void write() const;
+
     const store::DataDir& dir_;
     std::vector<std::string> addresses_;
 };

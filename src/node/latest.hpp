@@ -6,22 +6,23 @@
 
 namespace node {
 
-/// The newest picture of something: one thread sets, any thread gets.
-template <class Picture>
+/// Gives other threads the latest snapshot of a thread's data.  Snapshots are immutable.  `get`
+/// returns null before the first `set`.  Any thread may call both functions.
+template <class Snapshot>
 class Latest {
   public:
-    [[nodiscard]] std::shared_ptr<const Picture> get() const {
+    [[nodiscard]] std::shared_ptr<const Snapshot> get() const {
         const std::scoped_lock lock{mutex_};
-        return picture_;
+        return snapshot_;
     }
-    void set(std::shared_ptr<const Picture> picture) {
+    void set(std::shared_ptr<const Snapshot> snapshot) {
         const std::scoped_lock lock{mutex_};
-        picture_ = std::move(picture);
+        snapshot_ = std::move(snapshot);
     }
 
   private:
     mutable std::mutex mutex_;
-    std::shared_ptr<const Picture> picture_;
+    std::shared_ptr<const Snapshot> snapshot_;
 };
 
 }  // namespace node

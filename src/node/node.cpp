@@ -1,29 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
-// The loop.  One thread owns engine and store; everybody else puts letters into the inbox and looks
-// at the latest picture.  `perform` does what the engine decided, in the order in which it decided,
-// so that a block is on the disk before anybody hears of it.
+// The loop of a node.
+//
+// One thread owns the engine and the disk.  Other threads push events into a queue and read the
+// latest snapshot.  `perform` carries out what the engine decided, in the same order, so that a
+// block is on the disk before any peer hears of it.
 #include "node/node.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <ctime>
 #include <filesystem>
 #include <map>
 
 #include "base/torrent.hpp"
-#include "engine/engine.hpp"
-#include "ledger/genesis.hpp"
+#include "chain/genesis.hpp"
+#include "engine/driver.hpp"
 #include "miner/miner.hpp"
-#include "node/ballot.hpp"
-#include "node/chosen.hpp"
-#include "node/doors.hpp"
+#include "node/draft_budget.hpp"
+#include "node/event_queue.hpp"
 #include "node/genesis_file.hpp"
-#include "node/health.hpp"
-#include "node/inbox.hpp"
-#include "node/invitation.hpp"
+#include "node/http_api.hpp"
+#include "node/invite_links.hpp"
+#include "node/join_report.hpp"
 #include "node/known_peers.hpp"
 #include "node/latest.hpp"
-#include "node/shelf.hpp"
+#include "node/log_repairs.hpp"
+#include "node/miner_jobs.hpp"
+#include "node/peer_budgets.hpp"
+#include "node/pending_file.hpp"
+#include "node/pinned_block.hpp"
+#include "node/resource_monitor.hpp"
+#include "node/swarm_options.hpp"
+#include "node/tick.hpp"
+#include "node/torrent_files.hpp"
+#include "node/vote_store.hpp"
 #include "store/block_log.hpp"
 #include "store/data_dir.hpp"
 #include "swarm/torrent_swarm.hpp"
@@ -45,334 +56,418 @@ base::Time wall_clock() { return {static_cast<std::int64_t>(std::time(nullptr))}
 
 }  // namespace
 
-struct Node::Impl {
+struct Node::Impl final : engine::Host {
     Options options;
     std::unique_ptr<jose::Signer> signer;
+    std::unique_ptr<jose::Signer> previous_signer;
     std::function<std::string(std::size_t)> random_bytes;
-    Journal journal{options.journal, options.level};
-    Inbox inbox;
-    Latest<engine::View> view;
-    Latest<api::Vitals> vitals;
-    Health health{options.home};
-    store::DataDir dir{options.home};
-    std::unique_ptr<swarm::TorrentSwarm> torrents;
-    std::unique_ptr<Shelf> shelf;
-    std::unique_ptr<store::BlockLog> log;
-    std::unique_ptr<engine::Engine> mind;
-    std::unique_ptr<miner::Miner> digger;
-    std::unique_ptr<Doors> doors;
-
-    std::uint64_t next_ticket = 1;
-    std::map<engine::Ticket, std::function<void(api::Response)>> tickets;
-    std::uint64_t next_job = 1;
-    std::optional<ledger::Draft> draft;  // of the job that is searched
-    std::optional<Ballot> ballot;
-    std::optional<std::string> vote;  // signed, not yet told
-    Invitation invitation;
+    Logger log{options.log, options.level};
+    EventQueue queue;
+    std::atomic<bool> stopped = false;
     base::Time started = wall_clock();
+
+    // Snapshots for other threads.
+    Latest<engine::View> view;
+    Latest<api::NodeInfo> info;
+
+    store::DataDir dir{options.home};
+    std::unique_ptr<store::BlockLog> block_log;
+    struct VotingKey {
+        jose::Signer& signer;
+        VoteStore last_vote;
+    };
+    std::map<base::KeyId, VotingKey> voting_keys;
     KnownPeers known_peers{dir};
-    std::vector<wire::SwarmEvent> early;  // came before the engine was there
-    bool stopped = false;
+    ResourceMonitor resources{options.home};
 
-    Impl(Options o, std::unique_ptr<jose::Signer> s, std::function<std::string(std::size_t)> random)
-        : options{std::move(o)}, signer{std::move(s)}, random_bytes{std::move(random)} {}
+    std::unique_ptr<swarm::TorrentSwarm> torrents;
+    std::unique_ptr<TorrentFiles> files;
+    std::unique_ptr<miner::Miner> miner;
+    std::unique_ptr<HttpApi> http;
+    std::unique_ptr<engine::Driver> driver;
 
-    std::string path(const std::string& name) const { return options.home + '/' + name; }
+    PeerBudgets budgets;  // for answers to peers
+    std::map<wire::PeerId, std::string> peer_addresses;
+    MinerJobs jobs;
+    DraftTimer draft_timer;
+    InviteLinks invite_links;
+    std::vector<wire::SwarmEvent> early_events;  // from before the engine was ready
+    std::uint64_t next_ticket = 1;
+    std::map<engine::Ticket, std::function<void(engine::Answer)>> tickets;  // open API commands
 
-    void open_swarm(const base::TorrentId& genesis) {
-        swarm::SwarmOptions o;
-        o.listen = options.listen;
-        o.port = options.swarm_port;
-        o.genesis = genesis;
-        o.node_id = random_bytes(16);
-        o.trackers = options.trackers;
-        o.dht = options.dht;
-        o.lsd = options.lsd;
-        o.upnp = options.upnp;
-        o.upload_limit = options.upload_limit;
-        o.download_limit = options.download_limit;
-        torrents = std::make_unique<swarm::TorrentSwarm>(
-            o, [this](wire::SwarmEvent event) { inbox.put(std::move(event)); });
-        shelf = std::make_unique<Shelf>(options.home, dir, *torrents, journal);
+    Impl(Options o, std::unique_ptr<jose::Signer> key, std::unique_ptr<jose::Signer> previous_key,
+         std::function<std::string(std::size_t)> random)
+        : options{std::move(o)},
+          signer{std::move(key)},
+          previous_signer{std::move(previous_key)},
+          random_bytes{std::move(random)} {}
+
+    [[nodiscard]] std::string path(const std::string& name) const {
+        return options.home + '/' + name;
     }
 
-    /// Waits for the genesis file, which comes through the swarm.
-    std::string join(const wire::Magnet& link) {
+    // Effects of the engine.
+
+    [[nodiscard]] base::Time now() const override { return wall_clock(); }
+
+    void perform(engine::Reply reply) override {
+        auto ticket = tickets.extract(reply.ticket);
+        if (ticket) ticket.mapped()(std::move(reply.answer));
+    }
+    void perform(engine::SendMessage message) override {
+        budgets.charge(message);
+        torrents->send(message.peer, std::move(message.bytes));
+    }
+    void perform(const engine::Disconnect& what) override {
+        const auto& rule = base::rule(what.why.fault);
+        log.write("disconnected",
+                  "disconnected peer " + peer_addresses[what.peer] + ": " +
+                      (what.why.detail.empty() ? std::string{rule.text} : what.why.detail) +
+                      " (rule " + std::string{rule.number} + ' ' + std::string{rule.name} + ')',
+                  Json::object(), Level::warning);
+        torrents->disconnect(what.peer);
+    }
+    void perform(const engine::ExemptPeer& what) override {
+        torrents->exempt(what.peer);
+        known_peers.add_useful(peer_addresses.at(what.peer));
+    }
+    void perform(const engine::DownloadFile& file) override { files->download(file); }
+    void perform(const engine::RemoveFile& file) override { files->remove(file.id); }
+    void perform(const engine::ShareFile& file) override {
+        files->share(file);
+        if (http != nullptr) refresh_info();  // the API offers the torrent at once
+    }
+    void perform(const engine::RequestDraft& request) override { draft_timer.request(request); }
+    void perform(engine::StartMining what) override {
+        miner->start(jobs.add(std::move(what.draft)));
+    }
+    void perform(const engine::StopMining&) override {
+        miner->pause();
+        jobs.clear();
+    }
+    void perform(const engine::StoreBlock& block) override {
+        const auto bytes = std::to_string(block.lines.size());
+        const auto trace = [&](const char* event, const char* text) {
+            if (log.is_enabled(Level::trace))
+                log.write(event, bytes + text, Json::object(), Level::trace);
+        };
+        block_log->append(block.lines, [&] { trace("written", " bytes of a block are written"); });
+        trace("synced", " bytes of a block are on the disk");
+    }
+    void perform(engine::PublishView what) override { view.set(std::move(what.view)); }
+    void perform(const engine::LogLine& line) override { log.write("log", line.text); }
+    std::string sign(const engine::SignVote& vote) override {
+        auto& key = voting_keys.at(vote.key);
+        key.last_vote.write({vote.source, vote.target});
+        log.write("voted", "voted for block " + std::to_string(vote.target.value));
+        return jose::sign_token(key.signer, jose::Typ::vote, vote.payload);
+    }
+
+    // Events of the queue.
+
+    void handle(ApiCommand command) {
+        const auto ticket = next_ticket++;
+        tickets.emplace(ticket, std::move(command.respond));
+        driver->handle(
+            std::visit([&](auto& request) { return event_of(ticket, request); }, command.command));
+    }
+    static engine::Event event_of(engine::Ticket ticket, api::SubmitToken& request) {
+        return engine::TokenSubmitted{ticket, std::move(request.token)};
+    }
+    static engine::Event event_of(engine::Ticket ticket, const api::ExportBlocks& request) {
+        return engine::ExportRequested{ticket, request.from, request.to};
+    }
+    void handle(const StopRequest&) {}  // it only wakes the loop, which checks `stopped`
+    void handle(const miner::Solution& solution) {
+        auto draft = jobs.take(solution);
+        if (!draft) return;
+        const auto input = chain::draft_signing_input(*draft, solution.nonce);
+        auto token = chain::parse_block_token(jose::sign_input(*signer, input));
+        if (!token) throw std::logic_error{"the block that this node mined is not well-formed"};
+        log.write("mined",
+                  "Generated Block with Nonce: " + solution.nonce +
+                      ", Hash: " + base::hex(solution.work_hash),
+                  Json::object({{"hash", base::hex(solution.work_hash)},
+                                {"height", draft->header.height.value},
+                                {"nonce", solution.nonce}}));
+        driver->handle(engine::BlockMined{{std::move(*token), std::move(draft->entries)}});
+    }
+    void handle(wire::SwarmEvent event) {
+        if (const auto* up = std::get_if<wire::PeerUp>(&event)) {
+            peer_addresses[up->peer] = up->address;
+            budgets.add(*up);
+        }
+        if (const auto* down = std::get_if<wire::PeerDown>(&event)) {
+            budgets.remove(*down);
+            peer_addresses.erase(down->peer);
+        }
+        if (const auto* failed = std::get_if<wire::FetchFailed>(&event))
+            files->fetch_failed(*failed);
+        if (const auto* fetched = std::get_if<wire::FileFetched>(&event)) {
+            files->finish_fetch(*fetched);
+            refresh_info();
+            files->open_download(*fetched);
+        }
+        auto translated = engine::event_of(std::move(event));
+        if (!translated) return;
+        auto* message = std::get_if<engine::PeerMessage>(&*translated);
+        if (message == nullptr) return driver->handle(std::move(*translated));
+        if (const auto* hello = std::get_if<wire::Hello>(&message->message);
+            hello != nullptr && hello->network == view.get()->genesis->id())
+            if (const auto peer = peer_addresses.find(message->peer); peer != peer_addresses.end())
+                known_peers.add(peer->second);
+        // A question of a peer that has used up its budget is handled later.
+        if (auto allowed = budgets.receive(std::move(*message)))
+            driver->handle(std::move(*allowed));
+    }
+
+    void loop() {
+        Ticks ticks{options.alone, random_bytes};
+        while (!stopped) {
+            // While a download is read, one block at a time, other events are handled in between.
+            const auto idle = budgets.sleep(ticks.wait(kTick));
+            const auto timeout = files->is_reading() ? milliseconds{0} : idle;
+            auto event = draft_timer.wait([&] { return queue.pop(timeout); });
+            if (event)
+                std::visit([this](auto&& what) { handle(std::forward<decltype(what)>(what)); },
+                           std::move(*event));
+            if (files->is_reading()) driver->handle(files->read_download());
+            if (auto question = budgets.next()) driver->handle(std::move(*question));
+            draft_timer.draft(
+                [this](std::int64_t gas) { driver->handle(engine::DraftAllowed{gas}); });
+            if (!ticks.take()) continue;
+            if (const auto progress = files->log_progress()) driver->handle(*progress);
+            driver->handle(engine::Tick{});
+            refresh_info();
+        }
+        log.write("stopped", "stopped");
+    }
+
+    void refresh_info() {
+        auto now = std::make_shared<api::NodeInfo>();
+        now->version = JOT_VERSION;
+        if (signer != nullptr) now->wallet = base::text(signer->key().id());
+        invite_links.set_final(view.get().get());
+        now->magnet = invite_links.link();
+        now->magnet_is_local = wire::works_only_locally(invite_links.magnet);
+        now->v1_magnet =
+            invite_links.v1_link(http == nullptr ? std::vector<std::string>{} : http->urls());
+        now->swarm_port = torrents->port();
+        now->api_port = http == nullptr ? 0 : http->port();
+        now->alone = options.alone;
+        resources.measure(*now, miner ? static_cast<std::int64_t>(miner->hashes_done()) : 0);
+        now->started = started;
+        describe_swarm(*now, torrents->stats());
+        now->downloads = files->downloads();
+        now->torrent_files = files->torrent_files();
+        info.set(std::move(now));
+    }
+
+    // Start.
+
+    void open_swarm(const base::TorrentId& genesis) {
+        torrents = std::make_unique<swarm::TorrentSwarm>(
+            swarm_options(options, genesis, random_bytes(16)),
+            [this](wire::SwarmEvent event) { queue.push(std::move(event)); });
+        files = std::make_unique<TorrentFiles>(options.home, dir, *torrents, log);
+    }
+
+    /// Downloads the genesis file.  Returns its text, or an empty text if the node was stopped.
+    std::string download_genesis(const wire::Magnet& link) {
         open_swarm(link.id);
         for (const auto& peer : link.peers) torrents->connect(peer);
         for (const auto& peer : options.peers) torrents->connect(peer);
-        shelf->begin_fetch({link.id, kGenesisFile, options.home, "", kGenesisBytesMax, {}});
+        files->begin_fetch({link.id, kGenesisFile, options.home, "", kGenesisBytesMax, {}});
+        JoinReport report{*torrents, log};
         auto next_line = steady_clock::now() + std::chrono::seconds{1};
         while (!stopped) {
-            const auto letter = inbox.take(kTick);
+            const auto next = queue.pop(kTick);
+            report.update();
             if (steady_clock::now() >= next_line) {
-                shelf->show_progress();
+                files->log_progress();
                 next_line += std::chrono::seconds{1};
             }
-            if (!letter) continue;
-            if (std::holds_alternative<StopAsked>(*letter)) stopped = true;
-            const auto* event = std::get_if<wire::SwarmEvent>(&*letter);
+            if (!next) continue;
+            const auto* event = std::get_if<wire::SwarmEvent>(&*next);
             if (event == nullptr) continue;
             if (const auto* failed = std::get_if<wire::FetchFailed>(event))
-                throw Unfit{"the genesis file cannot be fetched: " + failed->reason};
-            if (const auto* fetched = std::get_if<wire::Fetched>(event)) {
-                shelf->finish_fetch(*fetched);
+                throw StartupError{"The genesis file cannot be downloaded: " + failed->reason};
+            if (const auto* fetched = std::get_if<wire::FileFetched>(event)) {
+                files->finish_fetch(*fetched);
                 return dir.read_file(kGenesisFile, kGenesisBytesMax).value_or("");
             }
-            early.push_back(*event);
+            early_events.push_back(*event);
         }
         return {};
     }
 
-    Beginning begin(const std::string& text, bool fetched) {
+    GenesisBlocks read_genesis(const std::string& text, bool was_downloaded) {
         try {
-            return read_genesis_file(kGenesisFile, text, wall_clock(), journal);
-        } catch (const Unfit&) {
-            if (fetched) fs::remove(path(kGenesisFile));
+            return read_genesis_file(path(kGenesisFile), text, wall_clock(), log);
+        } catch (const StartupError&) {
+            if (was_downloaded) fs::remove(path(kGenesisFile));
             throw;
         }
     }
 
-    engine::Options taste(const base::NetworkId& network) {
+    engine::Options engine_options(const base::NetworkId& network) {
         engine::Options to;
         to.alone = options.alone;
-        to.chosen = Chosen{dir, network}.read();
+        to.pinned = PinnedBlock{dir, network}.read();
         if (signer == nullptr) return to;
         if (options.mine) to.miner = signer->key().id();
-        to.witness = signer->key().id();
-        ballot.emplace(dir, network, signer->key().id());
-        to.voted = options.vote_anew ? engine::VoteMemory{} : ballot->read();
+        const auto add = [&](jose::Signer& key, const char* file) {
+            const auto id = key.key().id();
+            const VoteStore store{dir, network, id, file};
+            to.witnesses.push_back({id, read_last_vote(store)});
+            voting_keys.emplace(id, VotingKey{key, store});
+        };
+        add(*signer, VoteStore::kFile);
+        if (previous_signer != nullptr) add(*previous_signer, VoteStore::kPreviousFile);
         return to;
     }
 
-    // The loop.
-
-    void feed(engine::Event event) {
-        const auto hands = [this](auto&& what) { perform(std::forward<decltype(what)>(what)); };
-        for (auto& effect : mind->step(std::move(event), wall_clock()))
-            std::visit(hands, std::move(effect));
-        if (!vote) return;
-        feed(engine::Signed{*std::exchange(vote, std::nullopt)});
+    /// If the option allows it, the witness votes although its last vote is not known.  An intact
+    /// file always counts, because the option may stay in a service file.
+    std::optional<engine::VoteMemory> read_last_vote(const VoteStore& store) const {
+        try {
+            const auto vote = store.read();
+            if (vote || !options.vote_without_history) return vote;
+        } catch (const std::runtime_error&) {
+            if (!options.vote_without_history) throw;
+        }
+        return engine::VoteMemory{};
     }
 
-    void perform(const engine::Reply& reply) {
-        const auto waiting = tickets.find(reply.ticket);
-        if (waiting == tickets.end()) return;
-        const auto respond = std::move(waiting->second);
-        tickets.erase(waiting);
-        respond(api::present(reply.answer));
+    /// Gives the engine everything that is on the disk.
+    void restore(const std::vector<chain::Block>& registrations) {
+        for (const auto& block : registrations) driver->handle(engine::BlockRestored{block});
+        block_log = std::make_unique<store::BlockLog>(path("blocks.log"));
+        std::int64_t blocks = 0;
+        const auto opened = block_log->open([&](std::string_view text) {
+            auto block = chain::read_next_block(text);
+            if (!block) return;
+            driver->handle(engine::BlockRestored{std::move(*block)});
+            ++blocks;
+        });
+        report_repairs(opened, log);
+        if (blocks > 0)
+            log.write("restored", "read " + std::to_string(blocks) + " blocks from disk");
+        for (const auto& name : files->saved_files()) restore_file(name);
+        load_pending(
+            dir, [this](engine::TransactionRestored event) { driver->handle(std::move(event)); });
     }
-    void perform(engine::Send what) { torrents->send(what.peer, std::move(what.bytes)); }
-    void perform(const engine::Drop& what) {
-        journal.say("dropped",
-                    "a peer is dropped: rule " + std::string{base::rule(what.why.fault).number} +
-                        " " + std::string{base::rule(what.why.fault).name},
-                    Json::object(), Level::warning);
-        torrents->drop(what.peer);
-    }
-    void perform(const engine::Fetch& what) {
-        shelf->begin_fetch({what.offer.id, what.offer.name, shelf->free_place(what), "",
-                            static_cast<std::size_t>(engine::kFileBytesMax), what.from});
-    }
-    void perform(const engine::Forget& what) { torrents->forget(what.id); }
-    void perform(const engine::Share& what) { shelf->share(what); }
-    void perform(engine::Mine what) {
-        draft = std::move(what.draft);
-        digger->mine({next_job++, ledger::draft_head(draft->miner),
-                      ledger::payload_front(draft->header), draft->header.difficulty});
-    }
-    void perform(const engine::Rest&) {
-        digger->rest();
-        draft.reset();
-    }
-    void perform(const engine::Sign& what) {
-        ballot->write({what.source, what.target});
-        vote = jose::sign_token(*signer, jose::Typ::vote, what.payload);
-        journal.say("voted", "voted for block " + std::to_string(what.target.value));
-    }
-    void perform(const engine::Persist& what) {
-        const auto bytes = std::to_string(what.lines.size());
-        const auto tell = [&](const char* event, const char* text) {
-            if (journal.tells(Level::trace))
-                journal.say(event, bytes + text, Json::object(), Level::trace);
-        };
-        log->append(what.lines, [&] { tell("written", " bytes of a block are written"); });
-        tell("synced", " bytes of a block are on the disk");
-    }
-    void perform(engine::Show what) { view.set(std::move(what.view)); }
-    void perform(const engine::Say& what) { journal.say("log", what.text); }
 
-    void open(Asked asked) {
-        const auto ticket = next_ticket++;
-        tickets.emplace(ticket, std::move(asked.respond));
-        if (auto* token = std::get_if<api::SubmitToken>(&asked.command))
-            feed(engine::Submitted{ticket, std::move(token->token)});
-        else if (const auto* blocks = std::get_if<api::ExportBlocks>(&asked.command))
-            feed(engine::Export{ticket, blocks->from, blocks->to});
-    }
-    void open(const StopAsked&) { stopped = true; }
-    void open(const miner::Solution& found) {
-        if (!draft || found.number + 1 != next_job) return;
-        const auto input = ledger::draft_signing_input(*draft, found.nonce);
-        auto token = ledger::parse_block_token(jose::sign_input(*signer, input));
-        if (!token) throw std::logic_error{"our own block is not well-formed"};
-        journal.say("mined",
-                    "Generated Block with Nonce: " + found.nonce +
-                        ", Hash: " + base::hex(found.work_hash),
-                    Json::object({{"hash", base::hex(found.work_hash)},
-                                  {"height", draft->header.height.value},
-                                  {"nonce", found.nonce}}));
-        engine::Mined mined{{std::move(*token), std::move(draft->entries)}};
-        draft.reset();
-        feed(std::move(mined));
-    }
-    void open(wire::SwarmEvent event) {
-        if (const auto* up = std::get_if<wire::PeerUp>(&event)) {
-            known_peers.remember(up->address);
-            feed(engine::PeerUp{up->peer});
-        } else if (const auto* down = std::get_if<wire::PeerDown>(&event)) {
-            feed(engine::PeerDown{down->peer});
-        } else if (auto* arrived = std::get_if<wire::MessageArrived>(&event)) {
-            auto message = wire::decode(arrived->bytes);
-            if (message)
-                feed(engine::Arrived{arrived->peer, std::move(*message)});
-            else
-                feed(engine::Garbled{arrived->peer});
-        } else if (const auto* fetched = std::get_if<wire::Fetched>(&event)) {
-            shelf->finish_fetch(*fetched);
-            refresh_vitals();
-            feed(engine::Fetched{fetched->id, shelf->take(*fetched)});
-        } else if (const auto* failed = std::get_if<wire::FetchFailed>(&event)) {
-            shelf->fetch_failed(failed->name);
-            feed(engine::FetchFailed{failed->id});
+    void restore_file(const std::string& name) {
+        BlockFile file{files->path_of(name), std::nullopt};
+        for (bool more = true; more;) {
+            auto event = file.next();
+            more = std::holds_alternative<engine::FileBlock>(event);
+            driver->handle(std::move(event));
         }
     }
 
-    void refresh_vitals() {
-        auto now = std::make_shared<api::Vitals>();
-        now->version = JOT_VERSION;
-        if (signer != nullptr) now->wallet = base::text(signer->key().id());
-        invitation.take_final(view.get().get());
-        now->magnet = invitation.link();
-        now->v1_magnet =
-            invitation.v1_link(doors == nullptr ? std::vector<std::string>{} : doors->urls());
-        now->swarm_port = torrents->port();
-        now->api_port = doors == nullptr ? 0 : doors->port();
-        now->alone = options.alone;
-        health.measure(*now, digger ? static_cast<std::int64_t>(digger->hashes_done()) : 0);
-        now->started = started;
-        const auto stats = torrents->stats();
-        for (const auto& peer : stats.peers)
-            now->peers.push_back({peer.address, peer.node, peer.outgoing});
-        for (const auto& torrent : stats.torrents) now->torrents.push_back(vitals_of(torrent));
-        now->downloads = shelf->downloads();
-        now->torrent_files = shelf->torrent_files();
-        vitals.set(std::move(now));
-    }
-
-    void restore(const std::vector<ledger::Block>& registrations) {
-        for (const auto& block : registrations) feed(engine::Restored{block});
-        log = std::make_unique<store::BlockLog>(path("blocks.log"));
-        std::int64_t blocks = 0;
-        const auto opened = log->open([&](std::string_view lines) {
-            auto block = ledger::take_block(lines);
-            if (!block) return;
-            feed(engine::Restored{std::move(*block)});
-            ++blocks;
-        });
-        if (opened.cut_bytes > 0)
-            journal.say("repaired", "blocks.log: " + std::to_string(opened.cut_bytes) +
-                                        " bytes were cut: " + opened.reason);
-        if (blocks > 0) journal.say("restored", std::to_string(blocks) + " blocks from the disk");
-        for (const auto& name : shelf->kept()) feed(engine::Kept{name, shelf->read(name)});
-    }
-
-    void run(const wire::Magnet* link) {
-        auto text = dir.read_file(kGenesisFile, kGenesisBytesMax);
-        const bool fetched = !text.has_value();
-        if (!text && link == nullptr)
-            throw Unfit{"no network in this home: jotchain network create, or jotchain join"};
-        if (!text) text = join(*link);
-        if (stopped) return;
-        const auto [genesis, registrations] = begin(*text, fetched);
-        const auto torrent = base::torrent_v2(kGenesisFile, *text);
-        invitation.genesis_v1 = base::torrent_v1(kGenesisFile, *text).id;
-        if (link != nullptr && link->id != torrent.id)
-            throw Unfit{"this home belongs to another network than the link"};
-        if (link != nullptr)
-            journal.say("joined", "network " + ledger::network_name(*genesis) + ", id " +
-                                      genesis->id().hex());
-        if (link != nullptr && !fs::exists(path("blocks.log")))
-            Chosen{dir, genesis->id()}.take(*link);
-        if (options.only_join) return;
-        if (torrents == nullptr) open_swarm(torrent.id);
-        shelf->share({kGenesisFile, *text, true, ""});
+    void connect_to_peers(const wire::Magnet* link) {
         for (const auto& peer : known_peers.load()) torrents->connect(peer);
         for (const auto& peer : options.peers) torrents->connect(peer);
         if (link != nullptr)
             for (const auto& peer : link->peers) torrents->connect(peer);
-        invitation.make(torrent.id, ledger::network_name(*genesis), options, torrents->port());
+    }
 
-        digger = std::make_unique<miner::Miner>(
-            options.mining_threads, [this](miner::Solution found) { inbox.put(std::move(found)); });
-        mind = std::make_unique<engine::Engine>(taste(genesis->id()), genesis);
+    void run(const wire::Magnet* link) {
+        auto text = dir.read_file(kGenesisFile, kGenesisBytesMax);
+        const bool is_missing = !text.has_value();
+        if (is_missing && link == nullptr)
+            throw StartupError{"There is no network in " + options.home +
+                               ". Create one with `jotchain network create`, or join one with "
+                               "`jotchain join`."};
+        if (is_missing) text = download_genesis(*link);
+        if (stopped) return;
+        const auto [genesis, registrations] = read_genesis(*text, is_missing);
+        const auto torrent = base::torrent_v2(kGenesisFile, *text);
+        invite_links.genesis_v1 = base::torrent_v1(kGenesisFile, *text).id;
+        if (link != nullptr && link->id != torrent.id)
+            throw StartupError{options.home +
+                               " belongs to another network than the link. Choose another data "
+                               "directory with --home."};
+        if (link != nullptr)
+            log.write("joined",
+                      "network " + chain::network_name(*genesis) + ", id " + genesis->id().hex());
+        if (link != nullptr && !fs::exists(path("blocks.log")))
+            PinnedBlock{dir, genesis->id()}.set_from_link(*link);
+        if (options.only_join) {
+            if (link == nullptr) return;
+            known_peers.load();
+            for (const auto& peer : link->peers) known_peers.add(peer);  // for the next start
+            return;
+        }
+        if (torrents == nullptr) open_swarm(torrent.id);
+        files->seed(kGenesisFile);
+        connect_to_peers(link);
+        invite_links.make(torrent.id, chain::network_name(*genesis), options, torrents->port());
+        invite_links.magnet.network = genesis->id();
+
+        miner = std::make_unique<miner::Miner>(
+            options.mining_threads,
+            [this](miner::Solution solution) { queue.push(std::move(solution)); });
+        driver = std::make_unique<engine::Driver>(engine_options(genesis->id()), genesis, *this);
         restore(registrations);
-        // From here on the engine knows everything that was on the disk.
-        refresh_vitals();
-        doors = std::make_unique<Doors>(
-            DoorOptions{options.api_address, options.api_port, torrents->port(), options.api_rate},
-            inbox, view, vitals);
-        refresh_vitals();
-        dir.write_file("api.url", api_url() + '\n', 0644);
-        say_ready(*genesis);
-        for (auto& event : early) open(std::move(event));
+        if (stopped) return;
+        refresh_info();
+        open_api();
+        log_ready(*genesis);
+        if (!options.log_file.empty()) {
+            log.continue_in(options.log_file);
+            log_ready(*genesis);
+        }
+        options.when_ready();
+        for (auto& event : early_events) handle(std::move(event));
         loop();
-        doors.reset();
-        digger.reset();
-        shelf.reset();
+        save_pending(dir, *view.get());
+        http.reset();
+        miner.reset();
+        files.reset();
         torrents.reset();
     }
 
+    void open_api() {
+        http = std::make_unique<HttpApi>(HttpApiOptions{options.api_address, options.api_port,
+                                                        torrents->port(), options.api_rate,
+                                                        options.api_names},
+                                         queue, view, info);
+        refresh_info();
+        dir.write_file("api.url", api_url() + '\n', 0644);
+    }
+
     [[nodiscard]] std::string api_url() const {
-        return "http://" + options.api_address + ':' + std::to_string(doors->port());
+        return "http://" + options.api_address + ':' + std::to_string(http->port());
     }
 
-    void say_ready(const ledger::Link& genesis) {
-        const auto link = invitation.link();
-        journal.say("ready",
-                    "network " + ledger::network_name(genesis) + ", swarm on port " +
-                        std::to_string(torrents->port()) + ", API on " + api_url() + '\n' + link,
-                    Json::object({{"api", doors->port()},
-                                  {"magnet", link},
-                                  {"network", genesis.id().hex()},
-                                  {"swarm", torrents->port()}}));
-    }
-
-    void loop() {
-        auto next_second = steady_clock::now();
-        while (!stopped) {
-            auto letter = inbox.take(kTick);
-            const auto opener = [this](auto&& what) { open(std::forward<decltype(what)>(what)); };
-            if (letter) std::visit(opener, std::move(*letter));
-            if (steady_clock::now() < next_second) continue;
-            next_second = steady_clock::now() + std::chrono::seconds{1};
-            feed(engine::Ticked{});
-            refresh_vitals();
-            shelf->show_progress();
-        }
-        journal.say("stopped", "stopped");
+    void log_ready(const chain::ValidBlock& genesis) {
+        log.write("ready",
+                  "network " + chain::network_name(genesis) + ", swarm on port " +
+                      std::to_string(torrents->port()) + ", API on " + api_url() + '\n' +
+                      invite_links.link_with_note(),
+                  Json::object({{"api", http->port()},
+                                {"magnet", invite_links.link()},
+                                {"network", genesis.id().hex()},
+                                {"swarm", torrents->port()}}));
     }
 };
 
-Node::Node(Options options, std::unique_ptr<jose::Signer> miner,
+Node::Node(Options options, std::unique_ptr<jose::Signer> key,
+           std::unique_ptr<jose::Signer> previous_key,
            std::function<std::string(std::size_t)> random_bytes)
-    : impl_{std::make_unique<Impl>(std::move(options), std::move(miner), std::move(random_bytes))} {
-}
+    : impl_{std::make_unique<Impl>(std::move(options), std::move(key), std::move(previous_key),
+                                   std::move(random_bytes))} {}
 
 Node::~Node() = default;
 
 void Node::run(const wire::Magnet* link) { impl_->run(link); }
 
-void Node::stop() { impl_->inbox.put(StopAsked{}); }
+void Node::stop() {
+    impl_->stopped = true;
+    impl_->queue.push(StopRequest{});
+}
 
 }  // namespace node

@@ -8,57 +8,66 @@
 #include <vector>
 
 #include "jose/jws.hpp"
-#include "node/journal.hpp"
+#include "node/logger.hpp"
 #include "wire/magnet.hpp"
 
 namespace node {
 
-/// What the operator decided.
+/// The options of a node.
 struct Options {
-    std::string home;
-    std::string listen = "127.0.0.1";  // of the swarm
-    int swarm_port = 0;                // 0: the first free one of 6881 to 6891; -1: any
+    std::string home;                  // data directory
+    std::string listen = "127.0.0.1";  // address of the swarm
+    int swarm_port = 0;                // 0: the first free port of 6881 to 6891; -1: any free port
     std::string api_address = "127.0.0.1";
-    int api_port = 0;             // 0: any
+    int api_port = 0;                    // 0: any free port
+    std::vector<std::string> api_names;  // host names under which browsers may use the API
     std::int64_t api_rate = 200;  // units per second and address (api/limits.hpp); 0: no limit
-    std::vector<std::string> announce;  // HOST:PORT under which others reach us; else `listen`
+    std::vector<std::string> announce;  // HOST:PORT for the magnet link; empty: from `listen`
     std::vector<std::string> peers;     // HOST:PORT
     std::vector<std::string> trackers;
-    bool dht = false;               // publish the info-hash to the world
-    bool lsd = false;               // announce it to the local network
-    bool upnp = false;              // ask the router for a port
-    std::int64_t upload_limit = 0;  // KiB per second, 0: none
-    std::int64_t download_limit = 0;
+    /// Limit for incoming connections of peers that have not sent a valid block or transaction yet.
+    std::size_t connections_per_address = 16;
+    bool dht = false;                 // publish the info-hash in the DHT (BEP 5)
+    bool lsd = false;                 // announce the info-hash in the local network (BEP 14)
+    bool upnp = false;                // ask the router to forward the port
+    std::int64_t upload_limit = 0;    // KiB per second; 0: no limit
+    std::int64_t download_limit = 0;  // KiB per second; 0: no limit
     bool mine = false;
-    bool alone = false;      // mine without peers too
-    bool vote = false;       // open the key to vote with it; one that mines votes too
-    bool vote_anew = false;  // a witness that lost votes.json goes on at once
+    bool alone = false;                 // mine without peers, too
+    bool vote = false;                  // vote if the wallet is a witness; `mine` includes this
+    bool vote_without_history = false;  // vote at once, regardless of `votes.json`
     int mining_threads = 1;
-    bool only_join = false;  // stop when the network is fetched and checked
-    Journal::Style journal = Journal::Style::text;
+    bool only_join = false;  // stop after the genesis file has been downloaded and validated
+    std::string log_file;    // log to this file after the node is ready; empty: to the terminal
+    std::function<void()> when_ready = [] {};  // called on the loop thread when the API is ready
+    Logger::Style log = Logger::Style::text;
     Level level = Level::info;
 };
 
-/// The home is not fit, the genesis file is not of this network, …: what to tell the operator.
-class Unfit : public std::runtime_error {
+/// The node cannot start.  The message tells the operator why and what to do.
+class StartupError : public std::runtime_error {
   public:
     using runtime_error::runtime_error;
 };
 
-/// Everything that acts, wired together.  Takes an event, lets the engine decide, performs the
-/// effects in order; holds no rule of its own.
+/// A node: the engine, and everything that performs its effects, such as the swarm, the miner, the
+/// HTTP API and the files.  Contains no consensus rules.
 class Node {
   public:
-    /// `key` mines if `mine` says so, and votes if it is a witness'; it may be null.
-    /// `random_bytes` draws from the system's CSPRNG.
+    /// `key` signs blocks if the option `mine` is set, and votes if its wallet is a witness.  It
+    /// may be null.  If the wallet has replaced its key, `previous_key` signs votes until the new
+    /// key is in the list of witnesses.  `random_bytes` must be cryptographically secure.
     Node(Options options, std::unique_ptr<jose::Signer> key,
+         std::unique_ptr<jose::Signer> previous_key,
          std::function<std::string(std::size_t)> random_bytes);
     ~Node();
 
-    /// Fetches the genesis file first if `link` is given and the home has none.  Returns when
-    /// stopped (SIGINT, SIGTERM through `stop`).  Throws Unfit or std::system_error.
+    /// Runs the node until `stop` is called.  If the data directory has no genesis file, downloads
+    /// it first, which needs `link`.  Otherwise `link` may be null.  Throws StartupError if the
+    /// node cannot start, and std::system_error.
     void run(const wire::Magnet* link);
-    /// Any thread, also a signal handler's helper.
+    /// Makes `run` return after the current event.  Other events in the queue are dropped.  Any
+    /// thread may call this.
     void stop();
 
   private:

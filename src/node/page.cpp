@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/page.hpp"
 
-#include <array>
+#include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/hash.hpp"
 
-// The assembler reads the files from `web/` (CMakeLists.txt), into read-only memory.
+// The assembler includes the files from `web/`, which src/CMakeLists.txt adds to its search path.
 asm(R"(
     .pushsection .rodata
     jot_page_html:
@@ -39,44 +40,43 @@ constexpr std::string_view kPolicy =
     "img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
 struct File {
-    std::string_view path;
     std::string_view type;
     std::string_view text;
     std::string etag;
 
-    File(std::string_view p, std::string_view t, const char* begin, const char* end)
-        : path{p}, type{t}, text{begin, end}, etag{'"' + base::hex(base::sha256(text)) + '"'} {}
+    File(std::string_view t, const char* begin, const char* end)
+        : type{t}, text{begin, end}, etag{'"' + base::hex(base::sha256(text)) + '"'} {}
 };
 
-const std::array<File, 3>& files() {
-    static const std::array<File, 3> all{
-        File{"/", "text/html; charset=utf-8", jot_page_html, jot_page_html_end},
-        File{"/page.css", "text/css; charset=utf-8", jot_page_css, jot_page_css_end},
-        File{"/page.js", "text/javascript; charset=utf-8", jot_page_js, jot_page_js_end}};
-    return all;
+const File& content_of(api::PageFile file) {
+    static const File html{"text/html; charset=utf-8", jot_page_html, jot_page_html_end};
+    static const File css{"text/css; charset=utf-8", jot_page_css, jot_page_css_end};
+    static const File js{"text/javascript; charset=utf-8", jot_page_js, jot_page_js_end};
+    switch (file) {
+        case api::PageFile::html: return html;
+        case api::PageFile::css: return css;
+        case api::PageFile::js: return js;
+    }
+    std::unreachable();
 }
 
-/// `*`, or a list that names the tag; weak ones compare alike (RFC 9110, section 13.1.2).
-bool names(std::string_view list, std::string_view etag) {
-    return list == "*" || list.find(etag) != std::string_view::npos;
+/// Whether If-None-Match is `*` or a list that contains the tag, which may be marked as weak (RFC
+/// 9110, section 13.1.2).
+bool matches(std::string_view if_none_match, std::string_view etag) {
+    return if_none_match == "*" || if_none_match.contains(etag);
 }
 
 }  // namespace
 
-std::optional<api::Response> page(const api::Request& request) {
-    if (request.method != "GET" && request.method != "HEAD") return std::nullopt;
-    for (const File& file : files()) {
-        if (request.path != file.path) continue;
-        const bool known = names(request.if_none_match, file.etag);
-        return api::Response{known ? 304 : 200,
-                             std::string{file.type},
-                             std::string{file.text},
-                             {{"ETag", file.etag},
-                              {"Cache-Control", "no-cache"},
-                              {"Content-Security-Policy", std::string{kPolicy}},
-                              {"Referrer-Policy", "no-referrer"}}};
-    }
-    return std::nullopt;
+api::Response page(api::PageFile file, std::string_view if_none_match) {
+    const File& content = content_of(file);
+    return {matches(if_none_match, content.etag) ? 304 : 200,
+            std::string{content.type},
+            std::string{content.text},
+            {{"ETag", content.etag},
+             {"Cache-Control", "no-cache"},
+             {"Content-Security-Policy", std::string{kPolicy}},
+             {"Referrer-Policy", "no-referrer"}}};
 }
 
 }  // namespace node

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <optional>
-#include <string>
+#include <string_view>
 
-#include "api/request.hpp"
+#include "api/endpoints.hpp"
 
 namespace node {
 
-/// The page for people: three files of `web/` that are part of the program.  It speaks to the doors
-/// of the API alone, and its content policy lets it load nothing from anywhere else.  Nothing when
-/// the request is for another door.
-std::optional<api::Response> page(const api::Request& request);
+/// A file of the web page, or 304 if the client has it already.  The files in `web/` are part of
+/// the program.  Their content security policy forbids the browser to load anything from another
+/// site and to run scripts that are part of the HTML.
+api::Response page(api::PageFile file, std::string_view if_none_match);
 
 }  // namespace node

@@ -5,7 +5,7 @@
 
 namespace node {
 
-std::string progress_line(const api::TorrentVitals& torrent) {
+std::string progress_line(const api::TorrentInfo& torrent) {
     const double percent = torrent.total == 0 ? 0.0
                                               : 100.0 * static_cast<double>(torrent.done) /
                                                     static_cast<double>(torrent.total);

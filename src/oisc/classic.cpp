@@ -16,14 +16,15 @@ bool is_text(std::string_view bytes) {
     });
 }
 
-/// The word's lowest `bits`, as a signed number.
-std::int64_t wrapped(std::uint64_t word, int bits) {
+/// Returns the lowest `bits` of a word as a signed number.
+std::int64_t to_signed(std::uint64_t word, int bits) {
     const int unused = 64 - bits;
     return static_cast<std::int64_t>(word << unused) >> unused;
 }
 
-/// A number of one sign and digits within a word, signed or not; false for anything else.
-bool take_number(std::string_view digits, int bits, std::int64_t& cell) {
+/// Reads a number with an optional sign that fits into a signed or unsigned word.  Returns false
+/// for any other text.
+bool read_number(std::string_view digits, int bits, std::int64_t& cell) {
     const bool negative = digits.starts_with('-');
     if (negative || digits.starts_with('+')) digits.remove_prefix(1);
     std::uint64_t magnitude = 0;
@@ -31,7 +32,7 @@ bool take_number(std::string_view digits, int bits, std::int64_t& cell) {
     if (read.ec != std::errc{} || read.ptr != digits.data() + digits.size()) return false;
     const auto half = std::uint64_t{1} << (bits - 1);
     if (magnitude > (negative ? half : half - 1 + half)) return false;
-    cell = wrapped(negative ? ~magnitude + 1 : magnitude, bits);
+    cell = to_signed(negative ? ~magnitude + 1 : magnitude, bits);
     return true;
 }
 
@@ -48,10 +49,10 @@ Cells read_text(std::string_view text, int bits) {
         } else {
             const auto end = std::min(text.find_first_of(" ,\t\r\n#", at), text.size());
             const auto number = text.substr(at, end - at);
-            if (!take_number(number, bits, cells.emplace_back()))
+            if (!read_number(number, bits, cells.emplace_back()))
                 return std::unexpected{"line " + std::to_string(line) + ": " +
-                                       std::string{number.substr(0, 40)} + " is no number of " +
-                                       std::to_string(bits) + " bits"};
+                                       std::string{number.substr(0, 40)} + " is not a " +
+                                       std::to_string(bits) + "-bit number"};
             at = end;
         }
     }
@@ -61,14 +62,15 @@ Cells read_text(std::string_view text, int bits) {
 Cells read_binary(std::string_view bytes, int bits) {
     const auto width = static_cast<std::size_t>(bits / 8);
     if (bytes.size() % width != 0)
-        return std::unexpected{std::to_string(bytes.size()) + " bytes are no whole words of " +
-                               std::to_string(bits) + " bits"};
+        return std::unexpected{"the size of " + std::to_string(bytes.size()) +
+                               " bytes is not a multiple of a " + std::to_string(bits) +
+                               "-bit word"};
     std::vector<std::int64_t> cells(bytes.size() / width);
     for (std::size_t i = 0; i < cells.size(); ++i) {
         std::uint64_t word = 0;
         for (std::size_t byte = width; byte-- > 0;)
             word = (word << 8U) | static_cast<unsigned char>(bytes[(i * width) + byte]);
-        cells[i] = wrapped(word, bits);
+        cells[i] = to_signed(word, bits);
     }
     return cells;
 }
@@ -78,7 +80,7 @@ Cells read_binary(std::string_view bytes, int bits) {
 Cells read_classic(std::string_view bytes, int bits, Format format) {
     const bool text = format == Format::text || (format == Format::automatic && is_text(bytes));
     auto cells = text ? read_text(bytes, bits) : read_binary(bytes, bits);
-    if (cells && cells->empty()) return std::unexpected{"there is no program in it"};
+    if (cells && cells->empty()) return std::unexpected{"the file contains no program"};
     return cells;
 }
 

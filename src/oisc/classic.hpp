@@ -10,8 +10,9 @@ namespace oisc {
 
 enum class Format { automatic, text, binary };
 
-/// The cells of a published program (SPEC 7.17 to 7.19) for words of 16, 32 or 64 bits, or what is
-/// wrong with it.
+/// Reads a program for `jotchain oisc run` in one of the formats that are common for published
+/// subleq programs (SPEC 7.17 to 7.19).  Words have 16, 32 or 64 bits.  Returns the cells, or a
+/// message that says what is wrong.
 std::expected<std::vector<std::int64_t>, std::string> read_classic(std::string_view bytes, int bits,
                                                                    Format format);
 

@@ -35,21 +35,22 @@ TEST(Classic, reads_words_lowest_byte_first) {
     EXPECT_EQ(read_classic("1234", 16, Format::automatic), (Cells{1234}));
 }
 
-TEST(Classic, says_what_is_wrong) {
-    const auto says = [](std::string_view bytes, int bits, Format format = Format::automatic) {
+TEST(Classic, reports_what_is_wrong) {
+    const auto error_of = [](std::string_view bytes, int bits, Format format = Format::automatic) {
         return read_classic(bytes, bits, format).error();
     };
-    EXPECT_EQ(says("1 2\n65536", 16), "line 2: 65536 is no number of 16 bits");
-    EXPECT_EQ(says("-32769", 16), "line 1: -32769 is no number of 16 bits");
-    EXPECT_EQ(says("18446744073709551616", 64),
-              "line 1: 18446744073709551616 is no number of 64 bits");
-    EXPECT_EQ(says("1 2x", 32), "line 1: 2x is no number of 32 bits");
-    EXPECT_EQ(says("--1", 32), "line 1: --1 is no number of 32 bits");
-    EXPECT_EQ(says("# two\n-", 32), "line 2: - is no number of 32 bits");
-    EXPECT_EQ(says("\x01\x02\x03", 16), "3 bytes are no whole words of 16 bits");
-    EXPECT_EQ(says("# nothing\n", 16), "there is no program in it");
-    EXPECT_EQ(says("", 16), "there is no program in it");
-    EXPECT_EQ(says("1\xc2\xa0", 32, Format::text), "line 1: 1\xc2\xa0 is no number of 32 bits");
+    EXPECT_EQ(error_of("1 2\n65536", 16), "line 2: 65536 is not a 16-bit number");
+    EXPECT_EQ(error_of("-32769", 16), "line 1: -32769 is not a 16-bit number");
+    EXPECT_EQ(error_of("18446744073709551616", 64),
+              "line 1: 18446744073709551616 is not a 64-bit number");
+    EXPECT_EQ(error_of("1 2x", 32), "line 1: 2x is not a 32-bit number");
+    EXPECT_EQ(error_of("--1", 32), "line 1: --1 is not a 32-bit number");
+    EXPECT_EQ(error_of("# two\n-", 32), "line 2: - is not a 32-bit number");
+    EXPECT_EQ(error_of("\x01\x02\x03", 16),
+              "the size of 3 bytes is not a multiple of a 16-bit word");
+    EXPECT_EQ(error_of("# nothing\n", 16), "the file contains no program");
+    EXPECT_EQ(error_of("", 16), "the file contains no program");
+    EXPECT_EQ(error_of("1\xc2\xa0", 32, Format::text), "line 1: 1\xc2\xa0 is not a 32-bit number");
 }
 
 }  // namespace oisc

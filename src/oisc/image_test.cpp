@@ -22,7 +22,7 @@ std::string hex(const Image& image) { return base::hex(encode(image)); }
 
 }  // namespace
 
-TEST(Image, is_spelled_as_the_specification_says) {
+TEST(Image, is_encoded_as_specified) {
     EXPECT_EQ(hex({1, 0, 3, true, {3, -4, 100}, {Json{true}}}),
               "4f49534301"  // OISC, encoding 1
               "02"
@@ -36,7 +36,7 @@ TEST(Image, is_spelled_as_the_specification_says) {
               "5b747275655d");  // [true]
 }
 
-TEST(Image, comes_back_as_it_was) {
+TEST(Image, is_the_same_after_encoding_and_decoding) {
     std::mt19937_64 random{5};
     for (int round = 0; round < 300; ++round) {
         Image image;
@@ -58,7 +58,7 @@ TEST(Image, comes_back_as_it_was) {
     }
 }
 
-TEST(Image, has_no_second_spelling) {
+TEST(Image, is_refused_in_any_other_encoding) {
     const std::string good = encode(small());
     const std::string magic{"OISC\x01"};
     const std::string rest = good.substr(magic.size() + 1);
@@ -67,31 +67,31 @@ TEST(Image, has_no_second_spelling) {
     ASSERT_TRUE(decode(head + "[]").has_value());
     using namespace std::string_literals;
     struct Case {
-        const char* story;
+        const char* description;
         std::string bytes;
     };
-    for (const auto& [story, bytes] : {
-             Case{"nothing at all", ""},
+    for (const auto& [description, bytes] : {
+             Case{"no bytes", ""},
              Case{"another magic", "OISK" + good.substr(4)},
              Case{"another version", "OISC\x02" + good.substr(5)},
-             Case{"a blank behind the end", good + " "},
-             Case{"a byte behind the end", good + "x"},
-             Case{"a varint with an idle byte", magic + "\x82\x00"s + rest},
+             Case{"a space after the end", good + " "},
+             Case{"a byte after the end", good + "x"},
+             Case{"a varint with an unnecessary byte", magic + "\x82\x00"s + rest},
              Case{"a varint of eleven bytes",
                   magic + "\x82\x80\x80\x80\x80\x80\x80\x80\x80\x80\x00"s + rest},
              Case{"a varint with bits beyond 64",
                   magic + "\x82\x80\x80\x80\x80\x80\x80\x80\x80\x7E"s + rest},
-             Case{"constants with blanks", head + "[ 1]"},
-             Case{"constants in another order", head + R"([{"b":1,"a":2}])"},
+             Case{"constants with spaces", head + "[ 1]"},
+             Case{"constants with unsorted members", head + R"([{"b":1,"a":2}])"},
              Case{"constants that are an object", head + "{}"},
-             Case{"constants that are no JSON", head + "[1.5]"},
+             Case{"constants that are not valid JSON", head + "[1.5]"},
          })
-        EXPECT_EQ(decode(bytes).error(), base::Fault::bad_image) << story;
+        EXPECT_EQ(decode(bytes).error(), base::Fault::bad_image) << description;
     for (std::size_t length = 0; length < good.size(); ++length)
         EXPECT_FALSE(decode(good.substr(0, length)).has_value()) << length;
 }
 
-TEST(Image, has_bounds) {
+TEST(Image, is_refused_outside_the_limits) {
     const auto fits = [](auto change) {
         Image image = small();
         change(image);
@@ -99,11 +99,11 @@ TEST(Image, has_bounds) {
     };
     EXPECT_TRUE(fits([](Image& i) { i.constants.resize(4'096); }));
     EXPECT_FALSE(fits([](Image& i) { i.constants.resize(4'097); }));
-    EXPECT_FALSE(fits([](Image& i) { i.cells.resize(65'536); }));  // with its bytes above 48 KiB
+    EXPECT_FALSE(fits([](Image& i) { i.cells.resize(65'536); }));  // more than 48 KiB when encoded
     EXPECT_FALSE(fits([](Image& i) { i.cells.resize(65'537); }));
     EXPECT_TRUE(fits([](Image& i) { i.cells.resize(49'000); }));
     EXPECT_FALSE(fits([](Image& i) { i.cells.resize(49'152); }));
-    EXPECT_FALSE(fits([](Image& i) { i.ports = 2; }));
+    EXPECT_FALSE(fits([](Image& i) { i.ports = 0; }));
     EXPECT_FALSE(fits([](Image& i) { i.entry = -1; }));
     EXPECT_FALSE(fits([](Image& i) { i.entry = 9; }));
     EXPECT_TRUE(fits([](Image& i) { i.code = 9; }));
@@ -112,7 +112,7 @@ TEST(Image, has_bounds) {
     EXPECT_FALSE(fits([](Image& i) { i.cells.clear(); }));
 }
 
-TEST(Image, survives_any_bytes) {
+TEST(Image, is_canonical_or_refused_after_random_changes) {
     std::mt19937_64 random{6};
     const std::string good = encode(small());
     for (int round = 0; round < 20'000; ++round) {

@@ -8,104 +8,128 @@
 #include <string>
 #include <vector>
 
-#include "engine/engine.hpp"
-#include "sim/founding.hpp"
+#include "engine/driver.hpp"
+#include "sim/genesis.hpp"
 #include "wire/memory_swarm.hpp"
 
 namespace sim {
 
-/// A machine's clock: it runs at its own pace, and somebody may set it wrong.
+/// The clock of a node.  It can be wrong, and it can run too fast or too slow.
 struct Clock {
-    std::int64_t offset = 0;             // milliseconds before the right time
-    std::int64_t parts_per_million = 0;  // that it gains
+    std::int64_t offset = 0;  // milliseconds
+    std::int64_t drift = 0;   // parts per million
 
-    /// Milliseconds since the world began, as this clock has them.
-    [[nodiscard]] std::int64_t read(std::int64_t right) const {
-        return right + offset + right * parts_per_million / 1'000'000;
+    /// Returns the time that this clock shows at `time`.  Both are in milliseconds since the start
+    /// of the simulation.
+    [[nodiscard]] std::int64_t read(std::int64_t time) const {
+        return time + offset + time * drift / 1'000'000;
     }
 };
 
-/// What outlives a crash.
+/// The data of a node that survives a crash.
 struct Disk {
-    std::string log;  // the lines of every accepted block, in order of arrival
-    std::optional<engine::VoteMemory> ballot;
+    std::string blocks;                       // all accepted blocks, in the order of arrival
+    std::optional<engine::VoteMemory> votes;  // none: `votes.json` is missing
 };
 
-/// An engine with hands of the simulation: the same loop as a real node's, in virtual time.
-class Node {
+/// A node with a real engine.  Its clock, disk, network and miner are simulated.
+class Node final : public engine::Host {
   public:
-    Node(wire::MemoryNet& net, const Founded& founded, jose::Signer& signer, std::string name);
+    Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signer, std::string name);
 
-    /// Starts, or comes back with what is on its disk: only now it is there for others.
-    void begin();
-    /// The power goes.  Not from within one of its own callbacks.
+    /// Starts the node with the data on its disk.
+    void start();
+    /// Stops the node as a power failure does.  Do not call this from a callback of the node.
     void crash();
-    /// The power goes before the Nth effect from now on is performed, and `on_death` is called;
-    /// then it does nothing more until `crash` and `begin`.
+    /// Makes the node lose power before it performs an effect: 0 is the next one.  It then calls
+    /// `on_crash` and does nothing until it is restarted with `crash` and `start`.
     void crash_at_effect(std::int64_t n) { effects_left_ = n; }
-    [[nodiscard]] bool up() const { return mind_ != nullptr && !dead_; }
-    [[nodiscard]] bool begun() const { return view_ != nullptr; }
+    [[nodiscard]] bool up() const { return driver_ != nullptr && !crashed_; }
 
     void tick();
-    /// Signs and submits at its own door; the entry's id, nothing when it was refused.
+    /// Signs a transaction and submits it to this node.  Returns its id, or nothing if it was
+    /// refused.
     std::optional<base::EntryId> submit(std::vector<base::Json> actions);
-    /// Somebody's token at its door: true when it was taken.
+    /// Submits a token to this node.  Returns false if it was refused.
     bool submit_token(std::string token);
-    /// The nonce of that job was found; an older job's is forgotten.
-    void found(std::uint64_t job);
+    /// Tells the node that the nonce of this job was found.  Ignored if the job is not the latest.
+    void finish_job(std::uint64_t job);
 
-    // What other hands than an honest node's may do.
-    void mined(ledger::Block block) { step(engine::Mined{std::move(block)}); }
-    void voted(std::string token) { step(engine::Signed{std::move(token)}); }
-    /// Announces a block to all, whether it is the tip or not.
-    void tell(const ledger::Link& link);
+    // For attackers, who do what an honest node would not do.
+    void add_mined_block(chain::Block block) { handle(engine::BlockMined{std::move(block)}); }
+    void add_vote(std::string token) { handle(engine::VoteSigned{std::move(token)}); }
+    /// Sends the block's token and the ids of its entries to all peers, as if it were the new tip.
+    void announce(const chain::ValidBlock& block);
 
-    /// A new search begins, older ones end.
-    std::function<void(std::uint64_t job, std::int64_t difficulty)> on_mine;
+    /// Called when the node starts to mine another block.
+    std::function<void(std::uint64_t job, std::int64_t difficulty)> on_job;
     std::function<void()> on_step;                          // after every event
-    std::function<void()> on_death;                         // of crash_at_effect
-    std::function<void(const std::string& token)> on_vote;  // it leaves
-    /// In place of an honest miner's hands, which seal the draft and tell it.
-    std::function<void(ledger::Draft draft)> on_found;
+    std::function<void()> on_crash;                         // caused by crash_at_effect
+    std::function<void(const std::string& token)> on_vote;  // before the node sends it
+    /// Called when the nonce for a draft was found.  If empty, the node signs the draft and adds
+    /// the block.
+    std::function<void(chain::Draft draft)> on_nonce;
 
     Clock clock;
     Disk disk;
-    bool alone = false;  // it mines without peers too; read by `begin`
+    bool alone = false;  // mine without peers too; takes effect at the next start
 
     [[nodiscard]] wire::MemorySwarm& swarm() { return *swarm_; }
     [[nodiscard]] jose::Signer& signer() const { return signer_; }
     [[nodiscard]] const engine::View& view() const { return *view_; }
-    [[nodiscard]] base::Time now() const;
+    [[nodiscard]] base::Time now() const override;
     [[nodiscard]] std::int64_t blocks_mined() const { return blocks_mined_; }
     [[nodiscard]] std::int64_t reorganisations() const { return reorganisations_; }
+    /// The largest number of blocks that one reorganisation replaced.
     [[nodiscard]] std::int64_t deepest() const { return deepest_; }
-    /// Why it dropped peers, once for each.
-    [[nodiscard]] const std::vector<std::string>& dropped() const { return dropped_; }
+    /// Why the node disconnected peers: the rule and details, once for each disconnection.
+    [[nodiscard]] const std::vector<std::string>& disconnects() const { return disconnects_; }
 
   private:
-    void hear(wire::SwarmEvent event);
-    void step(engine::Event event);
-    void perform(engine::Effect effect);
-    void look(std::shared_ptr<const engine::View> view);
+    void on_swarm_event(wire::SwarmEvent event);
+    void handle(engine::Event event) { driver_->handle(std::move(event)); }
 
-    wire::MemoryNet& net_;
-    const Founded& founded_;
+    void perform(engine::Reply effect) override { answer_ = std::move(effect.answer); }
+    void perform(engine::SendMessage effect) override;
+    void perform(const engine::Disconnect& effect) override;
+    void perform(const engine::ExemptPeer&) override {}  // there is no limit to be exempt from
+    void perform(const engine::DownloadFile& effect) override;
+    void perform(const engine::RemoveFile& effect) override { swarm_->forget(effect.id); }
+    void perform(const engine::ShareFile& effect) override;
+    void perform(const engine::RequestDraft& effect) override { draft_request_ = effect; }
+    void perform(engine::StartMining effect) override;
+    void perform(const engine::StopMining&) override { draft_.reset(); }
+    void perform(const engine::StoreBlock& effect) override { disk.blocks += effect.lines; }
+    void perform(engine::PublishView effect) override { set_view(std::move(effect.view)); }
+    void perform(const engine::LogLine&) override {}
+    std::string sign(const engine::SignVote& vote) override;
+    bool may_continue() override;
+    void after_step() override;
+    void before_vote(const std::string& token) override {
+        if (on_vote) on_vote(token);
+    }
+    void set_view(std::shared_ptr<const engine::View> view);
+    /// Answers the engine's last request for a draft, if there is one.
+    void allow_draft();
+
+    wire::MemoryNetwork& net_;
+    const Genesis& genesis_;
     jose::Signer& signer_;
     std::string name_;
-    std::unique_ptr<engine::Engine> mind_;
+    std::unique_ptr<engine::Driver> driver_;
     std::unique_ptr<wire::MemorySwarm> swarm_;
-    bool dead_ = false;
+    bool crashed_ = false;
     std::optional<std::int64_t> effects_left_;
-    std::set<wire::PeerId> links_;
+    std::set<wire::PeerId> peers_;
     std::shared_ptr<const engine::View> view_;
-    std::optional<ledger::Draft> draft_;
+    std::optional<engine::RequestDraft> draft_request_;
+    std::optional<chain::Draft> draft_;
     std::uint64_t job_ = 0;
-    std::optional<std::string> vote_;  // signed, not yet told
     std::optional<engine::Answer> answer_;
     std::int64_t blocks_mined_ = 0;
     std::int64_t reorganisations_ = 0;
     std::int64_t deepest_ = 0;
-    std::vector<std::string> dropped_;
+    std::vector<std::string> disconnects_;
 };
 
 }  // namespace sim

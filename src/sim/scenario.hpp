@@ -4,44 +4,53 @@
 #include <string>
 #include <vector>
 
-#include "sim/founding.hpp"
-#include "sim/world.hpp"
+#include "sim/genesis.hpp"
+#include "sim/simulation.hpp"
 
 namespace sim {
 
-class Play;
+class ScenarioRun;
 
-/// A story of a few minutes that finality has to survive, told again with each seed.
+/// A failure or an attack that finality must survive.  It takes some minutes of virtual time, and
+/// every seed gives another course.
 struct Scenario {
     std::string name;
-    std::string what;               // for people, one line
-    std::vector<std::size_t> cast;  // the key of each node
-    Beginning beginning;
-    void (*tell)(Play& play);
+    std::string description;
+    std::vector<std::size_t> wallets;  // of each node, as an index into Participants::keys
+    GenesisOptions genesis;
+    void (*script)(ScenarioRun& run);
 };
 const std::vector<Scenario>& scenarios();
 
-/// What was measured in one world, in milliseconds.  It is in order when `faults` is empty.
-struct Figures {
-    std::vector<std::int64_t> to_final;    // a transaction, from submission to final at its node
-    std::vector<std::int64_t> to_heal;     // until all honest nodes have a newer final block
-    std::vector<std::int64_t> to_convict;  // from the first node that shows the crime
-    std::int64_t attacks = 0;              // blocks or branches that a cheat has shown
-    std::int64_t deepest = 0;              // blocks that an honest node gave up at once
+/// What one run of a scenario measured.  Times are in milliseconds.  The run was successful if
+/// `faults` is empty.  docs/FINALITY.md explains the values.
+struct Measurements {
+    std::vector<std::int64_t> to_block;    // of each transaction
+    std::vector<std::int64_t> to_final;    // of each transaction
+    std::vector<std::int64_t> to_recover;  // of each failure
+    std::vector<std::int64_t> to_exclude;  // of each witness that lost its role
+    std::int64_t attacks = 0;              // blocks or branches that attackers published
+    std::int64_t deepest = 0;              // most blocks that an honest node replaced at once
+    std::int64_t mined = 0;                // blocks, by all nodes
+    std::int64_t lost = 0;                 // of these, not in the final chain
     std::int64_t height = 0;
     std::int64_t final = 0;
     std::string head;
     std::vector<std::string> faults;
 };
 
-/// Requires: `founded` is of the scenario's beginning and this cast.
-Figures play(const Scenario& scenario, const Cast& cast, const Founded& founded,
-             std::uint64_t seed);
+/// Requires: `genesis` was created with these participants and `scenario.genesis`.
+Measurements run_scenario(const Scenario& scenario, const Participants& participants,
+                          const Genesis& genesis, std::uint64_t seed);
 
-/// One line of one seed; one line of all of them; and that as a row of a table in Markdown.
-std::string line(const Scenario& scenario, std::uint64_t seed, const Figures& figures);
-std::string summary(const Scenario& scenario, const std::vector<Figures>& all);
-std::string table_head();
-std::string table_row(const Scenario& scenario, const std::vector<Figures>& all);
+/// One line about one run.
+std::string run_text(const Scenario& scenario, std::uint64_t seed, const Measurements& run);
+/// One line about all runs of a scenario.
+std::string summary_text(const Scenario& scenario, const std::vector<Measurements>& runs);
+/// The 95th percentiles that users of a network without failures see.
+std::string timing_text(const std::vector<Measurements>& runs);
+/// The same as a row of the table in docs/FINALITY.md.
+std::string table_header();
+std::string table_row(const Scenario& scenario, const std::vector<Measurements>& runs);
 
 }  // namespace sim

@@ -7,7 +7,7 @@ namespace sim {
 
 namespace {
 
-/// With one digit.
+/// With one decimal.
 std::string seconds(std::int64_t milliseconds) {
     const auto tenths = (milliseconds + 50) / 100;
     return std::to_string(tenths / 10) + '.' + std::to_string(tenths % 10) + " s";
@@ -17,83 +17,110 @@ struct Spread {
     std::string median = "-";
     std::string worst = "-";
 };
-Spread spread(std::vector<std::int64_t> all) {
-    if (all.empty()) return {};
-    std::ranges::sort(all);
-    return {seconds(all[all.size() / 2]), seconds(all.back())};
+Spread spread(std::vector<std::int64_t> values) {
+    if (values.empty()) return {};
+    std::ranges::sort(values);
+    return {seconds(values[values.size() / 2]), seconds(values.back())};
 }
 
-struct Sum {
+/// The measurements of several runs together.
+struct Summary {
     Spread to_final;
-    Spread to_heal;
+    Spread to_recover;
+    Spread to_exclude;
     std::size_t transactions = 0;
-    std::size_t bad = 0;
+    std::size_t excluded = 0;
+    std::size_t runs_with_faults = 0;
     std::int64_t deepest = 0;
     std::int64_t attacks = 0;
-    Spread to_convict;
-    std::size_t convicted = 0;
 };
-Sum sum(const std::vector<Figures>& all) {
-    Sum sum;
+Summary summarise(const std::vector<Measurements>& runs) {
+    Summary summary;
     std::vector<std::int64_t> to_final;
-    std::vector<std::int64_t> to_heal;
-    std::vector<std::int64_t> to_convict;
-    for (const auto& one : all) {
-        to_final.insert(to_final.end(), one.to_final.begin(), one.to_final.end());
-        to_heal.insert(to_heal.end(), one.to_heal.begin(), one.to_heal.end());
-        sum.bad += one.faults.empty() ? 0U : 1U;
-        sum.deepest = std::max(sum.deepest, one.deepest);
-        sum.attacks += one.attacks;
-        to_convict.insert(to_convict.end(), one.to_convict.begin(), one.to_convict.end());
+    std::vector<std::int64_t> to_recover;
+    std::vector<std::int64_t> to_exclude;
+    for (const auto& run : runs) {
+        to_final.insert(to_final.end(), run.to_final.begin(), run.to_final.end());
+        to_recover.insert(to_recover.end(), run.to_recover.begin(), run.to_recover.end());
+        to_exclude.insert(to_exclude.end(), run.to_exclude.begin(), run.to_exclude.end());
+        summary.runs_with_faults += run.faults.empty() ? 0U : 1U;
+        summary.deepest = std::max(summary.deepest, run.deepest);
+        summary.attacks += run.attacks;
     }
-    sum.transactions = to_final.size();
-    sum.to_final = spread(std::move(to_final));
-    sum.to_heal = spread(std::move(to_heal));
-    sum.convicted = to_convict.size();
-    sum.to_convict = spread(std::move(to_convict));
-    return sum;
+    summary.transactions = to_final.size();
+    summary.excluded = to_exclude.size();
+    summary.to_final = spread(std::move(to_final));
+    summary.to_recover = spread(std::move(to_recover));
+    summary.to_exclude = spread(std::move(to_exclude));
+    return summary;
 }
 
-std::string told(const Sum& sum) {
-    auto text = "final after " + sum.to_final.median + " (worst " + sum.to_final.worst + ", " +
-                std::to_string(sum.transactions) + " transactions), healed after " +
-                sum.to_heal.median + " (worst " + sum.to_heal.worst + "), deepest " +
-                std::to_string(sum.deepest);
-    if (sum.attacks > 0) text += ", attacks " + std::to_string(sum.attacks);
-    if (sum.convicted > 0)
-        text += ", " + std::to_string(sum.convicted) + " convicted after " + sum.to_convict.median +
-                " (worst " + sum.to_convict.worst + ')';
+std::string spread_text(const Spread& spread) {
+    return spread.median + " (worst " + spread.worst + ')';
+}
+
+std::string measurements_text(const Summary& summary) {
+    auto text = std::to_string(summary.transactions) + " transactions final after " +
+                spread_text(summary.to_final) + ", recovered after " +
+                spread_text(summary.to_recover) + ", deepest reorganisation " +
+                std::to_string(summary.deepest);
+    if (summary.attacks > 0) text += ", attacks " + std::to_string(summary.attacks);
+    if (summary.excluded > 0)
+        text += ", witnesses excluded " + std::to_string(summary.excluded) + ", after " +
+                spread_text(summary.to_exclude);
     return text;
 }
 
 }  // namespace
 
-std::string line(const Scenario& scenario, std::uint64_t seed, const Figures& figures) {
-    return scenario.name + " seed " + std::to_string(seed) + ": " + told(sum({figures})) +
-           ", height " + std::to_string(figures.height) + ", final " +
-           std::to_string(figures.final) + ", head " + figures.head.substr(0, 16);
+std::string run_text(const Scenario& scenario, std::uint64_t seed, const Measurements& run) {
+    return scenario.name + ", seed " + std::to_string(seed) + ": " +
+           measurements_text(summarise({run})) + ", height " + std::to_string(run.height) +
+           ", final " + std::to_string(run.final) + ", head " + run.head.substr(0, 16);
 }
 
-std::string summary(const Scenario& scenario, const std::vector<Figures>& all) {
-    const auto whole = sum(all);
-    return scenario.name + ": " + std::to_string(all.size()) + " seeds, " +
-           std::to_string(whole.bad) + " with a fault; " + told(whole);
+std::string summary_text(const Scenario& scenario, const std::vector<Measurements>& runs) {
+    const auto summary = summarise(runs);
+    return scenario.name + ", " + std::to_string(runs.size()) + " seeds, " +
+           std::to_string(summary.runs_with_faults) + " with faults: " + measurements_text(summary);
 }
 
-std::string table_head() {
-    return "| scenario | what happens | seeds | faults | to final, median | worst | healed, "
-           "median | worst | deepest | attacks | convicted | after, median | worst |\n"
+std::string timing_text(const std::vector<Measurements>& runs) {
+    std::vector<std::int64_t> to_block;
+    std::vector<std::int64_t> to_final;
+    std::int64_t mined = 0;
+    std::int64_t lost = 0;
+    for (const auto& run : runs) {
+        to_block.insert(to_block.end(), run.to_block.begin(), run.to_block.end());
+        to_final.insert(to_final.end(), run.to_final.begin(), run.to_final.end());
+        mined += run.mined;
+        lost += run.lost;
+    }
+    const auto percentile_95 = [](std::vector<std::int64_t>& values) {
+        if (values.empty()) return std::string{"-"};
+        std::ranges::sort(values);
+        return seconds(values[values.size() * 95 / 100]);
+    };
+    return "95 of 100 transactions are in a block after " + percentile_95(to_block) +
+           " and final after " + percentile_95(to_final) + ". Of " + std::to_string(mined) +
+           " blocks, " + std::to_string(lost) + " were lost.";
+}
+
+std::string table_header() {
+    return "| scenario | failure or attack | seeds | faults | to final, median | worst | "
+           "recovered, median | worst | deepest | attacks | excluded | after, median | worst |\n"
            "|---|---|---|---|---|---|---|---|---|---|---|---|---|";
 }
 
-std::string table_row(const Scenario& scenario, const std::vector<Figures>& all) {
-    const auto whole = sum(all);
+std::string table_row(const Scenario& scenario, const std::vector<Measurements>& runs) {
+    const auto summary = summarise(runs);
     std::string row = "| `" + scenario.name + '`';
     for (const auto& cell :
-         {scenario.what, std::to_string(all.size()), std::to_string(whole.bad),
-          whole.to_final.median, whole.to_final.worst, whole.to_heal.median, whole.to_heal.worst,
-          std::to_string(whole.deepest), std::to_string(whole.attacks),
-          std::to_string(whole.convicted), whole.to_convict.median, whole.to_convict.worst})
+         {scenario.description, std::to_string(runs.size()),
+          std::to_string(summary.runs_with_faults), summary.to_final.median, summary.to_final.worst,
+          summary.to_recover.median, summary.to_recover.worst, std::to_string(summary.deepest),
+          std::to_string(summary.attacks), std::to_string(summary.excluded),
+          summary.to_exclude.median, summary.to_exclude.worst})
         row += " | " + cell;
     return row + " |";
 }

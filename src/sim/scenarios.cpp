@@ -1,228 +1,267 @@
 // SPDX-License-Identifier: Apache-2.0
-// The stories.  Default parameters: a block every 5 s, a checkpoint every 4 blocks, so that a
-// transaction is final after some 36 s; `apart` is ten times that.
-#include "sim/cheats.hpp"
-#include "sim/play.hpp"
+// The scenarios.  All parameters have their default values: a block every 2 seconds, a checkpoint
+// every 4 blocks, and a transaction is final after about 35 seconds.
+#include "sim/attackers.hpp"
+#include "sim/scenario_run.hpp"
 
 namespace sim {
 
 namespace {
 
-constexpr std::int64_t kCalm = 60 * kSeconds;
-constexpr std::int64_t kApart = 360 * kSeconds;
+using NodeIndex = ScenarioRun::NodeIndex;
 
-void parted(Play& play, std::vector<int> groups) {
-    play.open();
-    play.pass(kCalm);
-    play.part(std::move(groups));
-    play.pass(kApart);
-    play.heal_links();
-    play.pass(kCalm);
+constexpr std::int64_t kNormal = 60 * kSeconds;    // without failure, before and after it
+constexpr std::int64_t kFailure = 360 * kSeconds;  // ten times as long as a transaction needs
+
+void split_for_a_while(ScenarioRun& run, std::vector<int> groups) {
+    run.start();
+    run.run_for(kNormal);
+    run.split(std::move(groups));
+    run.run_for(kFailure);
+    run.heal_split();
+    run.run_for(kNormal);
 }
 
-void two_one(Play& play) { parted(play, {0, 0, 1}); }
-void two_two(Play& play) { parted(play, {0, 0, 1, 1}); }
-void one_one_one(Play& play) { parted(play, {0, 1, 2}); }
-
-/// The two of the majority have 1,000 thousandths together, as if nobody had left; the third rents
-/// ten times as much as it parts, and keeps it.
-void rich_minority(Play& play) {
-    play.open();
-    play.pass(kCalm);
-    play.part({0, 0, 1});
-    for (const Play::Who who : {0, 1}) play.stage().set_rate(who, 500);
-    play.stage().set_rate(2, 10'000);
-    play.pass(kApart);
-    play.heal_links();
-    play.pass(kCalm);
+/// Nodes in one country: messages take up to 150 ms, and one in a hundred is lost.
+void undisturbed(ScenarioRun& run) {
+    run.network().set_links(150 * kMilliseconds, 100);
+    run.start();
+    run.run_for(10 * kMinutes);
+    run.finish();
 }
 
-/// The three witnesses lose their power; two others mine on.
-void witnesses_down(Play& play) {
-    play.open();
-    play.pass(kCalm);
-    play.part({0, 0, 0, 0, 0});
-    for (const Play::Who who : {0, 1, 2}) play.crash(who);
-    play.pass(kApart);
-    play.heal([&play] {
-        for (const Play::Who who : {0, 1, 2}) play.come_back(who);
+void two_one(ScenarioRun& run) { split_for_a_while(run, {0, 0, 1}); }
+void two_two(ScenarioRun& run) { split_for_a_while(run, {0, 0, 1, 1}); }
+void one_one_one(ScenarioRun& run) { split_for_a_while(run, {0, 1, 2}); }
+
+void rich_minority(ScenarioRun& run) {
+    run.start();
+    run.run_for(kNormal);
+    run.split({0, 0, 1});
+    for (const NodeIndex index : {0U, 1U}) run.network().set_hash_rate(index, 500);
+    run.network().set_hash_rate(2, 10'000);
+    run.run_for(kFailure);
+    run.heal_split();
+    run.run_for(kNormal);
+}
+
+/// Nodes 3 and 4 are not witnesses.  They continue to mine.
+void witnesses_down(ScenarioRun& run) {
+    run.start();
+    run.run_for(kNormal);
+    run.split({0, 0, 0, 0, 0});  // one group: only stops the measurement of pending transactions
+    for (const NodeIndex index : {0U, 1U, 2U}) run.crash(index);
+    run.run_for(kFailure);
+    run.measure_recovery([&run] {
+        for (const NodeIndex index : {0U, 1U, 2U}) run.restart(index);
     });
-    play.pass(kCalm);
+    run.run_for(kNormal);
 }
 
-/// One witness; a second is named while it is down, which stops nothing, and comes.
-void named_offline(Play& play) {
-    constexpr Play::Who named = 1;
-    play.open();
-    play.pass(kCalm);
-    play.crash(named);
-    play.submit(0, base::Json::object({{"action", "set_roles"},
-                                       {"roles", base::Json::Array{"miner", "witness"}},
-                                       {"wallet", base::text(play.wallet_of(named))}}));
-    play.pass(3 * kMinutes);
-    play.come_back(named);
-    play.figures().to_heal.push_back(play.time("the second witness' votes count", [&play] {
-        return play.all_honest(
-            [](const engine::View& view) { return view.tip->finality.voters.size() == 2; });
-    }));
-    play.pass(kCalm);
+void named_offline(ScenarioRun& run) {
+    constexpr NodeIndex kNamed = 1;
+    run.start();
+    run.run_for(kNormal);
+    run.crash(kNamed);
+    run.submit(0, base::Json::object({{"action", "set_roles"},
+                                      {"give", base::Json::Array{"witness"}},
+                                      {"take", base::Json::Array{}},
+                                      {"wallet", base::text(run.wallet_id(kNamed))}}));
+    run.run_for(3 * kMinutes);
+    run.restart(kNamed);
+    run.measurements().to_recover.push_back(
+        run.run_until("the votes of the second witness count", [&run] {
+            return run.all_honest(
+                [](const engine::View& view) { return view.tip->finality.voters.size() == 2; });
+        }));
+    run.run_for(kNormal);
 }
 
-/// The fourth wallet runs two nodes, by error or on purpose: each votes on its side.  What honest
-/// nodes see when the sides meet, their operators submit as evidence.
-void votes_twice(Play& play) {
-    for (const Play::Who twin : {3, 4}) play.cheat(twin);
-    play.open();
-    play.pass(kCalm);
-    play.part({0, 0, 1, 0, 1});
-    play.pass(kApart);
-    play.heal_links();
-    play.time("the role of who voted twice is taken",
-              [&play] { return !play.figures().to_convict.empty(); });
-    play.pass(kCalm);
+bool is_witness_excluded(ScenarioRun& run) { return !run.measurements().to_exclude.empty(); }
+
+/// Nodes 3 and 4 have the same wallet, and each votes in its part of the network.
+void votes_twice(ScenarioRun& run) {
+    for (const NodeIndex index : {3U, 4U}) run.mark_attacker(index);
+    run.start();
+    run.run_for(kNormal);
+    run.split({0, 0, 1, 0, 1});
+    run.run_for(kFailure);
+    run.heal_split();
+    run.run_until("the witness loses its role", [&run] { return is_witness_excluded(run); });
+    run.run_for(kNormal);
 }
 
-/// No partition: the fourth witness mines pairs and votes for both until it is convicted.
-void votes_for_both(Play& play) {
-    constexpr Play::Who liar = 3;
-    play.cheat(liar);
-    VotesForBoth cheat{play.stage().node(liar)};
-    play.open();
-    play.pass(kApart);
-    play.time("the role of who voted for both is taken",
-              [&play] { return !play.figures().to_convict.empty(); });
-    play.finish();
-    play.figures().attacks = cheat.pairs();
+void votes_for_both(ScenarioRun& run) {
+    constexpr NodeIndex kAttacker = 3;
+    run.mark_attacker(kAttacker);
+    DoubleVoter attacker{run.network().node(kAttacker)};
+    run.start();
+    run.run_for(kFailure);
+    run.run_until("the witness loses its role", [&run] { return is_witness_excluded(run); });
+    run.finish();
+    run.measurements().attacks = attacker.pairs();
 }
 
-/// The fourth witness votes on the lesser side, loses its disk and comes back at the greater side
-/// with a backup of before: with the votes of then, or without any memory of votes.
-void from_backup(Play& play) {
-    constexpr Play::Who restored = 3;
-    play.open();
-    play.pass(kCalm);
-    auto backup = play.stage().node(restored).disk;
-    play.leave_alone(restored);  // its wallet would use numbers of before a second time
-    play.part({0, 0, 0, 1, 1});
-    play.pass(2 * kMinutes);
-    play.crash(restored);
-    if (play.odd())
-        backup.ballot.reset();
+/// Odd seeds restore a backup without `votes.json`.
+void from_backup(ScenarioRun& run) {
+    constexpr NodeIndex kRestored = 3;
+    run.start();
+    run.run_for(kNormal);
+    auto backup = run.network().node(kRestored).disk;
+    run.remove_users(kRestored);  // after the restart, its wallet would use old `seq`s again
+    run.split({0, 0, 0, 1, 1});
+    run.run_for(2 * kMinutes);
+    run.crash(kRestored);
+    if (run.seed() % 2 == 1)
+        backup.votes.reset();
     else
-        play.stage().distrust(restored);
-    play.stage().node(restored).disk = backup;
-    play.stage().part({0, 0, 0, 0, 1});
-    play.come_back(restored);
-    play.pass(2 * kMinutes);
-    play.heal_links();
-    play.pass(kCalm);
+        run.network().allow_equivocation(kRestored);
+    run.network().node(kRestored).disk = backup;
+    run.network().split({0, 0, 0, 0, 1});
+    run.restart(kRestored);
+    run.run_for(2 * kMinutes);
+    run.heal_split();
+    run.run_for(kNormal);
 }
 
-/// The fourth node, no witness, has six tenths of all hash rate.
-void with_six_tenths(Play& play) {
-    constexpr Play::Who miner = 3;
-    play.cheat(miner);
-    for (const Play::Who who : {0, 1, 2}) play.stage().set_rate(who, 133);
-    play.stage().set_rate(miner, 600);
+/// The attacks go on while the network is split, and while a witness is down.
+void malicious_admin(ScenarioRun& run) {
+    constexpr NodeIndex kAttacker = 2;
+    run.mark_attacker(kAttacker);
+    MaliciousAdmin attacker{run.network().node(kAttacker)};
+    const auto attack_for = [&](std::int64_t duration) {
+        for (std::int64_t time = 0; time < duration; time += 20 * kSeconds) {
+            run.run_for(20 * kSeconds);
+            for (const auto& action : attacker.attack(run.network().node(0), run.wallet_id(1)))
+                run.network().checker().add_fault("One admin alone could use " + action + '.');
+        }
+    };
+    run.start();
+    attack_for(kNormal);
+    run.split({0, 0, 0, 1});
+    attack_for(kFailure / 2);
+    run.heal_split();
+    run.crash(3);
+    attack_for(kFailure / 2);
+    run.restart(3);
+    run.run_for(kNormal);
+    run.finish();
+    run.measurements().attacks = attacker.attacks();
 }
 
-void votes_left_out(Play& play) {
-    with_six_tenths(play);
-    const LeavesVotesOut cheat{play.stage().node(3)};
-    play.open();
-    play.pass(kApart);
-    play.finish();
+/// Marks node 3, which is not a witness, as an attacker and gives it this hash rate.  The other
+/// three nodes share the rest of 1,000.
+Node& add_attacking_miner(ScenarioRun& run, std::int64_t hash_rate) {
+    constexpr NodeIndex kAttacker = 3;
+    run.mark_attacker(kAttacker);
+    for (const NodeIndex index : {0U, 1U, 2U})
+        run.network().set_hash_rate(index, (1'000 - hash_rate) / 3);
+    run.network().set_hash_rate(kAttacker, hash_rate);
+    return run.network().node(kAttacker);
 }
 
-void checkpoints_overridden(Play& play) {
-    with_six_tenths(play);
-    const OverridesCheckpoints cheat{play.stage().node(3)};
-    play.open();
-    play.pass(kApart);
-    play.finish();
-    play.figures().attacks = cheat.overrides();
+void votes_left_out(ScenarioRun& run) {
+    VoteCensor attacker{add_attacking_miner(run, 600)};
+    run.start();
+    run.run_for(kFailure);
+    run.finish();
 }
 
-/// Here it has three quarters.
-void rewritten(Play& play) {
-    constexpr Play::Who miner = 3;
-    play.cheat(miner);
-    for (const Play::Who who : {0, 1, 2}) play.stage().set_rate(who, 83);
-    play.stage().set_rate(miner, 750);
-    Rewrites cheat{play.stage().node(miner), static_cast<Rewrites::Moment>(play.seed() % 3)};
-    play.after_step(miner, [&cheat] { cheat.look(); });
-    play.open();
-    play.pass(kApart);
-    play.finish();
-    play.figures().attacks = cheat.rewrites();
+void checkpoints_overridden(ScenarioRun& run) {
+    CheckpointForker attacker{add_attacking_miner(run, 600)};
+    run.start();
+    run.run_for(kFailure);
+    run.finish();
+    run.measurements().attacks = attacker.forks();
+}
+
+void rewritten(ScenarioRun& run) {
+    SecretMiner attacker{add_attacking_miner(run, 750),
+                         static_cast<SecretMiner::Moment>(run.seed() % 3)};
+    run.after_step(3, [&attacker] { attacker.publish_if_ready(); });
+    run.start();
+    run.run_for(kFailure);
+    run.finish();
+    run.measurements().attacks = attacker.branches();
 }
 
 }  // namespace
 
 const std::vector<Scenario>& scenarios() {
-    constexpr std::int64_t kFounding = 128;  // attempts a block at the beginning, all played
-    static const Beginning one{1, true, kFounding};
-    static const Beginning three{3, true, kFounding};
-    static const Beginning four{4, true, kFounding};
+    constexpr std::int64_t kFirstDifficulty = 128;
+    static const GenesisOptions one{1, true, kFirstDifficulty};
+    static const GenesisOptions three{3, true, kFirstDifficulty};
+    static const GenesisOptions four{4, true, kFirstDifficulty};
+    static const GenesisOptions three_admins{4, true, kFirstDifficulty, 3};
     static const std::vector<Scenario> all{
-        {"two_one", "witnesses 2 and 1 apart, healed", {0, 1, 2}, three, two_one},
-        {"two_two", "witnesses 2 and 2 apart, healed", {0, 1, 2, 3}, four, two_two},
-        {"one_one_one", "witnesses 1, 1 and 1 apart, healed", {0, 1, 2}, three, one_one_one},
+        {"two_one", "2 of 3 witnesses are separated from the third", {0, 1, 2}, three, two_one},
+        {"two_two", "4 witnesses are separated, 2 on each side", {0, 1, 2, 3}, four, two_two},
+        {"one_one_one", "3 witnesses are separated from each other", {0, 1, 2}, three, one_one_one},
         {"rich_minority",
-         "2 and 1 apart, the 1 mines ten times as fast as the 2, healed",
+         "as `two_one`, and the single witness mines ten times as fast as the other two together",
          {0, 1, 2},
          three,
          rich_minority},
         {"witnesses_down",
-         "all 3 witnesses lose their power and come back",
+         "all 3 witnesses lose power and restart",
          {0, 1, 2, 3, 4},
          three,
          witnesses_down},
         {"named_offline",
-         "a second witness is named while it is down, and comes",
+         "a second witness is appointed while it is offline, and then starts",
          {0, 1, 2},
          one,
          named_offline},
         {"votes_twice",
-         "1 of 4 witnesses votes on both sides of a partition; it is convicted",
+         "the network splits, and 1 of 4 witnesses votes in both parts",
          {0, 1, 2, 3, 3},
          four,
          votes_twice},
         {"votes_for_both",
-         "1 of 4 witnesses mines two blocks a checkpoint and votes for both",
+         "1 of 4 witnesses mines two blocks for each checkpoint and votes for both",
          {0, 1, 2, 3},
          four,
          votes_for_both},
         {"from_backup",
-         "1 of 4 witnesses comes back on the other side with older or no memory",
+         "the network splits, and 1 of 4 witnesses restarts in the other part with an old "
+         "`votes.json` or none",
          {0, 1, 2, 3, 4},
          four,
          from_backup},
+        {"malicious_admin",
+         "1 of 3 admins tries to stop the network and to act for others, during a split and while "
+         "a "
+         "witness is down",
+         {0, 1, 2, 3},
+         three_admins,
+         malicious_admin},
         {"votes_left_out",
-         "a miner with 60 % leaves out all votes",
+         "a miner with 60 % of the hash rate puts no votes into its blocks",
          {0, 1, 2, 3},
          three,
          votes_left_out},
         {"checkpoints_overridden",
-         "a miner with 60 % mines beside each checkpoint that has votes",
+         "a miner with 60 % of the hash rate mines a competing block for each checkpoint that has "
+         "votes",
          {0, 1, 2, 3},
          three,
          checkpoints_overridden},
         {"rewritten",
-         "a miner with 75 % rewrites as deep as it can",
+         "a miner with 75 % of the hash rate replaces as many blocks as it can",
          {0, 1, 2, 3},
          three,
          rewritten},
+        {"undisturbed", "none", {0, 1, 2}, three, undisturbed},
     };
     return all;
 }
 
-Figures play(const Scenario& scenario, const Cast& cast, const Founded& founded,
-             std::uint64_t seed) {
-    Play one{scenario, cast, founded, seed};
-    scenario.tell(one);
-    one.finish();
-    return one.figures();
+Measurements run_scenario(const Scenario& scenario, const Participants& participants,
+                          const Genesis& genesis, std::uint64_t seed) {
+    ScenarioRun run{scenario, participants, genesis, seed};
+    scenario.script(run);
+    run.finish();
+    return run.measurements();
 }
 
 }  // namespace sim

@@ -1,25 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace store {
 
-/// A node's folder, held by one process at a time.
+/// Throws std::system_error with the current `errno`.
+[[noreturn]] void throw_errno(const std::string& what);
+
+/// Creates the data directory of a node with mode 0700, regardless of the umask, so that only its
+/// owner has access.  Does not change the mode of an existing directory.  Throws std::system_error.
+void create_data_dir(const std::string& folder);
+
+/// Returns the next part of a text, and an empty string at the end.
+using NextPart = std::function<std::string()>;
+
+/// The data directory of a node.  It is locked, so that only one process can use it.
 class DataDir {
   public:
-    /// Creates it (mode 0700) and locks it.  Throws std::runtime_error when another process holds
-    /// it, std::system_error when the machine refuses.
+    /// Creates the directory if necessary and locks it.  Throws std::runtime_error if another
+    /// process has locked it, and std::system_error for all other errors.
     explicit DataDir(std::string folder);
     ~DataDir();
     DataDir(const DataDir&) = delete;
     DataDir& operator=(const DataDir&) = delete;
 
-    /// Whole or not at all, and on the disk when it returns.  Throws std::system_error.
+    /// Writes a file atomically: after a crash it has the old or the new content.  Returns when it
+    /// is on the disk.  Throws std::system_error.
     void write_file(const std::string& name, std::string_view text, unsigned mode) const;
-    /// Nothing when there is no such file.  Throws when it is larger.
+    /// Does the same for a text that is too large for one string.
+    void write_file(const std::string& name, const NextPart& next_part, unsigned mode) const;
+    /// Returns the content of a file, or nullopt if it does not exist.  Throws std::system_error,
+    /// also if the file has more than `bytes_max` bytes.
     [[nodiscard]] std::optional<std::string> read_file(const std::string& name,
                                                        std::size_t bytes_max) const;
 
@@ -28,9 +43,13 @@ class DataDir {
     int lock_ = -1;
 };
 
-/// Nothing when there is no such file.  Throws std::system_error, also when it is larger.
+/// Returns the id of the process that has locked this data directory, or nullopt if there is none.
+std::optional<int> find_lock_owner(const std::string& folder);
+
+/// Like DataDir::read_file, for any path.
 std::optional<std::string> read_file(const std::string& path, std::size_t bytes_max);
-/// As DataDir::write_file.
+/// Like DataDir::write_file, for any path.
 void write_file(const std::string& path, std::string_view text, unsigned mode);
+void write_file(const std::string& path, const NextPart& next_part, unsigned mode);
 
 }  // namespace store

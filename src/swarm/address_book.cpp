@@ -16,7 +16,7 @@ namespace swarm {
 
 namespace {
 
-constexpr std::chrono::seconds kLookUpAgain{60};  // names move
+constexpr std::chrono::seconds kResolveAgain{60};  // the address of a name can change
 
 std::vector<lt::tcp::endpoint> resolve(const std::string& host_port, int flags) {
     const auto colon = host_port.rfind(':');
@@ -26,11 +26,11 @@ std::vector<lt::tcp::endpoint> resolve(const std::string& host_port, int flags) 
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
     hints.ai_flags = flags | AI_NUMERICSERV;
-    addrinfo* found = nullptr;
+    addrinfo* results = nullptr;
     std::vector<lt::tcp::endpoint> endpoints;
-    if (::getaddrinfo(host.c_str(), host_port.c_str() + colon + 1, &hints, &found) != 0)
+    if (::getaddrinfo(host.c_str(), host_port.c_str() + colon + 1, &hints, &results) != 0)
         return endpoints;
-    for (const addrinfo* at = found; at != nullptr; at = at->ai_next) {
+    for (const addrinfo* at = results; at != nullptr; at = at->ai_next) {
         lt::tcp::endpoint endpoint;
         if (at->ai_addrlen > endpoint.capacity()) continue;
         std::copy_n(reinterpret_cast<const char*>(at->ai_addr), at->ai_addrlen,
@@ -38,7 +38,7 @@ std::vector<lt::tcp::endpoint> resolve(const std::string& host_port, int flags) 
         endpoint.resize(at->ai_addrlen);
         endpoints.push_back(endpoint);
     }
-    ::freeaddrinfo(found);
+    ::freeaddrinfo(results);
     return endpoints;
 }
 
@@ -47,27 +47,27 @@ std::vector<lt::tcp::endpoint> resolve(const std::string& host_port, int flags) 
 struct AddressBook::State {
     mutable std::mutex mutex;
     std::condition_variable changed;
-    std::map<std::string, std::vector<lt::tcp::endpoint>> found;
-    std::set<std::string> names;  // of `found`, those that need DNS
-    bool added = false;
-    bool looking = false;  // the thread runs
+    std::map<std::string, std::vector<lt::tcp::endpoint>> entries;
+    std::set<std::string> names;  // the entries that need DNS
+    bool name_added = false;
+    bool thread_started = false;
     bool stopping = false;
 
-    void look_up();
+    void resolve_names();
 };
 
-void AddressBook::State::look_up() {
+void AddressBook::State::resolve_names() {
     std::unique_lock lock{mutex};
     while (!stopping) {
-        added = false;
+        name_added = false;
         for (const auto& name : std::set{names}) {
             lock.unlock();
             auto endpoints = resolve(name, 0);
             lock.lock();
             if (stopping) return;
-            if (!endpoints.empty()) found[name] = std::move(endpoints);
+            if (!endpoints.empty()) entries[name] = std::move(endpoints);
         }
-        changed.wait_for(lock, kLookUpAgain, [this] { return stopping || added; });
+        changed.wait_for(lock, kResolveAgain, [this] { return stopping || name_added; });
     }
 }
 
@@ -82,22 +82,27 @@ AddressBook::~AddressBook() {
 void AddressBook::add(const std::string& host_port) {
     auto numeric = resolve(host_port, AI_NUMERICHOST);
     const std::scoped_lock lock{state_->mutex};
-    if (!state_->found.emplace(host_port, numeric).second || !numeric.empty()) return;
+    if (!state_->entries.emplace(host_port, numeric).second || !numeric.empty()) return;
     state_->names.insert(host_port);
-    state_->added = true;
+    state_->name_added = true;
     state_->changed.notify_all();
-    if (std::exchange(state_->looking, true)) return;
-    // Not joined: a lookup takes as long as the name server likes, and cannot be interrupted.  The
-    // thread touches nothing but the state that it shares.
-    std::thread{[state = state_] { state->look_up(); }}.detach();
+    if (std::exchange(state_->thread_started, true)) return;
+    // The thread is not joined, because a DNS request can take long and cannot be interrupted.  It
+    // uses only the state, which it shares.
+    std::thread{[state = state_] { state->resolve_names(); }}.detach();
 }
 
 std::vector<lt::tcp::endpoint> AddressBook::endpoints() const {
     const std::scoped_lock lock{state_->mutex};
     std::vector<lt::tcp::endpoint> all;
-    for (const auto& [name, endpoints] : state_->found)
+    for (const auto& [name, endpoints] : state_->entries)
         all.insert(all.end(), endpoints.begin(), endpoints.end());
     return all;
+}
+
+std::map<std::string, std::vector<lt::tcp::endpoint>> AddressBook::entries() const {
+    const std::scoped_lock lock{state_->mutex};
+    return state_->entries;
 }
 
 }  // namespace swarm

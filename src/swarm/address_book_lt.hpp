@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Internal to the room: addresses that are to be linked for as long as the node runs.
+// Internal to the module.
 #pragma once
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -9,19 +10,23 @@
 
 namespace swarm {
 
-/// HOST:PORT texts and what they resolve to.  Any thread; nothing here waits for DNS.
+/// Addresses to which the node connects for as long as it runs.  DNS names are resolved in a thread
+/// of the class, and again every minute.  Any thread may call the functions, and none waits for
+/// DNS.
 class AddressBook {
   public:
     AddressBook();
-    /// Leaves a lookup that is under way to itself.
+    /// Does not wait for DNS either.
     ~AddressBook();
     AddressBook(const AddressBook&) = delete;
     AddressBook& operator=(const AddressBook&) = delete;
 
-    /// A numeric address is there at once, a name when it has been looked up; what cannot be
-    /// looked up is tried again.
     void add(const std::string& host_port);
+    /// Returns all endpoints that are known so far.
     [[nodiscard]] std::vector<lt::tcp::endpoint> endpoints() const;
+    /// Returns each HOST:PORT with its endpoints.  The list is empty as long as the name could not
+    /// be resolved.
+    [[nodiscard]] std::map<std::string, std::vector<lt::tcp::endpoint>> entries() const;
 
   private:
     struct State;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Internal to the room: the gossip extension, as libtorrent wants it.  Everything in this header
-// lives on libtorrent's network thread unless it says otherwise.
+// Internal to the module: the plugins for libtorrent.  Unless a comment says otherwise, everything
+// here is used only on libtorrent's network thread.
 #pragma once
 #include <atomic>
 #include <chrono>
@@ -15,6 +15,7 @@
 #include <libtorrent/peer_connection_handle.hpp>
 #include <libtorrent/torrent_handle.hpp>
 
+#include "swarm/connection_limits.hpp"
 #include "swarm/torrent_swarm.hpp"
 #include "wire/swarm.hpp"
 
@@ -24,51 +25,83 @@ using Clock = std::chrono::steady_clock;
 
 class GossipPeer;
 
-/// The links of this node.  Held by every link, so it outlives the session.
-struct Hub {
+/// What the connections share with the rest of the swarm.  Each connection keeps it alive, because
+/// libtorrent closes the last ones after the session has ended.
+struct SharedState {
+    explicit SharedState(std::size_t connections_per_address)
+        : gossip_limits{connections_per_address},
+          dialled_limits{kDialledConnections * connections_per_address},
+          file_limits{kFileConnections * connections_per_address} {}
+
+    /// Peers tell each other addresses, and a malicious one could name thousands of its own ports.
+    /// So connections that this node opens have a limit too.  It is higher, because many honest
+    /// nodes can share an address.
+    static constexpr std::size_t kDialledConnections = 4;
+    /// A node that downloads a file has another connection for it, and for a short time also the
+    /// one of the previous file.
+    static constexpr std::size_t kFileConnections = 4;
+
     base::TorrentId genesis;
     std::string node_id;
     wire::SwarmSink sink;
-    lt::io_context* context = nullptr;  // the network thread's; for use on that thread
+    lt::io_context* context = nullptr;  // of the network thread
 
-    std::map<wire::PeerId, std::weak_ptr<GossipPeer>> links;
-    std::map<std::string, wire::PeerId> by_node;           // node id -> its one link
-    std::map<std::string, Clock::time_point> discouraged;  // node id -> until when
+    std::map<wire::PeerId, std::weak_ptr<GossipPeer>> peers;
+    std::map<wire::PeerId, lt::tcp::endpoint> listening;  // where peers listen, as far as known
+    ConnectionLimits gossip_limits;   // for the genesis torrent, opened by peers
+    ConnectionLimits dialled_limits;  // for the genesis torrent, opened by this node
+    ConnectionLimits file_limits;     // for all other torrents, opened by peers
     std::uint64_t next_peer = 1;
-    bool complete = false;  // the genesis file is here
+    bool has_genesis_file = false;
 
-    /// Of the links that are up; guarded, for any thread.
+    // Any thread may use the rest with the mutex.
     std::mutex mutex;
-    std::map<wire::PeerId, PeerStats> up;
-    std::map<wire::PeerId, lt::tcp::endpoint> endpoints;  // where they listen
-    std::map<lt::tcp::endpoint, Clock::time_point> lost;  // links that broke, and when
-    std::atomic<bool> linked = false;  // a link came up since this was last cleared
+    std::map<wire::PeerId, PeerStats> stats;
+    std::map<wire::PeerId, lt::tcp::endpoint> endpoints;   // where connected peers listen
+    std::map<lt::tcp::endpoint, Clock::time_point> lost;   // when the connection broke
+    std::map<lt::tcp::endpoint, Clock::time_point> avoid;  // do not dial until this time
+    /// The result of each connection attempt.  Empty as soon as the genesis file is complete.
+    std::map<lt::tcp::endpoint, std::string> attempts;
+    std::atomic<bool> has_new_peer = false;  // the poll thread sets it to false
 
-    void count(wire::PeerId peer, std::int64_t in, std::int64_t out) {
+    void count_bytes(wire::PeerId peer, std::int64_t in, std::int64_t out) {
         const std::scoped_lock lock{mutex};
-        const auto link = up.find(peer);
-        if (link == up.end()) return;
-        link->second.bytes_in += in;
-        link->second.bytes_out += out;
+        const auto at = stats.find(peer);
+        if (at == stats.end()) return;
+        at->second.bytes_in += in;
+        at->second.bytes_out += out;
     }
 
-    std::mutex sink_mutex;
-    void tell(wire::SwarmEvent event) {
+    void set_attempt(const lt::tcp::endpoint& endpoint, std::string outcome) {
+        const std::scoped_lock lock{mutex};
+        if (has_genesis_file) return attempts.clear();
+        if (attempts.size() < kAttemptsMax || attempts.contains(endpoint))
+            attempts[endpoint] = std::move(outcome);
+    }
+    static constexpr std::size_t kAttemptsMax = 64;
+
+    /// Passes an event to the sink.  Any thread may call this.
+    void send_event(wire::SwarmEvent event) {
         const std::scoped_lock lock{sink_mutex};
         sink(std::move(event));
     }
+    std::mutex sink_mutex;
 };
 
-/// For the genesis torrent.
-std::shared_ptr<lt::torrent_plugin> make_gossip_plugin(std::shared_ptr<Hub> hub);
-/// For all other torrents: no Nagle, and seeds do not dial each other for ever.
-std::shared_ptr<lt::torrent_plugin> make_segment_plugin();
+/// Creates the plugin for the genesis torrent.
+std::shared_ptr<lt::torrent_plugin> make_gossip_plugin(std::shared_ptr<SharedState> state);
+/// Creates the plugin for all other torrents.
+std::shared_ptr<lt::torrent_plugin> make_segment_plugin(std::shared_ptr<SharedState> state);
 
-/// Switches Nagle off, which libtorrent never does: 40 ms for each small exchange.
-void no_delay(lt::peer_connection_handle& connection);
+/// Switches off Nagle's algorithm, which libtorrent does not do.  It would delay each short message
+/// by 40 ms.
+void set_no_delay(lt::peer_connection_handle& connection);
 
-/// Network thread.
-void send_to(Hub& hub, wire::PeerId peer, std::string message);
-void drop_peer(Hub& hub, wire::PeerId peer);
+/// See wire::PeerUp::address_group.
+std::string address_group_of(const lt::peer_connection_handle& connection);
+
+void send_to(SharedState& state, wire::PeerId peer, std::string message);
+/// Disconnects a peer that broke a rule.
+void disconnect_after_fault(SharedState& state, wire::PeerId peer);
 
 }  // namespace swarm

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Internal to the room.  torrent_swarm.cpp holds what callers ask for, poll.cpp what libtorrent
-// answers, gossip_plugin.cpp the links.
+// Internal to the module.  torrent_swarm.cpp has the functions that callers use, poll.cpp handles
+// the alerts of libtorrent.
 #pragma once
 #include <atomic>
 #include <map>
@@ -22,11 +22,12 @@
 
 namespace swarm {
 
-/// The v2 hash when there is one, else the v1 hash.
+/// Returns the v2 hash, or the v1 hash if there is no v2 hash.
 std::string hex_id(const lt::info_hash_t& hashes);
-/// Why this is not the one file NAME of at most BYTES_MAX; nothing when it is.
-std::optional<std::string> unfit(const lt::torrent_info& info, const std::string& name,
-                                 std::size_t bytes_max);
+/// Returns why the torrent is refused, or nothing if it contains exactly the file `name` with at
+/// most `bytes_max` bytes.
+std::optional<std::string> refusal_reason(const lt::torrent_info& info, const std::string& name,
+                                          std::size_t bytes_max);
 
 struct TorrentSwarm::Impl {
     struct Torrent {
@@ -34,86 +35,93 @@ struct TorrentSwarm::Impl {
         std::string name;
         std::string folder;
         int version = 2;
-        base::TorrentId id;         // of v2
-        std::size_t bytes_max = 0;  // of one that is fetched
+        base::TorrentId id;  // only of v2
+        // Only while it is downloaded:
         bool fetching = false;
-        std::string workplace;  // where it grows
+        std::size_t bytes_max = 0;
+        std::string download_folder;
     };
 
     SwarmOptions options;
-    std::shared_ptr<Hub> hub = std::make_shared<Hub>();
-    AddressBook book;
+    std::shared_ptr<SharedState> state =
+        std::make_shared<SharedState>(options.connections_per_address);
+    AddressBook addresses;
     std::unique_ptr<lt::session> session;
     int port = 0;
 
-    /// Guards what follows.  May be held while libtorrent's thread is asked, which never takes it.
+    /// Protects the members below.  The network thread of libtorrent never locks it, so a thread
+    /// may wait for libtorrent while it holds the mutex.
     mutable std::mutex mutex;
-    std::map<std::string, Torrent> torrents;     // by hex info-hash
-    std::map<std::string, std::string> leaving;  // hex info-hash -> workplace that is cleared
-    std::uint64_t fetches = 0;
+    std::map<std::string, Torrent> torrents;  // by hex info-hash
+    /// Download folders whose files libtorrent is still deleting, by hex info-hash.
+    std::map<std::string, std::string> deleting;
+    std::uint64_t next_folder = 1;
 
     std::atomic<bool> stopping = false;
     std::thread poller;
 
     Impl(SwarmOptions o, wire::SwarmSink sink);
-
-    /// The proxy goes last: it waits for libtorrent's threads, which still close the links.
     ~Impl();
 
+    /// Runs a function on the network thread.
     template <class Work>
     void post(Work work) {
         lt::post(session->get_context(), [work = std::move(work)]() mutable {
             try {
                 work();
             } catch (...) {
-                // It would end the process.  What gossip loses here, it asks for again.
+                // An exception would end the process.  Nodes ask again for lost messages.
             }
         });
     }
-    void tell_later(wire::SwarmEvent event);
+    /// Sends an event from the network thread, because the caller may not expect it yet.
+    void post_event(wire::SwarmEvent event);
     bool is_genesis(const Torrent& torrent) const;
-    std::vector<lt::tcp::endpoint> link_endpoints(wire::PeerId first = {});
+    /// Returns where the connected peers listen, with `first` at the beginning.
+    std::vector<lt::tcp::endpoint> peer_endpoints(wire::PeerId first = {});
 
-    /// Paused and resumed, a torrent dials at once, not at libtorrent's next tick of a second.
-    /// Requires: mutex held.
-    void add(lt::add_torrent_params params, Torrent torrent, const std::string& key);
+    /// Requires: the caller holds the mutex.
+    void add_torrent(lt::add_torrent_params params, Torrent torrent, const std::string& key);
 
-    /// Requires: mutex held.
-    template <class Which>
-    void remove_seeds(Which which) {
+    /// Stops seeding the torrents for which `matches` returns true.  Requires: the caller holds the
+    /// mutex.
+    template <class Matches>
+    void remove_seeds(Matches matches) {
         for (auto at = torrents.begin(); at != torrents.end();) {
-            const bool goes = !at->second.fetching && which(at->second);
-            if (goes) session->remove_torrent(at->second.handle);
-            at = goes ? torrents.erase(at) : std::next(at);
+            const bool remove = !at->second.fetching && matches(at->second);
+            if (remove) session->remove_torrent(at->second.handle);
+            at = remove ? torrents.erase(at) : std::next(at);
         }
     }
-    void share(wire::Content content);
-    void fetch(wire::Wanted wanted);
+    void share(wire::SharedFile file);
+    void fetch(wire::FetchRequest request);
     void forget(const base::TorrentId& id);
+    void cancel(const base::TorrentId& id);
+    /// Cancels downloads that libtorrent cannot distinguish from this torrent.  Requires: the
+    /// caller holds the mutex.
+    void cancel_similar_fetches(const std::string& key);
     SwarmStats stats() const;
 
-    // The poll thread's, in poll.cpp; dial() is for any.
-    void poll();
-
-    /// libtorrent dials what it knows, but after each failure it waits a second longer, up to 32.
-    /// A peer that a "tracker" names is forgiven one failure: so these are never left for long.
+    /// Connects to all known addresses.  libtorrent does this too, but after each failure it waits
+    /// one second longer, up to 32 seconds.  So dial() passes the addresses to it every few seconds
+    /// as if a tracker had named them, and libtorrent then forgets one failure.
     void dial();
 
-    /// Whoever is linked may have what is being fetched.
-    void offer_links();
+    // The rest runs on the poll thread.
+    void poll();
+    /// Connects all downloads to all connected peers, because these may have the files.
+    void connect_fetches();
     void handle(const lt::alert* alert);
 
-    /// A copy of what we know of a torrent that is being fetched.
-    std::optional<Torrent> fetching(const lt::torrent_handle& handle);
-    void fail(const lt::torrent_handle& handle, std::string reason);
-    void clear(const std::string& key);
+    /// Returns a copy of the entry of a torrent that is being downloaded.
+    std::optional<Torrent> find_fetch(const lt::torrent_handle& handle);
+    void fail_fetch(const lt::torrent_handle& handle, std::string reason);
+    void remove_download_folder(const std::string& key);
     void check_metadata(const lt::torrent_handle& handle);
-
-    /// Moving also waits until libtorrent has written what it has only hashed so far.
-    void finish(const lt::torrent_handle& handle);
-
-    /// libtorrent never calls fsync on data.
-    void hand_out(const lt::torrent_handle& handle);
+    /// Moves a complete file to its folder.  Before that, libtorrent writes what is still in
+    /// memory.
+    void move_complete_file(const lt::torrent_handle& handle);
+    void finish_fetch(const lt::torrent_handle& handle);
 };
 
 }  // namespace swarm

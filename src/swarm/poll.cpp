@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The thread that hears libtorrent's alerts, brings fetches to their end and keeps dialling.
+// The poll thread.  It handles the alerts of libtorrent and connects to peers again.
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -16,13 +16,13 @@ namespace swarm {
 namespace {
 
 constexpr std::chrono::milliseconds kPoll{200};
-constexpr std::chrono::seconds kRedial{2};
-constexpr std::chrono::seconds kLostFor{600};  // a link that broke is dialled eagerly for so long
+constexpr std::chrono::seconds kDialInterval{2};
+constexpr std::chrono::seconds kDialLostFor{600};  // after a connection broke
 
 }  // namespace
 
 void TorrentSwarm::Impl::poll() {
-    auto redial = Clock::now();
+    auto next_dial = Clock::now();
     std::vector<lt::alert*> alerts;
     while (!stopping) {
         session->wait_for_alert(kPoll);
@@ -31,25 +31,28 @@ void TorrentSwarm::Impl::poll() {
             try {
                 handle(alert);
             } catch (const lt::system_error&) {
-                // The torrent was forgotten in between.
+                // The torrent was removed in the meantime.
             }
         }
-        if (!hub->linked.exchange(false) && Clock::now() < redial) continue;
-        redial = Clock::now() + kRedial;
+        if (!state->has_new_peer.exchange(false) && Clock::now() < next_dial) continue;
+        next_dial = Clock::now() + kDialInterval;
         dial();
-        offer_links();
+        connect_fetches();
     }
 }
 
 void TorrentSwarm::Impl::dial() {
-    auto endpoints = book.endpoints();
+    auto endpoints = addresses.endpoints();
     {
-        const std::scoped_lock lock{hub->mutex};
-        std::erase_if(hub->lost, [now = Clock::now()](const auto& entry) {
-            return now - entry.second > kLostFor;
+        const std::scoped_lock lock{state->mutex};
+        std::erase_if(state->lost, [now = Clock::now()](const auto& entry) {
+            return now - entry.second > kDialLostFor;
         });
-        for (const auto& [endpoint, when] : hub->lost) endpoints.push_back(endpoint);
-        for (const auto& [peer, endpoint] : hub->endpoints) std::erase(endpoints, endpoint);
+        std::erase_if(state->avoid,
+                      [now = Clock::now()](const auto& entry) { return now > entry.second; });
+        for (const auto& [endpoint, since] : state->lost) endpoints.push_back(endpoint);
+        for (const auto& [endpoint, until] : state->avoid) std::erase(endpoints, endpoint);
+        for (const auto& [peer, endpoint] : state->endpoints) std::erase(endpoints, endpoint);
     }
     const std::scoped_lock lock{mutex};
     const auto at = torrents.find(options.genesis.hex());
@@ -58,8 +61,8 @@ void TorrentSwarm::Impl::dial() {
         at->second.handle.connect_peer(endpoint, lt::peer_info::tracker);
 }
 
-void TorrentSwarm::Impl::offer_links() {
-    const auto endpoints = link_endpoints();
+void TorrentSwarm::Impl::connect_fetches() {
+    const auto endpoints = peer_endpoints();
     const std::scoped_lock lock{mutex};
     for (const auto& [key, torrent] : torrents)
         if (torrent.fetching && !is_genesis(torrent))
@@ -72,22 +75,22 @@ void TorrentSwarm::Impl::handle(const lt::alert* alert) {
     else if (const auto* checked = lt::alert_cast<lt::torrent_checked_alert>(alert))
         checked->handle.resume();
     else if (const auto* finished = lt::alert_cast<lt::torrent_finished_alert>(alert))
-        finish(finished->handle);
+        move_complete_file(finished->handle);
     else if (const auto* moved = lt::alert_cast<lt::storage_moved_alert>(alert))
-        hand_out(moved->handle);
-    else if (const auto* stays = lt::alert_cast<lt::storage_moved_failed_alert>(alert))
-        fail(stays->handle, stays->error.message());
+        finish_fetch(moved->handle);
+    else if (const auto* not_moved = lt::alert_cast<lt::storage_moved_failed_alert>(alert))
+        fail_fetch(not_moved->handle, not_moved->error.message());
     else if (const auto* failed = lt::alert_cast<lt::torrent_error_alert>(alert))
-        fail(failed->handle, failed->error.message());
+        fail_fetch(failed->handle, failed->error.message());
     else if (const auto* file = lt::alert_cast<lt::file_error_alert>(alert))
-        fail(file->handle, file->error.message());
+        fail_fetch(file->handle, file->error.message());
     else if (const auto* deleted = lt::alert_cast<lt::torrent_deleted_alert>(alert))
-        clear(hex_id(deleted->info_hashes));
-    else if (const auto* kept = lt::alert_cast<lt::torrent_delete_failed_alert>(alert))
-        clear(hex_id(kept->info_hashes));
+        remove_download_folder(hex_id(deleted->info_hashes));
+    else if (const auto* not_deleted = lt::alert_cast<lt::torrent_delete_failed_alert>(alert))
+        remove_download_folder(hex_id(not_deleted->info_hashes));
 }
 
-std::optional<TorrentSwarm::Impl::Torrent> TorrentSwarm::Impl::fetching(
+std::optional<TorrentSwarm::Impl::Torrent> TorrentSwarm::Impl::find_fetch(
     const lt::torrent_handle& handle) {
     if (!handle.is_valid()) return std::nullopt;
     const auto key = hex_id(handle.info_hashes());
@@ -97,30 +100,31 @@ std::optional<TorrentSwarm::Impl::Torrent> TorrentSwarm::Impl::fetching(
     return at->second;
 }
 
-void TorrentSwarm::Impl::fail(const lt::torrent_handle& handle, std::string reason) {
-    const auto torrent = fetching(handle);
+void TorrentSwarm::Impl::fail_fetch(const lt::torrent_handle& handle, std::string reason) {
+    const auto torrent = find_fetch(handle);
     if (!torrent) return;
     forget(torrent->id);
-    hub->tell(wire::FetchFailed{torrent->id, torrent->name, std::move(reason)});
+    state->send_event(wire::FetchFailed{torrent->id, torrent->name, std::move(reason)});
 }
 
-void TorrentSwarm::Impl::clear(const std::string& key) {
+void TorrentSwarm::Impl::remove_download_folder(const std::string& key) {
     const std::scoped_lock lock{mutex};
-    const auto at = leaving.find(key);
-    if (at == leaving.end()) return;
+    const auto at = deleting.find(key);
+    if (at == deleting.end()) return;
     ::rmdir(at->second.c_str());
-    leaving.erase(at);
+    deleting.erase(at);
 }
 
 void TorrentSwarm::Impl::check_metadata(const lt::torrent_handle& handle) {
-    const auto torrent = fetching(handle);
+    const auto torrent = find_fetch(handle);
     const auto info = torrent ? handle.torrent_file() : nullptr;
     if (info == nullptr) return;
-    if (auto why = unfit(*info, torrent->name, torrent->bytes_max)) fail(handle, std::move(*why));
+    if (auto reason = refusal_reason(*info, torrent->name, torrent->bytes_max))
+        fail_fetch(handle, std::move(*reason));
 }
 
-void TorrentSwarm::Impl::finish(const lt::torrent_handle& handle) {
-    const auto torrent = fetching(handle);
+void TorrentSwarm::Impl::move_complete_file(const lt::torrent_handle& handle) {
+    const auto torrent = find_fetch(handle);
     if (!torrent) return;
     {
         const std::scoped_lock lock{mutex};
@@ -131,24 +135,24 @@ void TorrentSwarm::Impl::finish(const lt::torrent_handle& handle) {
     handle.move_storage(torrent->folder, lt::move_flags_t::always_replace_files);
 }
 
-void TorrentSwarm::Impl::hand_out(const lt::torrent_handle& handle) {
-    const auto torrent = fetching(handle);
+void TorrentSwarm::Impl::finish_fetch(const lt::torrent_handle& handle) {
+    const auto torrent = find_fetch(handle);
     if (!torrent) return;
-    ::rmdir(torrent->workplace.c_str());
-    try {
+    ::rmdir(torrent->download_folder.c_str());
+    try {  // libtorrent does not call fsync
         sync_to_disk(torrent->folder + '/' + torrent->name, O_RDONLY);
         sync_to_disk(torrent->folder, O_RDONLY | O_DIRECTORY);
     } catch (const std::system_error& error) {
-        return fail(handle, error.what());
+        return fail_fetch(handle, error.what());
     }
     {
         const std::scoped_lock lock{mutex};
         const auto at = torrents.find(torrent->id.hex());
-        if (at == torrents.end()) return;  // forgotten
+        if (at == torrents.end()) return;
         at->second.fetching = false;
     }
-    if (is_genesis(*torrent)) post([links = hub] { links->complete = true; });
-    hub->tell(wire::Fetched{torrent->id, torrent->name, torrent->folder});
+    if (is_genesis(*torrent)) post([shared = state] { shared->has_genesis_file = true; });
+    state->send_event(wire::FileFetched{torrent->id, torrent->name, torrent->folder});
 }
 
 }  // namespace swarm

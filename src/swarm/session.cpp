@@ -24,7 +24,7 @@ constexpr int kFirstPort = 6881;
 constexpr int kLastPort = 6891;
 constexpr int kMetadataBytesMax = 4 << 20;
 
-/// libtorrent exempts private and loopback addresses from rate caps; the operator meant all.
+/// Applies the rate limits to private and loopback addresses too.  libtorrent exempts them.
 void limit_all(lt::session& session) {
     constexpr auto kGlobal = 1U << static_cast<std::uint32_t>(lt::session::global_peer_class_id);
     lt::ip_filter everyone;
@@ -38,7 +38,7 @@ int bytes_per_second(std::int64_t kib) {
     return static_cast<int>(std::clamp<std::int64_t>(kib, 0, 1 << 20) * 1'024);
 }
 
-/// Every setting that differs from libtorrent's own, and why.
+/// Returns the settings.  Only those that differ from the defaults of libtorrent are set.
 Pack settings(const SwarmOptions& options, int port) {
     Pack s;
     s.set_str(Pack::listen_interfaces, options.listen + ':' + std::to_string(port));
@@ -49,15 +49,15 @@ Pack settings(const SwarmOptions& options, int port) {
     // uTP is eight times slower than TCP, and 512 KiB take a second.
     s.set_bool(Pack::enable_outgoing_utp, false);
     s.set_bool(Pack::enable_incoming_utp, false);
-    s.set_bool(Pack::listen_system_port_fallback, false);  // a taken port is told, not evaded
+    s.set_bool(Pack::listen_system_port_fallback, false);  // report a port that is in use
     s.set_bool(Pack::enable_ip_notifier, options.listen == "0.0.0.0");
     s.set_bool(Pack::allow_multiple_connections_per_ip, true);
-    // RC4 obfuscation is no secrecy and costs three quarters of the speed.
+    // The obfuscation with RC4 does not protect anything and costs three quarters of the speed.
     s.set_int(Pack::out_enc_policy, Pack::pe_disabled);
     s.set_int(Pack::in_enc_policy, Pack::pe_disabled);
     s.set_int(Pack::max_retry_port_bind, 0);
     s.set_int(Pack::min_reconnect_time, 1);
-    s.set_int(Pack::max_failcount, 100);  // the counter ends at 31: no peer is given up
+    s.set_int(Pack::max_failcount, 100);  // never reached, because libtorrent counts to 31
     s.set_int(Pack::peer_connect_timeout, 5);
     s.set_int(Pack::connections_limit, 400);
     s.set_int(Pack::alert_queue_size, 50'000);
@@ -88,10 +88,10 @@ std::unique_ptr<lt::session> open_session(const SwarmOptions& options) {
         return session;
     }
     if (first != last)
-        throw std::runtime_error{"every port from 6881 to 6891 is taken: name another"};
-    throw std::runtime_error{"cannot listen on " + options.listen + ", port " +
+        throw std::runtime_error{"All ports from 6881 to 6891 are in use.  Choose another one."};
+    throw std::runtime_error{"Cannot listen on " + options.listen + ", port " +
                              std::to_string(first) +
-                             ": it is taken, or the address is not of this host"};
+                             ".  The port is in use, or this machine does not have the address."};
 }
 
 void sync_to_disk(const std::string& path, int flags) {
@@ -99,7 +99,9 @@ void sync_to_disk(const std::string& path, int flags) {
     const bool synced = file >= 0 && ::fsync(file) == 0;
     const int why = errno;
     if (file >= 0) ::close(file);
-    if (!synced) throw std::system_error{why, std::generic_category(), "cannot sync " + path};
+    if (!synced)
+        throw std::system_error{why, std::generic_category(),
+                                "Cannot write " + path + " to the disk"};
 }
 
 }  // namespace swarm

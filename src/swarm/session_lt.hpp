@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Internal to the room: what a session needs beside libtorrent's own calls.
+// Internal to the module.
 #pragma once
 #include <memory>
 #include <string>
@@ -10,9 +10,9 @@
 
 namespace swarm {
 
-/// A session that listens.  Throws std::runtime_error when it cannot.
+/// Starts a session of libtorrent.  Throws std::runtime_error if it cannot listen.
 std::unique_ptr<lt::session> open_session(const SwarmOptions& options);
-/// fsync of a file or folder; throws std::system_error.
+/// Calls fsync for a file or folder, which it opens with `flags`.  Throws std::system_error.
 void sync_to_disk(const std::string& path, int flags);
 
 }  // namespace swarm

@@ -31,31 +31,34 @@ std::string hex_id(const lt::info_hash_t& hashes) {
                                      : std::string_view{hashes.v1.data(), 20});
 }
 
-std::optional<std::string> unfit(const lt::torrent_info& info, const std::string& name,
-                                 std::size_t bytes_max) {
+std::optional<std::string> refusal_reason(const lt::torrent_info& info, const std::string& name,
+                                          std::size_t bytes_max) {
     const auto& files = info.files();
-    std::vector<lt::file_index_t> real;  // libtorrent pads the end of a v2 file with one of its own
+    std::vector<lt::file_index_t> real;  // without the padding that libtorrent adds to a v2 file
     for (const auto file : files.file_range())
         if (!files.pad_file_at(file)) real.push_back(file);
-    if (real.size() != 1 || files.file_path(real.front()) != name)
-        return "the torrent names another file than " + name;
-    if (static_cast<std::size_t>(files.file_size(real.front())) > bytes_max)
+    if (real.size() != 1 || files.file_path(real.front()) != name ||
+        (files.file_flags(real.front()) & lt::file_storage::flag_symlink))
+        return "the torrent does not contain exactly the file " + name;
+    const auto bytes = files.file_size(real.front());
+    const auto padding = files.total_size() - bytes;
+    if (static_cast<std::size_t>(bytes) > bytes_max || padding >= files.piece_length())
         return "the file is larger than allowed";
     return std::nullopt;
 }
 
 TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::move(o)} {
-    hub->genesis = options.genesis;
-    hub->node_id = options.node_id;
-    hub->sink = std::move(sink);
+    state->genesis = options.genesis;
+    state->node_id = options.node_id;
+    state->sink = std::move(sink);
     session = open_session(options);
     port = session->listen_port();
-    hub->context = &session->get_context();
-    session->add_extension([links = hub, genesis = v2_hash(options.genesis)](
+    state->context = &session->get_context();
+    session->add_extension([shared = state, genesis = v2_hash(options.genesis)](
                                const lt::torrent_handle& handle, lt::client_data_t) {
         const auto hashes = handle.info_hashes();
-        return hashes.has_v2() && hashes.v2 == genesis ? make_gossip_plugin(links)
-                                                       : make_segment_plugin();
+        return hashes.has_v2() && hashes.v2 == genesis ? make_gossip_plugin(shared)
+                                                       : make_segment_plugin(shared);
     });
     poller = std::thread{[this] { poll(); }};
 }
@@ -64,58 +67,72 @@ TorrentSwarm::Impl::~Impl() {
     stopping = true;
     poller.join();
     torrents.clear();
+    // The destructor of `proxy` waits for the threads of libtorrent, which still close connections.
     const auto proxy = session->abort();
     session.reset();
 }
 
-void TorrentSwarm::Impl::tell_later(wire::SwarmEvent event) {
-    post([links = hub, event = std::move(event)]() mutable { links->tell(std::move(event)); });
+void TorrentSwarm::Impl::post_event(wire::SwarmEvent event) {
+    post([shared = state, event = std::move(event)]() mutable {
+        shared->send_event(std::move(event));
+    });
 }
 
 bool TorrentSwarm::Impl::is_genesis(const Torrent& torrent) const {
     return torrent.version == 2 && torrent.id == options.genesis;
 }
 
-std::vector<lt::tcp::endpoint> TorrentSwarm::Impl::link_endpoints(wire::PeerId first) {
-    const std::scoped_lock lock{hub->mutex};
+std::vector<lt::tcp::endpoint> TorrentSwarm::Impl::peer_endpoints(wire::PeerId first) {
+    const std::scoped_lock lock{state->mutex};
     std::vector<lt::tcp::endpoint> endpoints;
-    for (const auto& [peer, endpoint] : hub->endpoints)
+    for (const auto& [peer, endpoint] : state->endpoints)
         endpoints.insert(peer == first ? endpoints.begin() : endpoints.end(), endpoint);
     return endpoints;
 }
 
-void TorrentSwarm::Impl::add(lt::add_torrent_params params, Torrent torrent,
-                             const std::string& key) {
-    params.save_path = torrent.fetching ? torrent.workplace : torrent.folder;
+void TorrentSwarm::Impl::add_torrent(lt::add_torrent_params params, Torrent torrent,
+                                     const std::string& key) {
+    params.save_path = torrent.fetching ? torrent.download_folder : torrent.folder;
+    // Resumed after it was added, a torrent connects at once instead of within a second.
     params.flags |= lt::torrent_flags::paused;
     params.trackers.insert(params.trackers.end(), options.trackers.begin(), options.trackers.end());
     if (is_genesis(torrent)) {
-        for (const auto& endpoint : book.endpoints()) params.peers.push_back(endpoint);
+        for (const auto& endpoint : addresses.endpoints()) params.peers.push_back(endpoint);
     } else {
         params.flags |= lt::torrent_flags::disable_pex;
     }
-    const bool to_be_checked = params.ti != nullptr && torrent.fetching;
+    // libtorrent then checks the files first.  The poll thread resumes the torrent after that.
+    const bool is_checked = params.ti != nullptr && torrent.fetching;
     auto handle = session->add_torrent(std::move(params));
     torrent.handle = handle;
     torrents[key] = std::move(torrent);
-    if (!to_be_checked) handle.resume();
+    if (!is_checked) handle.resume();
 }
 
-void TorrentSwarm::Impl::share(wire::Content content) {
+/// Returns true if libtorrent cannot distinguish two torrents.  It compares only the first 20 bytes
+/// of a v2 hash.  A malicious peer could offer a file whose hash begins like the one of our
+/// torrents.
+static bool is_same_for_libtorrent(const std::string& one, const std::string& other) {
+    constexpr std::size_t kDigits = 40;
+    return one.compare(0, kDigits, other, 0, kDigits) == 0;
+}
+
+void TorrentSwarm::Impl::share(wire::SharedFile file) {
     lt::error_code error;
-    const auto info = parse(content.torrent, error);
+    const auto info = parse(file.torrent, error);
     if (error) throw std::invalid_argument{"not a torrent: " + error.message()};
-    if (const auto why = unfit(*info, content.name, static_cast<std::size_t>(-1)))
-        throw std::invalid_argument{*why};
+    if (const auto reason = refusal_reason(*info, file.name, static_cast<std::size_t>(-1)))
+        throw std::invalid_argument{*reason};
     const auto hashes = info->info_hashes();
     Torrent torrent;
-    torrent.name = std::move(content.name);
-    torrent.folder = std::move(content.folder);
+    torrent.name = std::move(file.name);
+    torrent.folder = std::move(file.folder);
     torrent.version = hashes.has_v2() ? 2 : 1;
     if (hashes.has_v2()) torrent.id = {*base::hash_from_bytes({hashes.v2.data(), 32})};
-    if (is_genesis(torrent)) post([links = hub] { links->complete = true; });
+    if (is_genesis(torrent)) post([shared = state] { shared->has_genesis_file = true; });
 
     const std::scoped_lock lock{mutex};
+    cancel_similar_fetches(hex_id(hashes));
     if (torrents.contains(hex_id(hashes))) return;
     remove_seeds([&](const Torrent& other) {
         return other.name == torrent.name && other.version == torrent.version;
@@ -123,38 +140,65 @@ void TorrentSwarm::Impl::share(wire::Content content) {
     lt::add_torrent_params params;
     params.ti = info;
     params.flags = lt::torrent_flags::seed_mode;
-    add(std::move(params), std::move(torrent), hex_id(hashes));
+    add_torrent(std::move(params), std::move(torrent), hex_id(hashes));
 }
 
-void TorrentSwarm::Impl::fetch(wire::Wanted wanted) {
-    const auto refuse = [&](std::string why) {
-        tell_later(wire::FetchFailed{wanted.id, wanted.name, std::move(why)});
+void TorrentSwarm::Impl::fetch(wire::FetchRequest request) {
+    const auto refuse = [&](std::string reason) {
+        post_event(wire::FetchFailed{request.id, request.name, std::move(reason)});
     };
     lt::add_torrent_params params;
     params.flags = {};
-    params.info_hashes.v2 = v2_hash(wanted.id);
-    if (!wanted.torrent.empty()) {
+    params.info_hashes.v2 = v2_hash(request.id);
+    if (!request.torrent.empty()) {
         lt::error_code error;
-        const auto info = parse(wanted.torrent, error);
+        const auto info = parse(request.torrent, error);
         if (error) return refuse("not a torrent: " + error.message());
         if (info->info_hashes().v2 != params.info_hashes.v2)
             return refuse("the torrent has another hash");
-        if (auto why = unfit(*info, wanted.name, wanted.bytes_max)) return refuse(std::move(*why));
+        if (auto reason = refusal_reason(*info, request.name, request.bytes_max))
+            return refuse(std::move(*reason));
         params.ti = info;
     }
-    for (const auto& endpoint : link_endpoints(wanted.from)) params.peers.push_back(endpoint);
+    for (const auto& endpoint : peer_endpoints(request.from)) params.peers.push_back(endpoint);
 
-    const auto key = wanted.id.hex();
+    const auto key = request.id.hex();
     const std::scoped_lock lock{mutex};
-    if (const auto at = torrents.find(key); at != torrents.end()) {
-        const auto& there = at->second;
-        if (!there.fetching) tell_later(wire::Fetched{there.id, there.name, there.folder});
+    for (const auto& [other, torrent] : torrents) {
+        if (!is_same_for_libtorrent(other, key)) continue;
+        if (other != key || (!torrent.fetching && torrent.folder != request.folder))
+            refuse("this node already has a torrent with this hash");
+        else if (!torrent.fetching)
+            post_event(wire::FileFetched{torrent.id, torrent.name, torrent.folder});
         return;
     }
-    Torrent torrent{{}, wanted.name, wanted.folder, 2, wanted.id, wanted.bytes_max, true, {}};
-    torrent.workplace = wanted.folder + "/.fetch-" + key.substr(0, 16);
-    if (leaving.contains(key)) torrent.workplace += '-' + std::to_string(++fetches);
-    add(std::move(params), std::move(torrent), key);
+    Torrent torrent{{}, request.name, request.folder, 2, request.id, true, request.bytes_max, {}};
+    torrent.download_folder = request.folder + "/.fetch-" + key.substr(0, 16);
+    if (deleting.contains(key)) torrent.download_folder += '-' + std::to_string(next_folder++);
+    add_torrent(std::move(params), std::move(torrent), key);
+}
+
+void TorrentSwarm::Impl::cancel_similar_fetches(const std::string& key) {
+    for (auto at = torrents.begin(); at != torrents.end();) {
+        const auto& torrent = at->second;
+        if (!torrent.fetching || !is_same_for_libtorrent(at->first, key)) {
+            ++at;
+            continue;
+        }
+        deleting[at->first] = torrent.download_folder;
+        session->remove_torrent(torrent.handle, lt::session::delete_files);
+        post_event(wire::FetchFailed{torrent.id, torrent.name, "this node has the file"});
+        at = torrents.erase(at);
+    }
+}
+
+void TorrentSwarm::Impl::cancel(const base::TorrentId& id) {
+    {
+        const std::scoped_lock lock{mutex};
+        const auto at = torrents.find(id.hex());
+        if (at == torrents.end() || !at->second.fetching) return;
+    }
+    forget(id);
 }
 
 void TorrentSwarm::Impl::forget(const base::TorrentId& id) {
@@ -164,21 +208,21 @@ void TorrentSwarm::Impl::forget(const base::TorrentId& id) {
     const Torrent torrent = std::move(at->second);
     torrents.erase(at);
     if (torrent.fetching) {
-        leaving[id.hex()] = torrent.workplace;
+        deleting[id.hex()] = torrent.download_folder;
         session->remove_torrent(torrent.handle, lt::session::delete_files);
         return;
     }
     session->remove_torrent(torrent.handle);
-    remove_seeds([&](const Torrent& twin) {
-        return twin.name == torrent.name && twin.folder == torrent.folder;
+    remove_seeds([&](const Torrent& other) {
+        return other.name == torrent.name && other.folder == torrent.folder;
     });
 }
 
 SwarmStats TorrentSwarm::Impl::stats() const {
     SwarmStats all;
     {
-        const std::scoped_lock lock{hub->mutex};
-        for (const auto& [peer, stats] : hub->up) all.peers.push_back(stats);
+        const std::scoped_lock lock{state->mutex};
+        for (const auto& [peer, stats] : state->stats) all.peers.push_back(stats);
     }
     const auto statuses = session->get_torrent_status([](const auto&) { return true; });
     const std::scoped_lock lock{mutex};
@@ -200,19 +244,40 @@ TorrentSwarm::~TorrentSwarm() = default;
 
 void TorrentSwarm::send(wire::PeerId peer, std::string message) {
     JOT_ASSERT(message.size() <= wire::kMessageBytesMax);
-    impl_->post([hub = impl_->hub, peer, message = std::move(message)]() mutable {
-        send_to(*hub, peer, std::move(message));
+    impl_->post([state = impl_->state, peer, message = std::move(message)]() mutable {
+        send_to(*state, peer, std::move(message));
     });
 }
-void TorrentSwarm::drop(wire::PeerId peer) {
-    impl_->post([hub = impl_->hub, peer] { drop_peer(*hub, peer); });
+void TorrentSwarm::disconnect(wire::PeerId peer) {
+    impl_->post([state = impl_->state, peer] { disconnect_after_fault(*state, peer); });
 }
-void TorrentSwarm::share(wire::Content content) { impl_->share(std::move(content)); }
-void TorrentSwarm::fetch(wire::Wanted wanted) { impl_->fetch(std::move(wanted)); }
+void TorrentSwarm::exempt(wire::PeerId peer) {
+    impl_->post([state = impl_->state, peer] {
+        state->gossip_limits.exempt(peer);
+        state->dialled_limits.exempt(peer);
+    });
+}
+void TorrentSwarm::share(wire::SharedFile file) { impl_->share(std::move(file)); }
+void TorrentSwarm::fetch(wire::FetchRequest request) { impl_->fetch(std::move(request)); }
 void TorrentSwarm::forget(base::TorrentId id) { impl_->forget(id); }
+void TorrentSwarm::cancel(base::TorrentId id) { impl_->cancel(id); }
 void TorrentSwarm::connect(const std::string& host_port) {
-    impl_->book.add(host_port);
+    impl_->addresses.add(host_port);
     impl_->dial();
+}
+std::vector<DialAttempt> TorrentSwarm::attempts() const {
+    std::vector<DialAttempt> all;
+    const auto entries = impl_->addresses.entries();
+    const std::scoped_lock lock{impl_->state->mutex};
+    for (const auto& [address, endpoints] : entries) {
+        if (endpoints.empty()) all.push_back({address, "the name cannot be resolved"});
+        for (const auto& endpoint : endpoints) {
+            const auto at = impl_->state->attempts.find(endpoint);
+            const bool known = at != impl_->state->attempts.end();
+            all.push_back({address, known ? at->second : "no answer yet"});
+        }
+    }
+    return all;
 }
 int TorrentSwarm::port() const { return impl_->port; }
 SwarmStats TorrentSwarm::stats() const { return impl_->stats(); }

@@ -11,15 +11,17 @@ namespace swarm {
 
 struct SwarmOptions {
     std::string listen = "0.0.0.0";
-    int port = 0;  // 0: the first free one of 6881 to 6891; -1: the kernel's choice; else that one
+    int port = 0;  // 0: the first free one of 6881 to 6891; -1: any free port
     base::TorrentId genesis;
     std::string node_id;  // 16 random bytes
+    /// Limit for those that peers open.  This node opens at most four times as many.
+    std::size_t connections_per_address = 16;
     std::vector<std::string> trackers;
     std::int64_t upload_limit = 0;    // KiB per second, 0: none
     std::int64_t download_limit = 0;  // KiB per second, 0: none
-    bool dht = false;                 // publishes the info-hash to the world
-    bool lsd = false;                 // announces it to the local network
-    bool upnp = false;                // asks the router for a port
+    bool dht = false;                 // publishes the info-hash in the public DHT
+    bool lsd = false;                 // announces it in the local network
+    bool upnp = false;                // asks the router to forward the port
 };
 
 struct PeerStats {
@@ -27,7 +29,7 @@ struct PeerStats {
     std::string node;     // hex
     std::string address;  // HOST:PORT
     bool outgoing = false;
-    std::int64_t bytes_in = 0;  // gossip
+    std::int64_t bytes_in = 0;  // of gossip messages
     std::int64_t bytes_out = 0;
 };
 
@@ -39,11 +41,17 @@ struct TorrentStats {
     std::int64_t total = 0;
     std::int64_t down = 0;  // bytes per second
     std::int64_t up = 0;
-    std::int64_t downloaded = 0;  // payload bytes
+    std::int64_t downloaded = 0;  // bytes since the start, without protocol overhead
     std::int64_t uploaded = 0;
     std::int64_t peers = 0;
     bool seeding = false;
     double progress = 0;  // 0 to 1
+};
+
+/// The result of the last attempt to connect to an address.
+struct DialAttempt {
+    std::string address;  // HOST:PORT
+    std::string outcome;  // such as "Connection refused"
 };
 
 struct SwarmStats {
@@ -51,35 +59,44 @@ struct SwarmStats {
     std::vector<TorrentStats> torrents;
 };
 
-/// BitTorrent by libtorrent: torrents, and gossip as a BEP 10 extension (`jc_gossip`) on the
-/// connections of the genesis torrent.  TCP only.
+/// The swarm of a node, with libtorrent.  Gossip messages are a BEP 10 extension (`jc_gossip`) on
+/// the connections of the genesis torrent.  Uses TCP only.
 ///
-/// A fetched file grows in `FOLDER/.fetch-…/` and moves to FOLDER/NAME when it is complete, so a
-/// metadata text that names another file of FOLDER cannot touch it, and an older file of that name
-/// stays whole until then.  What a crash leaves there is taken up by the next fetch.
-/// Every PeerUp is followed by one PeerDown, at the latest within the destructor.
+/// A file is downloaded to `FOLDER/.fetch-…/` and moved to FOLDER/NAME when it is complete.  So a
+/// malicious torrent cannot change other files of FOLDER, and an older file with this name stays
+/// complete until then.  After a crash, the next fetch continues the download.
+///
+/// Every PeerUp is followed by one PeerDown, at the latest from the destructor.
 class TorrentSwarm final : public wire::Swarm {
   public:
-    /// Throws std::runtime_error when the port is taken.
+    /// Throws std::runtime_error if the port is in use.
     TorrentSwarm(SwarmOptions options, wire::SwarmSink sink);
-    /// Blocks until libtorrent's threads are gone.
+    /// Blocks until the threads of libtorrent have ended.
     ~TorrentSwarm() override;
 
-    /// An empty message is a heartbeat, and is not passed up by the other side.
+    /// An empty message is a heartbeat: the peer gets no MessageReceived.
     void send(wire::PeerId peer, std::string message) override;
-    /// That node is refused for ten minutes.
-    void drop(wire::PeerId peer) override;
-    /// Requires: a `.torrent` of the one file content.name; else std::invalid_argument.
-    void share(wire::Content content) override;
-    void fetch(wire::Wanted wanted) override;
-    /// The v1 twin of the file ends with it.
+    /// The peer may connect again.  But if this node opened the connection, it does not open
+    /// another one for ten minutes.
+    void disconnect(wire::PeerId peer) override;
+    /// No longer counts this connection for `connections_per_address`.
+    void exempt(wire::PeerId peer);
+    /// Throws std::invalid_argument if the torrent does not contain exactly the file `file.name`.
+    void share(wire::SharedFile file) override;
+    void fetch(wire::FetchRequest request) override;
+    /// Also stops seeding the v1 torrent of the file.
     void forget(base::TorrentId id) override;
+    /// Stops a download.  Does nothing if the file is complete.
+    void cancel(base::TorrentId id);
 
-    /// Dials HOST:PORT for the genesis torrent, now and whenever the link is lost; may come before
-    /// that torrent.  Names are looked up on another thread, and again now and then.
+    /// Connects to HOST:PORT, and again whenever the connection is lost.  The genesis torrent can
+    /// be added later.
     void connect(const std::string& host_port);
+    /// Returns the result for each address that was passed to `connect`.  This explains why the
+    /// genesis file has not arrived.  After it is complete, the results are no longer kept.
+    [[nodiscard]] std::vector<DialAttempt> attempts() const;
     [[nodiscard]] int port() const;
-    /// Blocks until libtorrent's thread has answered: some milliseconds.
+    /// Blocks for some milliseconds, until the thread of libtorrent has answered.
     [[nodiscard]] SwarmStats stats() const;
 
   private:

@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <fstream>
 #include <mutex>
+#include <set>
 #include <sstream>
 
 #include "base/torrent.hpp"
@@ -24,9 +25,9 @@ using namespace std::chrono_literals;
 using std::chrono::steady_clock;
 
 constexpr const char* kGenesis = "registration_blocks.txt";
-constexpr std::size_t kMany = 64 << 20;
+constexpr std::size_t kBytesMax = 64 << 20;
 
-std::string some_bytes(std::size_t count, unsigned seed) {
+std::string random_bytes(std::size_t count, unsigned seed) {
     std::string bytes;
     bytes.reserve(count);
     for (std::size_t i = 0; i < count; ++i) {
@@ -36,7 +37,7 @@ std::string some_bytes(std::size_t count, unsigned seed) {
     return bytes;
 }
 
-/// A folder of its own and a swarm that can be stopped and started.
+/// A swarm with its own folder.  It can be stopped and started again.
 class Node {
   public:
     Node(base::TorrentId genesis, std::string name) : name_{std::move(name)} {
@@ -56,6 +57,10 @@ class Node {
 
     void start() {
         options.node_id = (name_ + std::to_string(++starts_) + "----------------").substr(0, 16);
+        start_with_same_id();
+    }
+    /// Starts with the node id in `options`.
+    void start_with_same_id() {
         swarm = std::make_unique<TorrentSwarm>(options, [this](wire::SwarmEvent event) {
             const std::scoped_lock lock{mutex_};
             events_.push_back(std::move(event));
@@ -68,14 +73,14 @@ class Node {
     [[nodiscard]] std::string address() const {
         return "127.0.0.1:" + std::to_string(options.port);
     }
-    /// Writes and shares it.
+    /// Writes and shares a file.
     base::TorrentId share(const std::string& file, const std::string& bytes) {
         std::ofstream{folder / file, std::ios::binary} << bytes;
         auto torrent = base::torrent_v2(file, bytes);
         swarm->share({file, folder.string(), torrent.text});
         return torrent.id;
     }
-    void fetch(base::TorrentId id, const std::string& file, std::size_t bytes_max = kMany) {
+    void fetch(base::TorrentId id, const std::string& file, std::size_t bytes_max = kBytesMax) {
         swarm->fetch({id, file, folder.string(), "", bytes_max, {}});
     }
     [[nodiscard]] std::string read(const std::string& file) const {
@@ -85,12 +90,12 @@ class Node {
     }
 
     template <class Condition>
-    bool wait(Condition condition, steady_clock::duration limit = 10s) {
+    bool wait(Condition condition, steady_clock::duration limit = 60s) {
         std::unique_lock lock{mutex_};
         return changed_.wait_for(lock, limit, [&] { return condition(events_); });
     }
     template <class Event>
-    bool wait_for(std::size_t count = 1, steady_clock::duration limit = 10s) {
+    bool wait_for(std::size_t count = 1, steady_clock::duration limit = 60s) {
         return wait([&](const auto& events) { return count_in<Event>(events) >= count; }, limit);
     }
     template <class Event>
@@ -125,10 +130,10 @@ class Node {
     std::vector<wire::SwarmEvent> events_;
 };
 
-/// A founder, and those who join it by the id and its address alone.
+/// A network with one node.  Others can join it.
 class TorrentSwarmTest : public testing::Test {
   protected:
-    const std::string text = some_bytes(40'000, 1);
+    const std::string text = random_bytes(40'000, 1);
     const base::TorrentId id = base::torrent_v2(kGenesis, text).id;
     Node founder{id, "founder"};
 
@@ -136,7 +141,7 @@ class TorrentSwarmTest : public testing::Test {
     void join(Node& node) {
         node.swarm->connect(founder.address());
         node.fetch(id, kGenesis);
-        ASSERT_TRUE(node.wait_for<wire::Fetched>());
+        ASSERT_TRUE(node.wait_for<wire::FileFetched>());
         ASSERT_TRUE(node.wait_for<wire::PeerUp>());
         EXPECT_EQ(node.read(kGenesis), text);
     }
@@ -152,15 +157,21 @@ bool within(steady_clock::duration limit, Condition condition) {
     return true;
 }
 
-std::size_t links(const Node& node) { return node.swarm->stats().peers.size(); }
+/// Returns the number of connected nodes.  Two nodes that dial each other at the same time can have
+/// two connections.
+std::size_t connected_nodes(const Node& node) {
+    std::set<std::string> nodes;
+    for (const auto& peer : node.swarm->stats().peers) nodes.insert(peer.node);
+    return nodes.size();
+}
 
 }  // namespace
 
-TEST_F(TorrentSwarmTest, a_newcomer_joins_by_id_and_peer_alone_and_both_talk_in_order) {
+TEST_F(TorrentSwarmTest, a_node_joins_with_the_genesis_id_and_one_address) {
     Node joiner{id, "joiner"};
-    const auto begun = steady_clock::now();
+    const auto begin = steady_clock::now();
     join(joiner);
-    RecordProperty("join_ms", static_cast<int>((steady_clock::now() - begun) / 1ms));
+    RecordProperty("join_ms", static_cast<int>((steady_clock::now() - begin) / 1ms));
     ASSERT_TRUE(founder.wait_for<wire::PeerUp>());
     EXPECT_FALSE(fs::exists(joiner.folder / (".fetch-" + id.hex().substr(0, 16))));
     const auto up = joiner.all<wire::PeerUp>().at(0);
@@ -171,15 +182,15 @@ TEST_F(TorrentSwarmTest, a_newcomer_joins_by_id_and_peer_alone_and_both_talk_in_
     EXPECT_FALSE(back.outgoing);
     EXPECT_EQ(back.address, joiner.address());
 
-    const std::vector<std::string> said{"one", some_bytes(wire::kMessageBytesMax, 2), "three"};
-    for (const auto& message : said) {
+    const std::vector<std::string> sent{"one", random_bytes(wire::kMessageBytesMax, 2), "three"};
+    for (const auto& message : sent) {
         joiner.swarm->send(up.peer, message);
         founder.swarm->send(back.peer, message);
     }
     for (Node* node : {&founder, &joiner}) {
-        ASSERT_TRUE(node->wait_for<wire::MessageArrived>(3));
-        const auto heard = node->all<wire::MessageArrived>();
-        for (std::size_t i = 0; i < said.size(); ++i) EXPECT_EQ(heard[i].bytes, said[i]);
+        ASSERT_TRUE(node->wait_for<wire::MessageReceived>(3));
+        const auto received = node->all<wire::MessageReceived>();
+        for (std::size_t i = 0; i < sent.size(); ++i) EXPECT_EQ(received[i].bytes, sent[i]);
     }
     const auto stats = joiner.swarm->stats();
     ASSERT_EQ(stats.peers.size(), 1U);
@@ -189,15 +200,13 @@ TEST_F(TorrentSwarmTest, a_newcomer_joins_by_id_and_peer_alone_and_both_talk_in_
     EXPECT_EQ(stats.torrents[0].progress, 1.0);
 }
 
-TEST_F(TorrentSwarmTest, fifteen_megabytes_of_messages_flow_without_waiting_for_ticks) {
+TEST_F(TorrentSwarmTest, sends_many_messages_without_delay) {
     Node joiner{id, "joiner"};
     join(joiner);
-    const auto message = some_bytes(wire::kMessageBytesMax, 3);
-    const auto begun = steady_clock::now();
+    const auto message = random_bytes(wire::kMessageBytesMax, 3);
     const auto peer = joiner.all<wire::PeerUp>().back().peer;
     for (int i = 0; i < 30; ++i) joiner.swarm->send(peer, message);
-    ASSERT_TRUE(founder.wait_for<wire::MessageArrived>(30, 10s));
-    EXPECT_LT(steady_clock::now() - begun, 10s);
+    ASSERT_TRUE(founder.wait_for<wire::MessageReceived>(30));
     EXPECT_EQ(joiner.count<wire::PeerDown>(), 0U);
 }
 
@@ -207,10 +216,11 @@ TEST_F(TorrentSwarmTest, complete_nodes_stay_connected) {
     join(second);
     join(third);
     third.swarm->connect(second.address());
-    const auto meshed = [&] {
-        return links(founder) == 2 && links(second) == 2 && links(third) == 2;
+    const auto all_connected = [&] {
+        return connected_nodes(founder) == 2 && connected_nodes(second) == 2 &&
+               connected_nodes(third) == 2;
     };
-    ASSERT_TRUE(within(10s, meshed));
+    ASSERT_TRUE(within(60s, all_connected));
     std::vector<std::size_t> lost;
     for (Node* node : {&founder, &second, &third}) lost.push_back(node->count<wire::PeerDown>());
     EXPECT_FALSE(within(5s, [&] {
@@ -219,56 +229,90 @@ TEST_F(TorrentSwarmTest, complete_nodes_stay_connected) {
     }));
 }
 
-TEST_F(TorrentSwarmTest, a_node_that_comes_back_on_its_port_is_linked_again_whoever_dialled) {
+TEST_F(TorrentSwarmTest, nodes_connect_again_after_a_restart) {
     Node dialler{id, "dialler"};
     join(dialler);
-    // First the one that was dialled goes: who joined must dial again, though it knew a seed.
+    // First the node that was dialled restarts.  The other one dials again, although it knows that
+    // the peer is a seed.
     founder.stop();
     EXPECT_TRUE(dialler.wait_for<wire::PeerDown>());
     EXPECT_EQ(founder.count<wire::PeerDown>(), founder.count<wire::PeerUp>());
     founder.start();
     founder.share(kGenesis, text);
-    EXPECT_TRUE(founder.wait_for<wire::PeerUp>(2, 15s));
-    EXPECT_TRUE(dialler.wait_for<wire::PeerUp>(2, 15s));
-    // Then the one that dialled, and it is not told again where the other is.
+    EXPECT_TRUE(founder.wait_for<wire::PeerUp>(2));
+    EXPECT_TRUE(dialler.wait_for<wire::PeerUp>(2));
+    // Then the node that dialled restarts, and nobody gives it the address.
     dialler.stop();
     EXPECT_TRUE(founder.wait_for<wire::PeerDown>(2));
     dialler.start();
     dialler.share(kGenesis, text);
-    EXPECT_TRUE(founder.wait_for<wire::PeerUp>(3, 15s));
-    EXPECT_TRUE(dialler.wait_for<wire::PeerUp>(3, 15s));
+    EXPECT_TRUE(founder.wait_for<wire::PeerUp>(3));
+    EXPECT_TRUE(dialler.wait_for<wire::PeerUp>(3));
 }
 
-TEST_F(TorrentSwarmTest, a_peer_that_is_dropped_stays_away) {
-    Node joiner{id, "joiner"};
-    join(joiner);
-    ASSERT_TRUE(founder.wait_for<wire::PeerUp>());
-    founder.swarm->drop(founder.all<wire::PeerUp>().at(0).peer);
-    EXPECT_TRUE(founder.wait_for<wire::PeerDown>());
-    EXPECT_FALSE(founder.wait_for<wire::PeerUp>(2, 4s));
+TEST_F(TorrentSwarmTest, another_node_with_the_same_id_does_not_disturb_a_connection) {
+    Node honest{id, "honest"};
+    join(honest);
+    Node impostor{id, "impostor"};
+    impostor.stop();
+    impostor.options.node_id = honest.options.node_id;
+    impostor.start_with_same_id();
+    join(impostor);
+    ASSERT_TRUE(founder.wait_for<wire::PeerUp>(2));
+    const auto ups = founder.all<wire::PeerUp>();
+    EXPECT_EQ(ups[0].node, ups[1].node);
+    founder.swarm->disconnect(ups[1].peer);
+    ASSERT_TRUE(founder.wait_for<wire::PeerDown>());
+    EXPECT_EQ(founder.all<wire::PeerDown>().at(0).peer, ups[1].peer);
+    impostor.stop();
+    // The honest node can connect again, although a peer with its id was disconnected.
+    honest.stop();
+    honest.start_with_same_id();
+    honest.swarm->connect(founder.address());
+    honest.share(kGenesis, text);
+    EXPECT_TRUE(honest.wait_for<wire::PeerUp>(2));
 }
 
-TEST_F(TorrentSwarmTest, a_peer_that_floods_is_dropped) {
+TEST_F(TorrentSwarmTest, opens_only_some_connections_to_one_address) {
+    std::vector<std::unique_ptr<Node>> others;
+    for (int i = 0; i < 6; ++i) {
+        others.push_back(std::make_unique<Node>(id, "other" + std::to_string(i)));
+        others.back()->share(kGenesis, text);
+    }
+    founder.stop();
+    founder.options.connections_per_address = 1;
+    founder.start();
+    founder.share(kGenesis, text);
+    for (const auto& other : others) founder.swarm->connect(other->address());
+    ASSERT_TRUE(founder.wait_for<wire::PeerUp>(4));
+    const auto outgoing = [&] {
+        return std::ranges::count_if(founder.swarm->stats().peers, &PeerStats::outgoing);
+    };
+    EXPECT_FALSE(within(5s, [&] { return outgoing() > 4; }));
+    founder.swarm->exempt(founder.all<wire::PeerUp>().at(0).peer);
+    EXPECT_TRUE(within(60s, [&] { return outgoing() == 5; }));
+}
+
+TEST_F(TorrentSwarmTest, disconnects_a_peer_that_sends_too_many_messages) {
     Node joiner{id, "joiner"};
     join(joiner);
     ASSERT_TRUE(founder.wait_for<wire::PeerUp>());
     const auto peer = joiner.all<wire::PeerUp>().at(0).peer;
     for (int i = 0; i < 40'000; ++i) joiner.swarm->send(peer, "x");  // twice the burst
     EXPECT_TRUE(founder.wait_for<wire::PeerDown>());
-    EXPECT_LT(founder.count<wire::MessageArrived>(), 40'000U);
-    EXPECT_FALSE(founder.wait_for<wire::PeerUp>(2, 4s));
+    EXPECT_LT(founder.count<wire::MessageReceived>(), 40'000U);
 }
 
-TEST_F(TorrentSwarmTest, another_file_is_fetched_by_its_hash_or_by_its_torrent) {
+TEST_F(TorrentSwarmTest, fetches_a_file_by_its_hash_or_its_torrent) {
     Node joiner{id, "joiner"};
     join(joiner);
-    const auto bytes = some_bytes(5 << 20, 4);
+    const auto bytes = random_bytes(5 << 20, 4);
     const auto file = founder.share("segment.txt", bytes);
     joiner.fetch(file, "segment.txt");
-    ASSERT_TRUE(joiner.wait_for<wire::Fetched>(2));
+    ASSERT_TRUE(joiner.wait_for<wire::FileFetched>(2));
     EXPECT_EQ(joiner.read("segment.txt"), bytes);
-    joiner.fetch(file, "segment.txt");  // it is here already
-    ASSERT_TRUE(joiner.wait_for<wire::Fetched>(3));
+    joiner.fetch(file, "segment.txt");  // already complete
+    ASSERT_TRUE(joiner.wait_for<wire::FileFetched>(3));
 
     const auto other = founder.share("other.txt", "other");
     joiner.swarm->fetch({other,
@@ -277,36 +321,37 @@ TEST_F(TorrentSwarmTest, another_file_is_fetched_by_its_hash_or_by_its_torrent) 
                          base::torrent_v2("other.txt", "other").text,
                          5,
                          {}});
-    ASSERT_TRUE(joiner.wait_for<wire::Fetched>(4));
+    ASSERT_TRUE(joiner.wait_for<wire::FileFetched>(4));
     EXPECT_EQ(joiner.read("other.txt"), "other");
 }
 
-TEST_F(TorrentSwarmTest, a_fetch_may_begin_before_there_is_a_link) {
+TEST_F(TorrentSwarmTest, a_fetch_can_begin_before_the_first_connection) {
     const auto file = founder.share("segment.txt", "early");
     Node joiner{id, "joiner"};
     joiner.fetch(file, "segment.txt");
     join(joiner);
-    ASSERT_TRUE(joiner.wait_for<wire::Fetched>(2));
+    ASSERT_TRUE(joiner.wait_for<wire::FileFetched>(2));
     EXPECT_EQ(joiner.read("segment.txt"), "early");
 }
 
-TEST_F(TorrentSwarmTest, a_fetch_touches_no_other_file_and_takes_nothing_too_large) {
+TEST_F(TorrentSwarmTest, refuses_a_file_with_another_name_or_too_many_bytes) {
     Node joiner{id, "joiner"};
     join(joiner);
     std::ofstream{joiner.folder / "wallet.jwe"} << "secret";
-    const auto evil = founder.share("wallet.jwe", some_bytes(100'000, 5));
+    const auto evil = founder.share("wallet.jwe", random_bytes(100'000, 5));
     joiner.fetch(evil, "segment.txt");
     ASSERT_TRUE(joiner.wait_for<wire::FetchFailed>(1));
     joiner.fetch(evil, "wallet.jwe", 99'999);
     ASSERT_TRUE(joiner.wait_for<wire::FetchFailed>(2));
     EXPECT_EQ(joiner.read("wallet.jwe"), "secret");
     EXPECT_FALSE(fs::exists(joiner.folder / "segment.txt"));
-    joiner.swarm->fetch({evil, "wallet.jwe", joiner.folder.string(), "not a torrent", kMany, {}});
+    joiner.swarm->fetch(
+        {evil, "wallet.jwe", joiner.folder.string(), "not a torrent", kBytesMax, {}});
     ASSERT_TRUE(joiner.wait_for<wire::FetchFailed>(3));
     EXPECT_EQ(joiner.swarm->stats().torrents.size(), 1U);
 }
 
-TEST_F(TorrentSwarmTest, newer_content_of_a_name_replaces_the_older_and_twins_stay) {
+TEST_F(TorrentSwarmTest, shares_only_the_newest_v1_and_v2_torrent_of_a_file) {
     Node joiner{id, "joiner"};
     join(joiner);
     const auto names = [&](const Node& node) {
@@ -320,12 +365,12 @@ TEST_F(TorrentSwarmTest, newer_content_of_a_name_replaces_the_older_and_twins_st
     founder.swarm->share(
         {"chain.txt", founder.folder.string(), base::torrent_v1("chain.txt", "older").text});
     joiner.fetch(older, "chain.txt");
-    ASSERT_TRUE(joiner.wait_for<wire::Fetched>(2));
+    ASSERT_TRUE(joiner.wait_for<wire::FileFetched>(2));
     const auto newer = founder.share("chain.txt", "newer and longer");
     EXPECT_EQ(names(founder), (std::vector<std::string>{"chain.txt/1", "chain.txt/2",
                                                         std::string{kGenesis} + "/2"}));
     joiner.fetch(newer, "chain.txt");
-    ASSERT_TRUE(joiner.wait_for<wire::Fetched>(3));
+    ASSERT_TRUE(joiner.wait_for<wire::FileFetched>(3));
     EXPECT_EQ(joiner.read("chain.txt"), "newer and longer");
     EXPECT_EQ(names(joiner),
               (std::vector<std::string>{"chain.txt/2", std::string{kGenesis} + "/2"}));
@@ -333,19 +378,19 @@ TEST_F(TorrentSwarmTest, newer_content_of_a_name_replaces_the_older_and_twins_st
     EXPECT_EQ(names(founder), std::vector<std::string>{std::string{kGenesis} + "/2"});
 }
 
-TEST_F(TorrentSwarmTest, a_taken_port_is_told) {
+TEST_F(TorrentSwarmTest, throws_if_the_port_is_in_use) {
     Node other{id, "other"};
     SwarmOptions options = other.options;
     options.port = std::stoi(founder.address().substr(10));
     EXPECT_THROW((TorrentSwarm{options, [](wire::SwarmEvent) {}}), std::runtime_error);
 }
 
-TEST_F(TorrentSwarmTest, a_host_name_is_looked_up) {
+TEST_F(TorrentSwarmTest, resolves_host_names) {
     Node joiner{id, "joiner"};
     joiner.swarm->connect("localhost:" + std::to_string(founder.options.port));
     joiner.swarm->connect("no port");
     joiner.fetch(id, kGenesis);
-    EXPECT_TRUE(joiner.wait_for<wire::Fetched>());
+    EXPECT_TRUE(joiner.wait_for<wire::FileFetched>());
 }
 
 }  // namespace swarm

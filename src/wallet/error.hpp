@@ -4,8 +4,8 @@
 
 namespace wallet {
 
-/// Why something cannot be done here; what() is a sentence for the person at the keyboard and names
-/// no secret.
+/// An error of the user or the environment.  what() is a message for the user and never contains a
+/// secret.
 struct Error : std::runtime_error {
     using std::runtime_error::runtime_error;
 };

@@ -9,8 +9,8 @@
 #include <system_error>
 
 #include "base/hash.hpp"
-#include "wallet/chance.hpp"
 #include "wallet/error.hpp"
+#include "wallet/random.hpp"
 
 namespace wallet {
 
@@ -22,11 +22,11 @@ namespace fs = std::filesystem;
     throw std::system_error{errno, std::generic_category(), what};
 }
 
-Error already_there(const fs::path& path) {
-    return Error{path.string() + " exists already; it is never overwritten"};
+Error already_exists(const fs::path& path) {
+    return Error{path.string() + " already exists. It was not overwritten."};
 }
 
-/// A file that goes unless it is kept.
+/// A file that is deleted at the end of its scope unless `keep` is set.
 struct Temporary {
     fs::path path;
     bool keep = false;
@@ -39,16 +39,17 @@ struct Temporary {
     }
 };
 
-/// Gives the file its name unless the name is taken.
-void publish(Temporary& file, const fs::path& path) {
+/// Renames the file to `path`.  Throws Error if that name is already in use.
+void rename_to(Temporary& file, const fs::path& path) {
     const char* const from = file.path.c_str();
     if (renameat2(AT_FDCWD, from, AT_FDCWD, path.c_str(), RENAME_NOREPLACE) == 0) {
         file.keep = true;
         return;
     }
-    // Some file systems cannot rename so; there a second link does it, or nothing.
+    // Some file systems do not support RENAME_NOREPLACE.  A hard link does not replace a file
+    // either, and the temporary name is deleted afterwards.
     if ((errno == EINVAL || errno == ENOSYS) && link(from, path.c_str()) == 0) return;
-    if (errno == EEXIST) throw already_there(path);
+    if (errno == EEXIST) throw already_exists(path);
     fail(path.string());
 }
 
@@ -69,16 +70,16 @@ bool read_some(const File& file, std::size_t count, std::string& text) {
         got = read(file.descriptor(), text.data() + before, count);
     } while (got < 0 && errno == EINTR);
     text.resize(before + static_cast<std::size_t>(got < 0 ? 0 : got));
-    if (got < 0) fail("reading");
+    if (got < 0) fail("Cannot read a file");
     return got > 0;
 }
 
 void write_all(const File& file, std::string_view text) {
     while (!text.empty()) {
-        const ssize_t done = write(file.descriptor(), text.data(), text.size());
-        if (done < 0 && errno == EINTR) continue;
-        if (done < 0) fail("writing");
-        text.remove_prefix(static_cast<std::size_t>(done));
+        const ssize_t written = write(file.descriptor(), text.data(), text.size());
+        if (written < 0 && errno == EINTR) continue;
+        if (written < 0) fail("Cannot write a file");
+        text.remove_prefix(static_cast<std::size_t>(written));
     }
 }
 
@@ -87,7 +88,9 @@ std::string read_file(const fs::path& path, std::size_t bytes_max) {
     std::string text;
     while (text.size() <= bytes_max && read_some(file, bytes_max + 1 - text.size(), text)) {
     }
-    if (text.size() > bytes_max) throw Error{path.string() + " is larger than such a file can be"};
+    if (text.size() > bytes_max)
+        throw Error{path.string() + " is too large. The limit is " + std::to_string(bytes_max) +
+                    " bytes."};
     return text;
 }
 
@@ -100,9 +103,9 @@ void write_new_file(const fs::path& path, std::string_view text) {
         write_all(file, text);
         if (fsync(file.descriptor()) != 0) fail(path.string());
     }
-    publish(temporary, path);
-    const File names{folder, O_RDONLY | O_DIRECTORY};
-    if (fsync(names.descriptor()) != 0 && errno != EINVAL) fail(folder.string());
+    rename_to(temporary, path);
+    const File directory{folder, O_RDONLY | O_DIRECTORY};
+    if (fsync(directory.descriptor()) != 0 && errno != EINVAL) fail(folder.string());
 }
 
 }  // namespace wallet

@@ -7,7 +7,7 @@
 
 namespace wallet {
 
-/// Owns an open file.
+/// An open file, which is closed by the destructor.
 class File {
   public:
     /// Throws std::system_error.
@@ -21,16 +21,17 @@ class File {
     int descriptor_;
 };
 
-/// Appends at most `count` bytes to `text`; false at the end of the file.
+/// Reads at most `count` bytes and appends them to `text`.  Returns false at the end of the file.
 bool read_some(const File& file, std::size_t count, std::string& text);
 void write_all(const File& file, std::string_view text);
 
-/// The whole file.  Throws std::system_error, or Error when it is longer than `bytes_max`.
+/// Returns the content of a file.  Throws std::system_error, and Error if the file has more than
+/// `bytes_max` bytes.
 std::string read_file(const std::filesystem::path& path, std::size_t bytes_max);
 
-/// Writes a file that was not there, mode 0600, and returns when it is on the disk.  A kill at any
-/// moment leaves the whole file or none (and perhaps a hidden `.NAME.<hex>` beside it).  Throws
-/// Error when there is already something of that name, which stays as it is; std::system_error.
+/// Writes a new file with mode 0600.  Returns when it is on the disk.  If the process is killed,
+/// the file is complete or does not exist, but a hidden file `.NAME.<hex>` may remain.  Throws
+/// Error if the path already exists, without changing what is there, and std::system_error.
 void write_new_file(const std::filesystem::path& path, std::string_view text);
 
 }  // namespace wallet

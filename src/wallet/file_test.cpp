@@ -31,7 +31,7 @@ class NewFile : public testing::Test {
     fs::path folder_;
 };
 
-TEST_F(NewFile, is_written_whole_and_readable_by_its_owner_alone) {
+TEST_F(NewFile, is_complete_and_readable_only_by_its_owner) {
     const std::string text(100'000, 'x');
     wallet::write_new_file(folder_ / "file", text);
     EXPECT_EQ(wallet::read_file(folder_ / "file", text.size()), text);
@@ -40,32 +40,32 @@ TEST_F(NewFile, is_written_whole_and_readable_by_its_owner_alone) {
     EXPECT_EQ(files(), 1);
 }
 
-TEST_F(NewFile, does_not_replace_an_old_one) {
+TEST_F(NewFile, does_not_replace_an_existing_file) {
     wallet::write_new_file(folder_ / "file", "old");
     EXPECT_THROW(wallet::write_new_file(folder_ / "file", "new"), wallet::Error);
     EXPECT_EQ(wallet::read_file(folder_ / "file", 10), "old");
     EXPECT_EQ(files(), 1);
 }
 
-TEST_F(NewFile, has_one_winner_when_many_write_it_at_once) {
-    std::atomic<int> won = 0;
+TEST_F(NewFile, is_written_once_when_threads_compete) {
+    std::atomic<int> written = 0;
     std::vector<std::thread> threads;
     for (int i = 0; i < 8; ++i)
         threads.emplace_back([&, i] {
             try {
                 wallet::write_new_file(folder_ / "file", std::string(1'000, static_cast<char>(i)));
-                ++won;
+                ++written;
             } catch (const wallet::Error&) {
             }
         });
     for (auto& thread : threads) thread.join();
-    EXPECT_EQ(won, 1);
+    EXPECT_EQ(written, 1);
     EXPECT_EQ(files(), 1);
     const std::string text = wallet::read_file(folder_ / "file", 1'000);
     EXPECT_EQ(text, std::string(1'000, text.front()));
 }
 
-TEST_F(NewFile, is_not_there_at_all_when_the_disk_is_full) {
+TEST_F(NewFile, leaves_nothing_behind_when_the_disk_is_full) {
     rlimit before{};
     getrlimit(RLIMIT_FSIZE, &before);
     const rlimit small{.rlim_cur = 1'000, .rlim_max = before.rlim_max};
@@ -78,7 +78,7 @@ TEST_F(NewFile, is_not_there_at_all_when_the_disk_is_full) {
     EXPECT_EQ(files(), 0);
 }
 
-TEST_F(NewFile, is_read_up_to_a_bound) {
+TEST_F(NewFile, is_read_only_up_to_the_size_limit) {
     wallet::write_new_file(folder_ / "file", "12345");
     EXPECT_EQ(wallet::read_file(folder_ / "file", 5), "12345");
     EXPECT_THROW(wallet::read_file(folder_ / "file", 4), wallet::Error);

@@ -6,10 +6,11 @@
 
 #include "jose/jwe.hpp"
 #include "jose/secret.hpp"
-#include "wallet/chance.hpp"
+#include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
 #include "wallet/private_key.hpp"
+#include "wallet/random.hpp"
 
 namespace wallet {
 
@@ -21,40 +22,45 @@ using jose::Secret;
 constexpr std::string_view kContentType = "jwk+json";
 constexpr std::size_t kFileBytesMax = 64 * 1024;
 
-/// What can be known before the work; that nobody makes the file meanwhile, write_new_file sees to.
-void check_wishes(const fs::path& path, std::string_view passphrase) {
-    if (passphrase.empty()) throw Error{"an empty passphrase protects no key"};
+/// Checks what can be checked before the slow work.  If another process creates the file in the
+/// meantime, `write_new_file` notices it.
+void check_arguments(const fs::path& path, std::string_view passphrase) {
+    if (passphrase.empty()) throw Error{"The passphrase is empty. It would not protect the key."};
     if (fs::exists(fs::symlink_status(path)))
-        throw Error{path.string() + " exists already; it is never overwritten"};
+        throw Error{path.string() + " already exists. Key files are never overwritten."};
 }
 
 void write_key_file(const fs::path& path, std::string_view passphrase, std::string_view der) {
     const Secret jwk{jwk_from_private_der(der)};
-    jose::JweChance chance{
+    jose::JweRandomness random{
         .salt = random_bytes(16), .content_key = random_bytes(32), .iv = random_bytes(12)};
     const std::string jwe = jose::encrypt_with_passphrase(
-        jwk.bytes, passphrase, jose::kPbes2IterationsMin, kContentType, chance);
-    jose::wipe(chance.content_key);
+        jwk.bytes, passphrase, jose::kPbes2IterationsMin, kContentType, random);
+    jose::wipe(random.content_key);
     write_new_file(path, jwe);
 }
 
 }  // namespace
 
-std::unique_ptr<jose::Signer> create(const fs::path& path, std::string_view passphrase, int bits) {
+std::unique_ptr<jose::Signer> create_key_file(const fs::path& path, std::string_view passphrase,
+                                              int bits) {
     if (bits != 2048 && bits != 3072 && bits != 4096)
-        throw Error{"a wallet's key has 2048, 3072 or 4096 bits"};
-    check_wishes(path, passphrase);
+        throw Error{"The key of a wallet must have 2048, 3072 or 4096 bits."};
+    disable_core_dumps();
+    check_arguments(path, passphrase);
     const Secret der{generate_private_der(bits)};
     auto signer = jose::signer_from_der(der.bytes);
-    if (!signer) throw Error{"the new key looks weak, which happens by chance: try again"};
+    if (!signer)
+        throw Error{"The new key seems to be weak, which can happen by chance. Try again."};
     write_key_file(path, passphrase, der.bytes);
     return std::move(*signer);
 }
 
-base::Result<std::unique_ptr<jose::Signer>> import_key(const fs::path& path,
-                                                       std::string_view passphrase,
-                                                       std::string_view pem) {
-    check_wishes(path, passphrase);
+base::Result<std::unique_ptr<jose::Signer>> import_key_file(const fs::path& path,
+                                                            std::string_view passphrase,
+                                                            std::string_view pem) {
+    disable_core_dumps();
+    check_arguments(path, passphrase);
     auto read = private_der_from_pem(pem);
     if (!read) return read.fault();
     const Secret der{std::move(*read)};
@@ -63,13 +69,14 @@ base::Result<std::unique_ptr<jose::Signer>> import_key(const fs::path& path,
     return signer;
 }
 
-base::Result<std::unique_ptr<jose::Signer>> open(const fs::path& path,
-                                                 std::string_view passphrase) {
+base::Result<std::unique_ptr<jose::Signer>> open_key_file(const fs::path& path,
+                                                          std::string_view passphrase) {
+    disable_core_dumps();
     std::string jwe = read_file(path, kFileBytesMax);
-    if (jwe.ends_with('\n')) jwe.pop_back();  // an editor's
-    auto opened = jose::decrypt_with_passphrase(jwe, passphrase);
-    if (!opened) return opened.fault();
-    const Secret jwk{std::move(*opened)};
+    if (jwe.ends_with('\n')) jwe.pop_back();  // an editor may have added it
+    auto decrypted = jose::decrypt_with_passphrase(jwe, passphrase);
+    if (!decrypted) return decrypted.fault();
+    const Secret jwk{std::move(*decrypted)};
     auto read = private_der_from_jwk(jwk.bytes);
     if (!read) return read.fault();
     const Secret der{std::move(*read)};

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "../../tests/keys/test_keys.hpp"
 #include "jose/jwe.hpp"
-#include "wallet/chance.hpp"
+#include "tests/keys/test_keys.hpp"
 #include "wallet/error.hpp"
+#include "wallet/random.hpp"
 
 namespace {
 
@@ -42,23 +42,23 @@ class KeyFile : public testing::Test {
 };
 
 TEST_F(KeyFile, opens_with_the_passphrase_it_was_created_with) {
-    const auto made = wallet::create(path_, "secret");
-    EXPECT_EQ(made->key().bits(), wallet::kBitsDefault);
-    const auto opened = wallet::open(path_, "secret");
+    const auto created = wallet::create_key_file(path_, "secret");
+    EXPECT_EQ(created->key().bits(), wallet::kBitsDefault);
+    const auto opened = wallet::open_key_file(path_, "secret");
     ASSERT_TRUE(opened);
-    EXPECT_EQ((*opened)->key(), made->key());
-    EXPECT_TRUE(jose::Verifier{}.verify("text", (*opened)->sign("text"), made->key()));
-    EXPECT_EQ(wallet::open(path_, "Secret").fault(), Fault::wrong_passphrase);
+    EXPECT_EQ((*opened)->key(), created->key());
+    EXPECT_TRUE(jose::Verifier{}.verify("text", (*opened)->sign("text"), created->key()));
+    EXPECT_EQ(wallet::open_key_file(path_, "Secret").fault(), Fault::wrong_passphrase);
 }
 
-TEST_F(KeyFile, is_private_to_its_owner_and_alone) {
-    (void)wallet::create(path_, "secret");
+TEST_F(KeyFile, is_readable_only_by_its_owner) {
+    (void)wallet::create_key_file(path_, "secret");
     EXPECT_EQ(fs::status(path_).permissions(), fs::perms::owner_read | fs::perms::owner_write);
     EXPECT_EQ(std::distance(fs::directory_iterator{folder_}, {}), 1);
 }
 
-TEST_F(KeyFile, holds_a_jwk_with_the_private_members_and_no_others) {
-    const auto signer = wallet::import_key(path_, "secret", pem_of("alice"));
+TEST_F(KeyFile, contains_a_jwk_with_exactly_the_private_members) {
+    const auto signer = wallet::import_key_file(path_, "secret", pem_of("alice"));
     ASSERT_TRUE(signer);
     const auto plaintext = jose::decrypt_with_passphrase(text_of(path_), "secret");
     ASSERT_TRUE(plaintext);
@@ -71,51 +71,51 @@ TEST_F(KeyFile, holds_a_jwk_with_the_private_members_and_no_others) {
     EXPECT_EQ(*jwk->find("n"), *jose::to_jwk((*signer)->key()).find("n"));
 }
 
-TEST_F(KeyFile, imports_a_key_made_elsewhere) {
-    const auto imported = wallet::import_key(path_, "secret", pem_of("bob"));
+TEST_F(KeyFile, imports_a_key_from_pem) {
+    const auto imported = wallet::import_key_file(path_, "secret", pem_of("bob"));
     ASSERT_TRUE(imported);
     EXPECT_EQ((*imported)->key(), test_keys::signer("bob")->key());
-    const auto opened = wallet::open(path_, "secret");
+    const auto opened = wallet::open_key_file(path_, "secret");
     ASSERT_TRUE(opened);
     EXPECT_EQ((*opened)->key(), test_keys::signer("bob")->key());
 }
 
 TEST_F(KeyFile, leaves_nothing_behind_when_an_import_is_refused) {
-    EXPECT_EQ(wallet::import_key(path_, "secret", "no pem").fault(), Fault::payload_value);
+    EXPECT_EQ(wallet::import_key_file(path_, "secret", "no pem").fault(), Fault::payload_value);
     EXPECT_TRUE(fs::is_empty(folder_));
 }
 
 TEST_F(KeyFile, is_never_overwritten) {
-    std::ofstream{path_} << "somebody's";
-    EXPECT_THROW((void)wallet::create(path_, "secret"), wallet::Error);
-    EXPECT_THROW((void)wallet::import_key(path_, "secret", pem_of("bob")), wallet::Error);
-    EXPECT_EQ(text_of(path_), "somebody's");
+    std::ofstream{path_} << "another file";
+    EXPECT_THROW((void)wallet::create_key_file(path_, "secret"), wallet::Error);
+    EXPECT_THROW((void)wallet::import_key_file(path_, "secret", pem_of("bob")), wallet::Error);
+    EXPECT_EQ(text_of(path_), "another file");
     const fs::path link = folder_ / "link";
     fs::create_symlink(folder_ / "nowhere", link);
-    EXPECT_THROW((void)wallet::create(link, "secret"), wallet::Error);
+    EXPECT_THROW((void)wallet::create_key_file(link, "secret"), wallet::Error);
     EXPECT_TRUE(fs::is_symlink(link));
 }
 
-TEST_F(KeyFile, is_not_made_with_wishes_that_make_no_sense) {
-    EXPECT_THROW((void)wallet::create(path_, ""), wallet::Error);
-    EXPECT_THROW((void)wallet::import_key(path_, "", pem_of("bob")), wallet::Error);
+TEST_F(KeyFile, refuses_an_empty_passphrase_and_other_key_sizes) {
+    EXPECT_THROW((void)wallet::create_key_file(path_, ""), wallet::Error);
+    EXPECT_THROW((void)wallet::import_key_file(path_, "", pem_of("bob")), wallet::Error);
     for (const int bits : {0, -1, 1024, 2047, 8192})
-        EXPECT_THROW((void)wallet::create(path_, "secret", bits), wallet::Error);
+        EXPECT_THROW((void)wallet::create_key_file(path_, "secret", bits), wallet::Error);
     EXPECT_TRUE(fs::is_empty(folder_));
-    EXPECT_THROW((void)wallet::import_key(folder_ / "none" / "w", "secret", pem_of("bob")),
+    EXPECT_THROW((void)wallet::import_key_file(folder_ / "none" / "w", "secret", pem_of("bob")),
                  std::system_error);
 }
 
-TEST_F(KeyFile, says_what_is_wrong_with_a_file) {
-    EXPECT_THROW((void)wallet::open(path_, "secret"), std::system_error);
-    EXPECT_THROW((void)wallet::open(folder_, "secret"), std::system_error);
+TEST_F(KeyFile, reports_why_a_file_cannot_be_opened) {
+    EXPECT_THROW((void)wallet::open_key_file(path_, "secret"), std::system_error);
+    EXPECT_THROW((void)wallet::open_key_file(folder_, "secret"), std::system_error);
     std::ofstream{path_} << "";
-    EXPECT_EQ(wallet::open(path_, "secret").fault(), Fault::bad_jwe);
+    EXPECT_EQ(wallet::open_key_file(path_, "secret").fault(), Fault::bad_jwe);
     std::ofstream{path_} << std::string(100'000, 'A');
-    EXPECT_THROW((void)wallet::open(path_, "secret"), wallet::Error);
+    EXPECT_THROW((void)wallet::open_key_file(path_, "secret"), wallet::Error);
 }
 
-TEST_F(KeyFile, is_judged_inside_as_well) {
+TEST_F(KeyFile, refuses_a_malformed_key_in_a_valid_jwe) {
     struct Case {
         std::string plaintext;
         Fault fault;
@@ -127,16 +127,16 @@ TEST_F(KeyFile, is_judged_inside_as_well) {
             {.salt = wallet::random_bytes(16),
              .content_key = wallet::random_bytes(32),
              .iv = wallet::random_bytes(12)});
-        EXPECT_EQ(wallet::open(path_, "secret").fault(), fault) << plaintext;
+        EXPECT_EQ(wallet::open_key_file(path_, "secret").fault(), fault) << plaintext;
     }
 }
 
-TEST_F(KeyFile, may_end_with_a_line_end) {
-    (void)wallet::import_key(path_, "secret", pem_of("carol"));
+TEST_F(KeyFile, may_end_with_one_newline) {
+    (void)wallet::import_key_file(path_, "secret", pem_of("carol"));
     std::ofstream{path_, std::ios::app} << '\n';
-    EXPECT_TRUE(wallet::open(path_, "secret"));
+    EXPECT_TRUE(wallet::open_key_file(path_, "secret"));
     std::ofstream{path_, std::ios::app} << '\n';
-    EXPECT_EQ(wallet::open(path_, "secret").fault(), Fault::bad_jwe);
+    EXPECT_EQ(wallet::open_key_file(path_, "secret").fault(), Fault::bad_jwe);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "jose/secret.hpp"
+#include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
 
@@ -18,27 +19,27 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The terminal without echo, keys given one by one.  Control-C arrives as a character, so that no
-/// signal can leave the terminal mute.
-class Silence {
+/// Switches off the echo of a terminal and reads each key at once.  Control-C arrives as a
+/// character and not as a signal, so the destructor always runs and restores the echo.
+class NoEcho {
   public:
-    explicit Silence(const File& terminal) : terminal_{terminal} {
+    explicit NoEcho(const File& terminal) : terminal_{terminal} {
         if (tcgetattr(terminal.descriptor(), &before_) != 0)
-            throw Error{"this is no terminal to ask for a passphrase"};
-        termios mute = before_;
-        mute.c_lflag &= ~static_cast<tcflag_t>(ECHO | ECHONL | ICANON | ISIG);
-        mute.c_cc[VMIN] = 1;
-        mute.c_cc[VTIME] = 0;
-        if (tcsetattr(terminal.descriptor(), TCSAFLUSH, &mute) != 0)
-            throw Error{"the terminal does not stop to echo"};
+            throw Error{"Cannot ask for the passphrase, because this is not a terminal."};
+        termios no_echo_mode = before_;
+        no_echo_mode.c_lflag &= ~static_cast<tcflag_t>(ECHO | ECHONL | ICANON | ISIG);
+        no_echo_mode.c_cc[VMIN] = 1;
+        no_echo_mode.c_cc[VTIME] = 0;
+        if (tcsetattr(terminal.descriptor(), TCSAFLUSH, &no_echo_mode) != 0)
+            throw Error{"Cannot ask for the passphrase, because the terminal would show it."};
     }
-    ~Silence() {
+    ~NoEcho() {
         tcsetattr(terminal_.descriptor(), TCSAFLUSH, &before_);
-        // The Enter was mute too.  A failure to write is nothing to fail for.
+        // The terminal did not show the Enter key either.  It does not matter if this write fails.
         [[maybe_unused]] const auto done = write(terminal_.descriptor(), "\n", 1);
     }
-    Silence(const Silence&) = delete;
-    Silence& operator=(const Silence&) = delete;
+    NoEcho(const NoEcho&) = delete;
+    NoEcho& operator=(const NoEcho&) = delete;
 
   private:
     const File& terminal_;
@@ -57,7 +58,7 @@ std::string read_typed_line(const File& terminal) {
     constexpr char kControlU = 0x15;
     constexpr char kDelete = 0x7F;
     jose::Secret typed{{}};
-    typed.bytes.reserve(kPassphraseBytesMax + 1);  // growing would leave copies
+    typed.bytes.reserve(kPassphraseBytesMax + 1);  // a reallocation would leave a copy
     while (read_some(terminal, 1, typed.bytes)) {
         const char key = typed.bytes.back();
         const bool is_control = (key >= 0 && key < ' ') || key == kDelete;
@@ -67,9 +68,9 @@ std::string read_typed_line(const File& terminal) {
         if (key == kControlU) jose::wipe(typed.bytes);
         if (key == '\b' || key == kDelete) erase_character(typed.bytes);
         if (typed.bytes.size() > kPassphraseBytesMax)
-            throw Error{"this is longer than a passphrase can be"};
+            throw Error{"The passphrase is too long. The limit is 1024 bytes."};
     }
-    throw Error{"no passphrase was given"};
+    throw Error{"No passphrase was entered."};
 }
 
 }  // namespace
@@ -84,7 +85,8 @@ std::string passphrase_from_file(const fs::path& path) {
     if (line.bytes.ends_with('\n')) line.bytes.pop_back();
     if (line.bytes.ends_with('\r')) line.bytes.pop_back();
     if (line.bytes.size() > kPassphraseBytesMax)
-        throw Error{"the first line of " + path.string() + " is longer than a passphrase can be"};
+        throw Error{"The first line of " + path.string() +
+                    " is too long for a passphrase. The limit is 1024 bytes."};
     return line.bytes;
 }
 
@@ -99,20 +101,30 @@ std::string passphrase_from_terminal(std::string_view prompt, const fs::path& pa
     try {
         terminal.emplace(path, O_RDWR | O_NOCTTY);
     } catch (const std::system_error&) {
-        throw Error{"there is no terminal to ask for the passphrase: name a file or set "
-                    "JOTCHAIN_PASSPHRASE"};
+        throw Error{"There is no terminal to ask for the passphrase. Use --passphrase-file, or set "
+                    "JOTCHAIN_PASSPHRASE."};
     }
-    const Silence silence{*terminal};
+    disable_core_dumps();
+    const NoEcho no_echo{*terminal};
     write_all(*terminal, prompt);
     return read_typed_line(*terminal);
 }
 
-std::string new_passphrase_from_terminal(const fs::path& terminal) {
-    std::string first = passphrase_from_terminal("New passphrase: ", terminal);
-    jose::Secret second{passphrase_from_terminal("Again: ", terminal)};
-    if (first == second.bytes) return first;
-    jose::wipe(first);
-    throw Error{"the two passphrases differ"};
+std::string new_passphrase_from_terminal(std::string_view key_file, const fs::path& terminal) {
+    const std::string prompt = "New passphrase for " + std::string{key_file} + ": ";
+    for (;;) {
+        std::string first = passphrase_from_terminal(prompt, terminal);
+        const bool empty = first.empty();
+        if (!empty) {
+            const jose::Secret second{
+                passphrase_from_terminal("Repeat the passphrase: ", terminal)};
+            if (first == second.bytes) return first;
+            jose::wipe(first);
+        }
+        write_all(File{terminal, O_WRONLY | O_NOCTTY},
+                  empty ? "An empty passphrase does not protect the key. Try again.\n"
+                        : "The two passphrases differ. Try again.\n");
+    }
 }
 
 }  // namespace wallet

@@ -10,18 +10,23 @@ namespace wallet {
 
 inline constexpr std::size_t kPassphraseBytesMax = 1024;
 
-/// The first line without its line end; nothing after it is read, so /dev/stdin and /dev/fd/N do.
-/// Throws std::system_error, or Error when the line is longer than a passphrase can be.
+/// Returns the first line of a file, without its line end.  Reads nothing after that line, so the
+/// file can be a pipe such as /dev/stdin or /dev/fd/N.  Throws std::system_error, and Error if the
+/// line is longer than `kPassphraseBytesMax`.
 std::string passphrase_from_file(const std::filesystem::path& path);
 
-/// $JOTCHAIN_PASSPHRASE; none when it is not set or empty.
+/// Returns the environment variable JOTCHAIN_PASSPHRASE, or nullopt if it is not set or empty.
 std::optional<std::string> passphrase_from_environment();
 
-/// Asks without echo.  Control-C and Control-D throw Error, as does having no terminal.
+/// Asks for a passphrase on the terminal, without echo.  Throws Error if there is no terminal, and
+/// if the user presses Control-C or Control-D.
 std::string passphrase_from_terminal(std::string_view prompt,
                                      const std::filesystem::path& terminal = "/dev/tty");
 
-/// Asks twice; throws Error when the answers differ.
-std::string new_passphrase_from_terminal(const std::filesystem::path& terminal = "/dev/tty");
+/// Asks for the passphrase of a new key file, whose path is part of the prompt.  Asks twice, and
+/// repeats this until both answers are the same and not empty.  Throws Error like
+/// `passphrase_from_terminal`.
+std::string new_passphrase_from_terminal(std::string_view key_file,
+                                         const std::filesystem::path& terminal = "/dev/tty");
 
 }  // namespace wallet

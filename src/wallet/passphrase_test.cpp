@@ -20,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A terminal whose keyboard and screen the test holds.
+/// A pseudo-terminal.  The test types on its keyboard and reads its screen.
 class Terminal {
   public:
     Terminal() : keyboard_{"/dev/ptmx", O_RDWR | O_NOCTTY} {
@@ -31,7 +31,7 @@ class Terminal {
     }
     [[nodiscard]] const fs::path& path() const { return path_; }
     void type(std::string_view keys) const { wallet::write_all(keyboard_, keys); }
-    /// What is shown until `end` is.
+    /// Returns what the terminal shows, up to and including `end`.
     [[nodiscard]] std::string shown_until(std::string_view end) const {
         std::string shown;
         while (!shown.ends_with(end) && wallet::read_some(keyboard_, 1, shown)) {
@@ -51,15 +51,15 @@ class Terminal {
 };
 
 std::string answer(const Terminal& terminal, std::string_view keys) {
-    auto asked = std::async(std::launch::async, [&] {
+    auto prompt = std::async(std::launch::async, [&] {
         return wallet::passphrase_from_terminal("Passphrase: ", terminal.path());
     });
     EXPECT_EQ(terminal.shown_until(": "), "Passphrase: ");
     EXPECT_FALSE(terminal.echoes());
     terminal.type(keys);
-    EXPECT_EQ(terminal.shown_until("\n"), "\r\n") << "nothing of what was typed";
-    EXPECT_TRUE((asked.wait(), terminal.echoes()));
-    return asked.get();
+    EXPECT_EQ(terminal.shown_until("\n"), "\r\n") << "the typed keys must not be shown";
+    EXPECT_TRUE((prompt.wait(), terminal.echoes()));
+    return prompt.get();
 }
 
 std::string first_line_of(std::string_view text) {
@@ -91,7 +91,7 @@ TEST(Passphrase, is_the_first_line_of_a_file) {
     EXPECT_THROW(wallet::passphrase_from_file("/"), std::system_error);
 }
 
-TEST(Passphrase, leaves_what_follows_its_line_in_a_pipe) {
+TEST(Passphrase, reads_only_the_first_line_of_a_pipe) {
     int ends[2];
     ASSERT_EQ(pipe(ends), 0);
     ASSERT_EQ(write(ends[1], "secret\nrest", 11), 11);
@@ -126,7 +126,7 @@ TEST(Passphrase, can_be_corrected_while_typing) {
     EXPECT_EQ(answer(terminal, "\n"), "");
 }
 
-TEST(Passphrase, is_refused_with_control_c_and_the_terminal_echoes_again) {
+TEST(Passphrase, prompt_can_be_cancelled_and_then_restores_the_echo) {
     const Terminal terminal;
     for (const std::string_view keys : {"sec\x03", "sec\x04"})
         EXPECT_THROW(answer(terminal, keys), wallet::Error);
@@ -134,27 +134,29 @@ TEST(Passphrase, is_refused_with_control_c_and_the_terminal_echoes_again) {
                  wallet::Error);
 }
 
-TEST(Passphrase, needs_a_terminal_to_ask_at) {
+TEST(Passphrase, prompt_fails_without_a_terminal) {
     EXPECT_THROW(wallet::passphrase_from_terminal("? ", "/no/such/terminal"), wallet::Error);
     EXPECT_THROW(wallet::passphrase_from_terminal("? ", "/dev/null"), wallet::Error);
 }
 
-TEST(Passphrase, is_asked_twice_when_new) {
+TEST(Passphrase, is_asked_for_again_until_both_answers_are_the_same) {
     const Terminal terminal;
-    for (const std::string_view second : {"secret\n", "sekret\n"}) {
-        auto asked = std::async(std::launch::async, [&] {
-            return wallet::new_passphrase_from_terminal(terminal.path());
-        });
-        EXPECT_TRUE(terminal.shown_until(": ").ends_with("New passphrase: "));
-        terminal.type("secret\n");
-        EXPECT_TRUE(terminal.shown_until(": ").ends_with("Again: "));
-        terminal.type(second);
-        if (second == "secret\n") {
-            EXPECT_EQ(asked.get(), "secret");
-        } else {
-            EXPECT_THROW(asked.get(), wallet::Error);
-        }
-    }
+    auto prompt = std::async(std::launch::async, [&] {
+        return wallet::new_passphrase_from_terminal("alice/wallet.jwe", terminal.path());
+    });
+    const auto type = [&](std::string_view expected, std::string_view keys) {
+        EXPECT_TRUE(terminal.shown_until(": ").ends_with(expected)) << expected;
+        terminal.type(keys);
+    };
+    const std::string_view first = "New passphrase for alice/wallet.jwe: ";
+    type(first, "secret\n");
+    type("Repeat the passphrase: ", "sekret\n");
+    EXPECT_TRUE(terminal.shown_until("again.").contains("The two passphrases differ."));
+    type(first, "\n");
+    EXPECT_TRUE(terminal.shown_until("again.").contains("An empty passphrase"));
+    type(first, "secret\n");
+    type("Repeat the passphrase: ", "secret\n");
+    EXPECT_EQ(prompt.get(), "secret");
 }
 
 }  // namespace

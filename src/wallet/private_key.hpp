@@ -7,21 +7,21 @@
 
 namespace wallet {
 
-// Private RSA keys on their way into a key file and out of it.  The caller wipes what he gets.
+// Conversions of private RSA keys between DER, PEM and JWK.  The caller must wipe the results.
 
-/// A new key, e = 65537, as PKCS#1 DER.  Throws Error.
+/// Generates a key with the exponent 65537 and returns it as PKCS#1 DER.  Throws Error.
 std::string generate_private_der(int bits);
 
-/// PKCS#1 DER of an unencrypted PKCS#1 or PKCS#8 PEM; `payload_value` when it is no such RSA key,
-/// has more than two primes or its numbers do not fit together.
+/// Converts unencrypted PKCS#1 or PKCS#8 PEM to PKCS#1 DER.  Returns `payload_value` if it is not
+/// an RSA private key, has more than two primes, or is inconsistent.
 base::Result<std::string> private_der_from_pem(std::string_view pem);
 
-/// RFC 7517, RFC 7518 section 6.3: `kty`, `n`, `e` and the private members `d p q dp dq qi`.
+/// Returns the JWK with `kty`, `n`, `e` and the private members `d p q dp dq qi` (RFC 7518 section
+/// 6.3).
 std::string jwk_from_private_der(std::string_view der);
 
-/// The way back: a fault of JSON, `payload_members`, `payload_value`, `bad_base64url`.  Whether the
-/// key
-/// is any good is for jose::signer_from_der to say.
+/// Converts such a JWK to PKCS#1 DER.  Returns a fault of JSON, `payload_members`, `payload_value`
+/// or `bad_base64url`.  Does not check the key itself: jose::signer_from_der does.
 base::Result<std::string> private_der_from_jwk(std::string_view jwk);
 
 }  // namespace wallet

@@ -10,16 +10,16 @@
 
 #include <vector>
 
-#include "../../tests/keys/test_keys.hpp"
 #include "base/base64url.hpp"
 #include "base/json.hpp"
 #include "jose/openssl_call.hpp"
+#include "tests/keys/test_keys.hpp"
 
 namespace {
 
 using base::Fault;
 using base::Json;
-using Key = jose::Freed<EVP_PKEY, EVP_PKEY_free>;
+using Key = jose::OpenSslPtr<EVP_PKEY, EVP_PKEY_free>;
 
 std::string alice() { return test_keys::private_der("alice"); }
 
@@ -34,7 +34,7 @@ std::string text_of(BIO* bio) {
     return {text, static_cast<std::size_t>(size)};
 }
 
-using Bio = jose::Freed<BIO, BIO_free>;
+using Bio = jose::OpenSslPtr<BIO, BIO_free>;
 
 std::string pkcs1_pem(const Key& key) {
     const Bio bio{BIO_new(BIO_s_mem())};
@@ -58,7 +58,7 @@ std::string public_pem(const Key& key) {
 }
 
 Key three_primes() {
-    const jose::Freed<EVP_PKEY_CTX, EVP_PKEY_CTX_free> context{
+    const jose::OpenSslPtr<EVP_PKEY_CTX, EVP_PKEY_CTX_free> context{
         EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr)};
     EVP_PKEY_keygen_init(context.get());
     EVP_PKEY_CTX_set_rsa_keygen_bits(context.get(), 2048);
@@ -76,7 +76,7 @@ TEST(PrivateKey, is_generated_in_three_sizes_that_jose_accepts) {
     }
 }
 
-TEST(PrivateKey, survives_the_way_through_its_jwk) {
+TEST(PrivateKey, is_the_same_after_conversion_to_jwk_and_back) {
     const std::string jwk = wallet::jwk_from_private_der(alice());
     EXPECT_EQ(wallet::private_der_from_jwk(jwk), alice());
     const auto json = base::parse_json(jwk);
@@ -92,7 +92,7 @@ TEST(PrivateKey, is_read_from_pkcs_1_and_pkcs_8) {
     EXPECT_EQ(wallet::private_der_from_pem("a line before\n" + pkcs1_pem(read(alice()))), alice());
 }
 
-TEST(PrivateKey, refuses_a_pem_that_holds_none) {
+TEST(PrivateKey, refuses_a_pem_without_a_usable_key) {
     const std::string good = pkcs1_pem(read(alice()));
     std::string damaged = alice();
     damaged[500] = static_cast<char>(damaged[500] ^ 1);  // within d
@@ -101,7 +101,7 @@ TEST(PrivateKey, refuses_a_pem_that_holds_none) {
         "-----BEGIN RSA PRIVATE KEY-----\n",
         good.substr(0, good.size() / 2),
         public_pem(read(alice())),
-        pkcs8_pem(read(alice()), "secret"),  // asks for no passphrase at a terminal
+        pkcs8_pem(read(alice()), "secret"),  // must not ask for the passphrase
         pkcs1_pem(Key{EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")}),
         pkcs8_pem(Key{EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519")}),
         pkcs1_pem(three_primes()),
@@ -112,7 +112,7 @@ TEST(PrivateKey, refuses_a_pem_that_holds_none) {
     EXPECT_EQ(ERR_peek_error(), 0U);
 }
 
-TEST(PrivateKey, refuses_a_jwk_of_another_shape) {
+TEST(PrivateKey, refuses_a_malformed_jwk) {
     const Json good = *base::parse_json(wallet::jwk_from_private_der(alice()));
     const auto with = [&](const char* name, Json value) {
         Json jwk = good;
@@ -148,7 +148,7 @@ TEST(PrivateKey, refuses_a_jwk_of_another_shape) {
         EXPECT_EQ(wallet::private_der_from_jwk(jwk).fault(), fault) << jwk;
 }
 
-TEST(PrivateKey, of_numbers_that_do_not_fit_signs_nothing) {
+TEST(PrivateKey, with_inconsistent_numbers_makes_no_wrong_signature) {
     const Json good = *base::parse_json(wallet::jwk_from_private_der(alice()));
     for (const char* const name : {"d", "dp", "dq", "e", "n", "p", "q", "qi"}) {
         for (const std::string_view value : {"", "AA", "AQ", "Ag", "AQAB", "_____w"}) {
@@ -161,7 +161,8 @@ TEST(PrivateKey, of_numbers_that_do_not_fit_signs_nothing) {
                 continue;
             }
             const auto signer = jose::signer_from_der(*der);
-            // OpenSSL notices a wrong CRT result and signs with d alone: that signature is right.
+            // If OpenSSL notices a wrong result with the primes, it signs with d alone, and that
+            // signature is correct.
             if (!signer) continue;
             EXPECT_TRUE(jose::Verifier{}.verify("x", (*signer)->sign("x"), (*signer)->key()));
         }

@@ -2,6 +2,7 @@
 #include "wire/magnet.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 #include "base/json.hpp"
@@ -13,12 +14,13 @@ using base::Fault;
 namespace {
 
 constexpr std::string_view kMultihash = "urn:btmh:";
-constexpr std::string_view kSha256 = "1220";  // its multihash code, and 32 bytes
+constexpr std::string_view kSha256 = "1220";  // multihash: code of SHA-256, length 32
 constexpr std::size_t kHostBytesMax = 253;
 constexpr std::size_t kLabelBytesMax = 63;
 constexpr std::size_t kIpv6Groups = 8;
 
-bool plain(char c) {
+/// Returns true if a magnet link may contain this character unescaped.
+bool is_plain(char c) {
     return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
            std::string_view{"-._~:[]/"}.contains(c);
 }
@@ -28,7 +30,7 @@ std::string escape(std::string_view text) {
     std::string out;
     for (const char c : text) {
         const auto byte = static_cast<unsigned char>(c);
-        if (plain(c)) {
+        if (is_plain(c)) {
             out += c;
         } else {
             out += '%';
@@ -39,7 +41,7 @@ std::string escape(std::string_view text) {
     return out;
 }
 
-/// Control characters are refused in either spelling: names end up on people's terminals.
+/// Refuses control characters, escaped or not, because names are printed on terminals.
 base::Result<std::string> unescape(std::string_view text) {
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -52,14 +54,13 @@ base::Result<std::string> unescape(std::string_view text) {
             if (read.ec != std::errc{} || read.ptr != end) return Fault::bad_magnet;
             i += 2;
         }
-        if (byte < 0x20 || byte == 0x7F) return Fault::bad_magnet;
         out += static_cast<char>(byte);
     }
-    if (!base::is_utf8(out)) return Fault::bad_magnet;
+    if (!base::is_utf8(out) || base::has_control(out)) return Fault::bad_magnet;
     return out;
 }
 
-/// Decimal without a leading zero, at most `max`.
+/// Returns true for a decimal number up to `max` without leading zeros.
 bool is_number(std::string_view text, unsigned max) {
     unsigned number = 0;
     const char* end = text.data() + text.size();
@@ -68,12 +69,12 @@ bool is_number(std::string_view text, unsigned max) {
            (text.front() != '0' || text.size() == 1);
 }
 
-/// Calls `good` with each part between separators; false as soon as one is not.
-template <class Good>
-bool all_parts(std::string_view text, char separator, Good good) {
+/// Returns true if `is_valid` does so for every part between separators.
+template <class IsValid>
+bool all_parts(std::string_view text, char separator, IsValid is_valid) {
     while (true) {
         const auto end = std::min(text.find(separator), text.size());
-        if (!good(text.substr(0, end))) return false;
+        if (!is_valid(text.substr(0, end))) return false;
         if (end == text.size()) return true;
         text.remove_prefix(end + 1);
     }
@@ -84,8 +85,8 @@ bool is_ipv4(std::string_view host) {
            all_parts(host, '.', [](std::string_view part) { return is_number(part, 255); });
 }
 
-/// RFC 4291: eight groups of hex digits, one run of them shortened to "::", the last two perhaps
-/// written as IPv4.
+/// RFC 4291: eight groups of hex digits.  "::" can replace some of them, and the last two can be
+/// written as an IPv4 address.
 bool is_ipv6(std::string_view host) {
     const auto is_group = [](std::string_view group) {
         return !group.empty() && group.size() <= 4 && std::ranges::all_of(group, [](char c) {
@@ -110,7 +111,7 @@ bool is_ipv6(std::string_view host) {
            groups < kIpv6Groups;
 }
 
-/// RFC 1123.  What ends in a number is an address or nothing.
+/// RFC 1123.  A name whose last label is a number is not a DNS name, but perhaps an IPv4 address.
 bool is_dns_name(std::string_view host) {
     const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
     const auto is_label = [&](std::string_view label) {
@@ -129,6 +130,7 @@ std::string parameters(const Magnet& magnet) {
     if (!magnet.name.empty()) text += "&dn=" + escape(magnet.name);
     for (const auto& peer : magnet.peers) text += "&x.pe=" + escape(peer);
     for (const auto& tracker : magnet.trackers) text += "&tr=" + escape(tracker);
+    if (magnet.network) text += "&x.network=" + magnet.network->hex();
     if (magnet.final) text += "&x.final=" + write_final(*magnet.final);
     return text;
 }
@@ -159,6 +161,16 @@ std::string write_v1_magnet(const base::Sha1& id, const Magnet& magnet) {
     return "magnet:?xt=urn:btih:" + base::hex(base::view(id)) + parameters(magnet);
 }
 
+bool is_loopback(std::string_view host_port) {
+    return host_port.starts_with("127.") || host_port.starts_with("[::1]:") ||
+           host_port.starts_with("localhost:");
+}
+
+bool works_only_locally(const Magnet& magnet) {
+    return !magnet.peers.empty() && magnet.trackers.empty() &&
+           std::ranges::all_of(magnet.peers, is_loopback);
+}
+
 bool is_host_port(std::string_view text) {
     const auto colon = text.rfind(':');
     if (colon == std::string_view::npos) return false;
@@ -172,11 +184,11 @@ bool is_host_port(std::string_view text) {
 
 namespace {
 
-/// One parameter of a magnet link, still escaped.
-base::Result<bool> take_parameter(Magnet& magnet, std::string_view key, std::string_view escaped) {
-    const bool known =
-        key == "xt" || key == "dn" || key == "x.pe" || key == "tr" || key == "x.final";
-    if (!known) return false;
+/// Reads one parameter.  Returns true if it is a v2 hash.
+base::Result<bool> read_parameter(Magnet& magnet, std::string_view key, std::string_view escaped) {
+    constexpr std::array<std::string_view, 6> kKnown{"xt", "dn",        "x.pe",
+                                                     "tr", "x.network", "x.final"};
+    if (std::ranges::find(kKnown, key) == kKnown.end()) return false;
     auto value = unescape(escaped);
     if (!value) return value.fault();
     if (key == "dn") {
@@ -188,6 +200,10 @@ base::Result<bool> take_parameter(Magnet& magnet, std::string_view key, std::str
     } else if (key == "tr") {
         if (magnet.trackers.size() == kMagnetPeersMax) return Fault::bad_magnet;
         magnet.trackers.push_back(std::move(*value));
+    } else if (key == "x.network") {
+        const auto id = base::id_from_hex<base::NetworkId>(*value);
+        if (!id || magnet.network) return Fault::bad_magnet;
+        magnet.network = *id;
     } else if (key == "x.final") {
         const auto block = parse_final(*value);
         if (!block || magnet.final) return Fault::bad_magnet;
@@ -209,15 +225,15 @@ base::Result<Magnet> parse_magnet(std::string_view text) {
     constexpr std::string_view kScheme = "magnet:?";
     if (text.size() > kMagnetBytesMax || !text.starts_with(kScheme)) return Fault::bad_magnet;
     Magnet magnet;
-    int ids = 0;
-    const bool good = all_parts(text.substr(kScheme.size()), '&', [&](std::string_view parameter) {
+    int hashes = 0;
+    const bool valid = all_parts(text.substr(kScheme.size()), '&', [&](std::string_view parameter) {
         const auto equals = std::min(parameter.find('='), parameter.size());
         const auto value = parameter.substr(std::min(equals + 1, parameter.size()));
-        const auto is_id = take_parameter(magnet, parameter.substr(0, equals), value);
-        if (is_id && *is_id) ++ids;
-        return is_id.has_value();
+        const auto is_hash = read_parameter(magnet, parameter.substr(0, equals), value);
+        if (is_hash && *is_hash) ++hashes;
+        return is_hash.has_value();
     });
-    if (!good || ids != 1) return Fault::bad_magnet;
+    if (!valid || hashes != 1) return Fault::bad_magnet;
     return magnet;
 }
 

@@ -12,7 +12,7 @@ const std::string kLink = "magnet:?xt=urn:btmh:1220" + kHash;
 
 wire::Magnet magnet() { return {{base::sha256("genesis")}, "", {}, {}}; }
 
-TEST(Magnet, is_written_as_clients_write_it) {
+TEST(Magnet, is_written_in_the_usual_form) {
     auto link = magnet();
     link.name = "Zoë's net";
     link.peers = {"127.0.0.1:6881", "[::1]:6882", "node.example.org:1"};
@@ -24,33 +24,42 @@ TEST(Magnet, is_written_as_clients_write_it) {
               "magnet:?xt=urn:btih:a9993e364706816aba3e25717850c26c9cd0d89d");
 }
 
-TEST(Magnet, is_read_as_it_was_written) {
+TEST(Magnet, can_be_read_after_writing) {
     auto link = magnet();
     EXPECT_EQ(wire::parse_magnet(wire::write_magnet(link)), link);
     link.name = "a+b & c=d %41 学生";
     link.peers = {"127.0.0.1:6881", "[fe80::1:2]:65535", "a-b.example:1"};
     link.trackers = {"udp://t.example:6969", "http://[::1]/announce?x=%26&y=z"};
     EXPECT_EQ(wire::parse_magnet(wire::write_magnet(link)), link);
+    link.network = base::NetworkId{base::sha256("block 0")};
     link.final = wire::FinalBlock{{812}, {base::sha256("block")}};
     EXPECT_EQ(wire::parse_magnet(wire::write_magnet(link)), link);
 }
 
-TEST(Magnet, names_one_final_block_or_none) {
+TEST(Magnet, contains_at_most_one_final_block) {
     EXPECT_TRUE(wire::write_magnet(magnet()).find("x.final") == std::string::npos);
-    const auto good = "0." + kHash;
-    ASSERT_TRUE(wire::parse_final(good));
-    EXPECT_EQ(wire::write_final(*wire::parse_final(good)), good);
-    EXPECT_FALSE(wire::parse_magnet(kLink + "&x.final=" + good + "&x.final=" + good));
+    const auto valid = "0." + kHash;
+    ASSERT_TRUE(wire::parse_final(valid));
+    EXPECT_EQ(wire::write_final(*wire::parse_final(valid)), valid);
+    EXPECT_FALSE(wire::parse_magnet(kLink + "&x.final=" + valid + "&x.final=" + valid));
     for (const std::string& text :
          {std::string{}, std::string{"."}, std::string{"812"}, std::string{"812."}, "." + kHash,
           "-1." + kHash, "01." + kHash, "1e3." + kHash, "9007199254740992." + kHash,
-          good.substr(0, good.size() - 1), good + '0', "true." + kHash, "1 ." + kHash + '.'}) {
+          valid.substr(0, valid.size() - 1), valid + '0', "true." + kHash, "1 ." + kHash + '.'}) {
         EXPECT_FALSE(wire::parse_final(text)) << text;
         EXPECT_FALSE(wire::parse_magnet(kLink + "&x.final=" + text)) << text;
     }
 }
 
-TEST(Magnet, of_others_is_understood) {
+TEST(Magnet, contains_at_most_one_network_id) {
+    const auto valid = "&x.network=" + kHash;
+    ASSERT_TRUE(wire::parse_magnet(kLink + valid));
+    EXPECT_EQ(wire::parse_magnet(kLink + valid)->network->hex(), kHash);
+    for (const std::string& text : {valid + valid, valid + '0', std::string{"&x.network="}})
+        EXPECT_FALSE(wire::parse_magnet(kLink + text)) << text;
+}
+
+TEST(Magnet, ignores_unknown_parameters) {
     const auto read = wire::parse_magnet("magnet:?x.final=812." + kHash +
                                          "&dn=a+b&&ws=%zz&flag&xt=" + "urn%3Abtmh%3A1220" + kHash +
                                          "&xt=urn:btih:a9993e364706816aba3e25717850c26c9cd0d89d");
@@ -59,7 +68,7 @@ TEST(Magnet, of_others_is_understood) {
     EXPECT_EQ(read->name, "a b");
 }
 
-TEST(Magnet, needs_one_good_v2_hash) {
+TEST(Magnet, needs_exactly_one_valid_v2_hash) {
     for (const std::string& text :
          {std::string{}, std::string{"magnet:"}, std::string{"magnet:?"},
           std::string{"magnet:?dn=a"}, std::string{"http://x/?xt=urn:btmh:1220"} + kHash,
@@ -73,13 +82,13 @@ TEST(Magnet, needs_one_good_v2_hash) {
     }
 }
 
-TEST(Magnet, with_control_characters_or_broken_escapes_is_refused) {
-    for (const std::string name :
-         {"%", "%4", "%zz", "%4g", "%-1", "%00", "%1B[2J", "%7f", "\x1b[2J", "\n", "%ff", "\xff"})
+TEST(Magnet, refuses_control_characters_and_invalid_escapes) {
+    for (const std::string name : {"%", "%4", "%zz", "%4g", "%-1", "%00", "%1B[2J", "%7f",
+                                   "%C2%9B2J", "\x1b[2J", "\n", "%ff", "\xff"})
         EXPECT_FALSE(wire::parse_magnet(kLink + "&dn=" + name)) << name;
 }
 
-TEST(Magnet, is_bounded) {
+TEST(Magnet, refuses_links_above_the_limits) {
     std::string link = kLink;
     for (std::size_t i = 0; i < wire::kMagnetPeersMax; ++i)
         link += "&x.pe=10.0.0.1:" + std::to_string(i + 1);
@@ -94,54 +103,67 @@ TEST(Magnet, is_bounded) {
     EXPECT_FALSE(wire::parse_magnet(padded + 'x'));
 }
 
-TEST(Magnet, knows_a_host_and_port) {
-    for (const std::string good :
+TEST(Magnet, works_only_locally_when_every_peer_has_a_loopback_address) {
+    const auto is_local = [](const std::string& more) {
+        const auto magnet = wire::parse_magnet(kLink + more);
+        return magnet && wire::works_only_locally(*magnet);
+    };
+    EXPECT_TRUE(is_local("&x.pe=127.0.0.1:6881"));
+    EXPECT_TRUE(is_local("&x.pe=127.3.2.1:6881&x.pe=[::1]:6881&x.pe=localhost:6881"));
+    EXPECT_FALSE(is_local("&x.pe=127.0.0.1:6881&x.pe=192.0.2.7:6881"));
+    EXPECT_FALSE(is_local("&x.pe=127.0.0.1:6881&tr=http://tracker.example/announce"));
+    EXPECT_FALSE(is_local("&x.pe=node.example:6881"));
+    EXPECT_FALSE(is_local("")) << "no peers";
+}
+
+TEST(Magnet, recognises_hosts_with_ports) {
+    for (const std::string valid :
          {"1.2.3.4:1", "255.255.255.255:65535", "localhost:80", "a.b-c.example:6881", "[::]:1",
           "[::1]:1", "[1::]:1", "[1:2:3:4:5:6:7:8]:1", "[1:2:3:4:5:6:1.2.3.4]:1",
           "[::ffff:1.2.3.4]:1", "[fe80::a:B]:1", "[1::8]:1"})
-        EXPECT_TRUE(wire::is_host_port(good)) << good;
-    for (const std::string bad : {"",
-                                  ":",
-                                  "a",
-                                  "a:",
-                                  ":1",
-                                  "a:0",
-                                  "a:65536",
-                                  "a:-1",
-                                  "a:+1",
-                                  "a:1x",
-                                  "a:01",
-                                  "1.2.3:1",
-                                  "1.2.3.4.5:1",
-                                  "256.1.1.1:1",
-                                  "01.2.3.4:1",
-                                  "1.2.3.4.:1",
-                                  "-a:1",
-                                  "a-:1",
-                                  "a..b:1",
-                                  ".a:1",
-                                  "a_b:1",
-                                  "a b:1",
-                                  "a/b:1",
-                                  "[]:1",
-                                  "[:]:1",
-                                  "[:::]:1",
-                                  "[1]:1",
-                                  "[1:2:3:4:5:6:7]:1",
-                                  "[1:2:3:4:5:6:7:8:9]:1",
-                                  "[1::2::3]:1",
-                                  "[12345::]:1",
-                                  "[g::]:1",
-                                  "[::1.2.3]:1",
-                                  "[::1.2.3.4:5]:1",
-                                  "[1.2.3.4::]:1",
-                                  "[1:2:3:4:5:6:7::8]:1",
-                                  "[::1:1",
-                                  "::1:1",
-                                  "[::1]",
-                                  "[::1]1",
-                                  "[fe80::1%25eth0]:1"})
-        EXPECT_FALSE(wire::is_host_port(bad)) << bad;
+        EXPECT_TRUE(wire::is_host_port(valid)) << valid;
+    for (const std::string invalid : {"",
+                                      ":",
+                                      "a",
+                                      "a:",
+                                      ":1",
+                                      "a:0",
+                                      "a:65536",
+                                      "a:-1",
+                                      "a:+1",
+                                      "a:1x",
+                                      "a:01",
+                                      "1.2.3:1",
+                                      "1.2.3.4.5:1",
+                                      "256.1.1.1:1",
+                                      "01.2.3.4:1",
+                                      "1.2.3.4.:1",
+                                      "-a:1",
+                                      "a-:1",
+                                      "a..b:1",
+                                      ".a:1",
+                                      "a_b:1",
+                                      "a b:1",
+                                      "a/b:1",
+                                      "[]:1",
+                                      "[:]:1",
+                                      "[:::]:1",
+                                      "[1]:1",
+                                      "[1:2:3:4:5:6:7]:1",
+                                      "[1:2:3:4:5:6:7:8:9]:1",
+                                      "[1::2::3]:1",
+                                      "[12345::]:1",
+                                      "[g::]:1",
+                                      "[::1.2.3]:1",
+                                      "[::1.2.3.4:5]:1",
+                                      "[1.2.3.4::]:1",
+                                      "[1:2:3:4:5:6:7::8]:1",
+                                      "[::1:1",
+                                      "::1:1",
+                                      "[::1]",
+                                      "[::1]1",
+                                      "[fe80::1%25eth0]:1"})
+        EXPECT_FALSE(wire::is_host_port(invalid)) << invalid;
     EXPECT_FALSE(wire::is_host_port(std::string(64, 'a') + ":1"));
     std::string name = "a";
     while (name.size() < 253) name += ".a";

@@ -16,80 +16,84 @@ namespace wire {
 
 class MemorySwarm;
 
-/// When the copies of a message arrive, in milliseconds from now; none: it is lost.  Without it a
-/// message arrives at once, once, in order.
-using Weather =
+/// Returns when the copies of a message arrive, in milliseconds from now.  If the list is empty,
+/// the message is lost.
+using DeliveryModel =
     std::function<std::vector<std::int64_t>(const std::string& from, const std::string& to)>;
 
-/// The world of the twin: who is linked to whom, what is on its way, which files exist, and the
-/// time.  Nothing moves until `deliver` is called, so a test or a simulation decides about time and
-/// order.
-class MemoryNet {
+/// The network between several MemorySwarms: their connections, the events that have not arrived
+/// yet, the files of all nodes, and the time.  An event arrives only when `deliver` is called, so a
+/// test or a simulation controls time and order.
+class MemoryNetwork {
   public:
-    /// A links to B; nothing happens when they are linked, or one has dropped the other.
+    /// Connects A to B.  Does nothing if they are connected already.
     void connect(MemorySwarm& a, MemorySwarm& b);
     void disconnect(MemorySwarm& a, MemorySwarm& b);
-    /// Hands over the oldest event that is due; false when there is none.
+    /// Delivers the oldest event that is due.  Returns false if there is none.
     bool deliver();
     void deliver_all();
-    [[nodiscard]] std::size_t waiting() const { return letters_.size(); }
+    [[nodiscard]] std::size_t pending() const { return pending_.size(); }
 
-    void set_weather(Weather weather) { weather_ = std::move(weather); }
-    [[nodiscard]] std::int64_t now() const { return now_; }
-    /// Milliseconds; never backwards.
+    /// Without a model, each message arrives once, in order and without delay.
+    void set_delivery(DeliveryModel model) { delivery_ = std::move(model); }
+    [[nodiscard]] std::int64_t now() const { return now_; }  // milliseconds
+    /// Does nothing if `now` is in the past.
     void advance_to(std::int64_t now) { now_ = std::max(now_, now); }
-    /// When the next event is due; nothing when none is on its way.
+    /// Returns when the next event is due, or nothing if there is none.
     [[nodiscard]] std::optional<std::int64_t> next_due() const;
 
     void write(const std::string& folder, const std::string& name, std::string bytes);
+    /// Returns null if the file does not exist.
     [[nodiscard]] const std::string* read(const std::string& folder, const std::string& name) const;
 
   private:
     friend class MemorySwarm;
-    struct Letter {
+    struct PendingEvent {
         MemorySwarm* to;
         SwarmEvent event;
     };
     void post(MemorySwarm* to, SwarmEvent event, std::int64_t delay = 0);
 
-    std::map<std::pair<std::int64_t, std::uint64_t>, Letter> letters_;  // by due time, then order
-    std::map<std::pair<std::string, std::string>, std::string> files_;
-    Weather weather_;
+    /// By time, then in the order of `post`.
+    std::map<std::pair<std::int64_t, std::uint64_t>, PendingEvent> pending_;
+    std::map<std::pair<std::string, std::string>, std::string> files_;  // by folder and name
+    DeliveryModel delivery_;
     std::int64_t now_ = 0;
-    std::uint64_t next_letter_ = 0;
-    std::uint64_t next_link_ = 1;
+    std::uint64_t next_event_ = 0;
+    std::uint64_t next_peer_ = 1;
 };
 
-/// `Swarm` in memory.  Single-threaded: the sink is called from `MemoryNet::deliver`.  A file comes
-/// from whoever is linked and shares it, at once when somebody does.  What is on its way when a
-/// link ends is lost.
+/// A swarm in memory for one thread.  It calls the sink from `MemoryNetwork::deliver`.  A download
+/// is complete as soon as a connected node shares the file.  When a connection closes, the messages
+/// that have not arrived yet are lost.
 class MemorySwarm final : public Swarm {
   public:
-    MemorySwarm(MemoryNet& net, std::string node, SwarmSink sink);
+    MemorySwarm(MemoryNetwork& net, std::string node, SwarmSink sink);
     ~MemorySwarm() override;
     MemorySwarm(const MemorySwarm&) = delete;
     MemorySwarm& operator=(const MemorySwarm&) = delete;
 
     void send(PeerId peer, std::string message) override;
-    void drop(PeerId peer) override;
-    void share(Content content) override;
-    void fetch(Wanted wanted) override;
+    void disconnect(PeerId peer) override;
+    void share(SharedFile file) override;
+    void fetch(FetchRequest request) override;
     void forget(base::TorrentId id) override;
 
   private:
-    friend class MemoryNet;
-    [[nodiscard]] bool refuses(const MemorySwarm& other) const;
-    void unlink(PeerId peer);
-    void fetch_from_links();
-    void take(const Wanted& wanted, const Content& content);
+    friend class MemoryNetwork;
+    struct Connection {
+        MemorySwarm* peer;
+        PeerId own_id;  // of this node, at the peer
+    };
+    void fetch_from_peers();
+    void copy_file(const FetchRequest& request, const SharedFile& file);
 
-    MemoryNet& net_;
+    MemoryNetwork& net_;
     std::string node_;
     SwarmSink sink_;
-    std::map<PeerId, std::pair<MemorySwarm*, PeerId>> links_;  // the other, and its number for us
-    std::map<base::TorrentId, Content> shared_;
-    std::map<base::TorrentId, Wanted> wanted_;
-    std::map<std::string, std::int64_t> dropped_;  // nodes, and until when
+    std::map<PeerId, Connection> connections_;
+    std::map<base::TorrentId, SharedFile> shared_;
+    std::map<base::TorrentId, FetchRequest> requests_;
 };
 
 }  // namespace wire

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "base/bencode.hpp"
+#include "base/blocks_file.hpp"
 
 namespace wire {
 
@@ -16,7 +17,7 @@ namespace {
 constexpr std::size_t kTokenBytesMax = 64 * 1024;
 constexpr std::size_t kNameBytesMax = 255;
 
-// Writing.
+// Encoding.
 
 template <class AnyId>
 Bencode ids(const std::vector<AnyId>& list) {
@@ -74,70 +75,75 @@ Bencode::Dict members(const Blocks& m) {
             {"lines", texts(m.lines)}};
 }
 
-// Reading: each member is fetched by name; the first that does not fit spoils the message.
+// Decoding.
 
+/// Reads members by name.  After a missing or invalid member, `failed` returns true.
 class Reader {
   public:
     explicit Reader(const Bencode& value) : value_{value} {}
 
-    std::int64_t whole(std::string_view name) {
+    std::int64_t number(std::string_view name) {
         const auto* member = value_.find(name);
-        const auto* number = member == nullptr ? nullptr : member->integer();
-        if (number == nullptr || *number < 0) return spoil(), 0;
-        return *number;
+        const auto* value = member == nullptr ? nullptr : member->integer();
+        if (value == nullptr || *value < 0) return fail(), 0;
+        return *value;
     }
     std::string bytes(std::string_view name, std::size_t max) {
         const auto* member = value_.find(name);
         const auto* text = member == nullptr ? nullptr : member->bytes();
-        if (text == nullptr || text->size() > max) return spoil(), std::string{};
+        if (text == nullptr || text->size() > max) return fail(), std::string{};
         return *text;
     }
     template <class AnyId>
     AnyId id(std::string_view name) {
         const auto hash = base::hash_from_bytes(bytes(name, 32));
-        if (!hash) return spoil(), AnyId{};
+        if (!hash) return fail(), AnyId{};
         return {*hash};
     }
     template <class AnyId>
     std::vector<AnyId> ids(std::string_view name, std::size_t max) {
         const auto all = bytes(name, 32 * max);
-        if (all.size() % 32 != 0) return spoil(), std::vector<AnyId>{};
+        if (all.size() % 32 != 0) return fail(), std::vector<AnyId>{};
         std::vector<AnyId> list;
         for (std::size_t at = 0; at < all.size(); at += 32)
             list.push_back({*base::hash_from_bytes(std::string_view{all}.substr(at, 32))});
+        // With repeated ids, a short request could ask for the same long answer thousands of times.
+        auto sorted = list;
+        std::ranges::sort(sorted);
+        if (std::ranges::adjacent_find(sorted) != sorted.end()) fail();
         return list;
     }
     std::vector<std::string> texts(std::string_view name, std::size_t max) {
         const auto* items = list(name, max);
-        std::vector<std::string> read;
-        if (items == nullptr) return read;
+        std::vector<std::string> values;
+        if (items == nullptr) return values;
         for (const auto& item : *items) {
             if (item.bytes() == nullptr || item.bytes()->size() > kTokenBytesMax ||
                 item.bytes()->empty() || item.bytes()->contains('\n'))
-                return spoil(), read;
-            read.push_back(*item.bytes());
+                return fail(), values;
+            values.push_back(*item.bytes());
         }
-        return read;
+        return values;
     }
     const Bencode::List* list(std::string_view name, std::size_t max) {
         const auto* member = value_.find(name);
         const auto* items = member == nullptr ? nullptr : member->list();
-        if (items == nullptr || items->size() > max) return spoil(), nullptr;
+        if (items == nullptr || items->size() > max) return fail(), nullptr;
         return items;
     }
     base::uint128 work(std::string_view name) {
         const auto text = bytes(name, 16);
-        if (text.size() != 16) return spoil(), 0;
+        if (text.size() != 16) return fail(), 0;
         base::uint128 sum = 0;
         for (const char c : text) sum = (sum << 8U) | static_cast<unsigned char>(c);
         return sum;
     }
-    void spoil() { spoilt_ = true; }
-    [[nodiscard]] bool spoilt() const { return spoilt_; }
+    void fail() { failed_ = true; }
+    [[nodiscard]] bool failed() const { return failed_; }
 
   private:
     const Bencode& value_;
-    bool spoilt_ = false;
+    bool failed_ = false;
 };
 
 std::vector<FileOffer> read_files(Reader& reader) {
@@ -148,43 +154,42 @@ std::vector<FileOffer> read_files(Reader& reader) {
         Reader file{item};
         files.push_back({file.bytes("name", kNameBytesMax),
                          file.id<base::TorrentId>("id"),
-                         {file.whole("first")},
-                         {file.whole("last")}});
-        const auto& name = files.back().name;
-        if (file.spoilt() || files.back().last < files.back().first || name.empty() ||
-            name.starts_with('.') || name.find_first_of("/\\") != std::string::npos)
-            reader.spoil();
+                         {file.number("first")},
+                         {file.number("last")}});
+        if (file.failed() || files.back().last < files.back().first ||
+            !base::is_blocks_file(files.back().name))
+            reader.fail();
     }
     return files;
 }
 
-std::optional<Message> read(std::string_view kind, Reader& r) {
-    if (kind == "hello")
+std::optional<Message> read(std::string_view name, Reader& r) {
+    if (name == "hello")
         return Hello{r.id<base::NetworkId>("network"),
-                     {r.whole("height")},
+                     {r.number("height")},
                      r.work("work"),
                      r.id<base::BlockId>("head"),
-                     {r.whole("justified")},
-                     {r.whole("final")},
+                     {r.number("justified")},
+                     {r.number("final")},
                      read_files(r)};
-    if (kind == "inv") return Inv{r.ids<base::EntryId>("ids", kIdsMax)};
-    if (kind == "get") return Get{r.ids<base::EntryId>("ids", kIdsMax)};
-    if (kind == "entries") return Entries{r.texts("tokens", kIdsMax)};
-    if (kind == "head")
+    if (name == "inv") return Inv{r.ids<base::EntryId>("ids", kIdsMax)};
+    if (name == "get") return Get{r.ids<base::EntryId>("ids", kIdsMax)};
+    if (name == "entries") return Entries{r.texts("tokens", kIdsMax)};
+    if (name == "head")
         return Head{r.bytes("token", kTokenBytesMax), r.ids<base::EntryId>("entries", kIdsMax)};
-    if (kind == "get_headers") return GetHeaders{r.ids<base::BlockId>("locator", kLocatorMax)};
-    if (kind == "headers") {
-        const auto more = r.whole("more");
-        if (more > 1) r.spoil();
+    if (name == "get_headers") return GetHeaders{r.ids<base::BlockId>("locator", kLocatorMax)};
+    if (name == "headers") {
+        const auto more = r.number("more");
+        if (more > 1) r.fail();
         return Headers{r.texts("tokens", kHeadersMax), more == 1};
     }
-    if (kind == "get_blocks") {
+    if (name == "get_blocks") {
         auto wanted = r.ids<base::BlockId>("ids", kBlocksMax);
-        if (wanted.empty()) r.spoil();
-        return GetBlocks{std::move(wanted), r.whole("from")};
+        if (wanted.empty()) r.fail();
+        return GetBlocks{std::move(wanted), r.number("from")};
     }
-    if (kind == "blocks")
-        return Blocks{r.id<base::BlockId>("first"), r.whole("from"),
+    if (name == "blocks")
+        return Blocks{r.id<base::BlockId>("first"), r.number("from"),
                       r.texts("lines", kMessageBytesMax / 8)};
     return std::nullopt;
 }
@@ -199,12 +204,12 @@ base::Result<Message> decode(std::string_view bytes) {
     if (bytes.size() > kMessageBytesMax) return Fault::bad_message;
     const auto value = base::parse_bencode(bytes);
     if (!value) return Fault::bad_message;
-    const auto* kind = value->find("t");
-    if (kind == nullptr || kind->bytes() == nullptr) return Fault::bad_message;
+    const auto* name = value->find("t");
+    if (name == nullptr || name->bytes() == nullptr) return Fault::bad_message;
     Reader reader{*value};
-    auto message = read(*kind->bytes(), reader);
-    // One spelling: this also refuses members that we do not know.
-    if (!message || reader.spoilt() || encode(*message) != bytes) return Fault::bad_message;
+    auto message = read(*name->bytes(), reader);
+    // Each message has only one encoding.  This also refuses unknown members.
+    if (!message || reader.failed() || encode(*message) != bytes) return Fault::bad_message;
     return std::move(*message);
 }
 

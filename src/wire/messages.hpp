@@ -13,40 +13,41 @@
 
 namespace wire {
 
-// Bounds of lists in messages; what does not fit is asked for again from where it ended.
-inline constexpr std::size_t kFilesMax = 16;   // offered in one hello
-inline constexpr std::size_t kIdsMax = 4'096;  // in inv, get, head
+// Limits of lists in messages.  For what does not fit, the peer sends another request.
+inline constexpr std::size_t kFilesMax = 16;   // in one `hello`
+inline constexpr std::size_t kIdsMax = 4'096;  // in `inv`, `get` and `head`
 inline constexpr std::size_t kLocatorMax = 64;
-inline constexpr std::size_t kHeadersMax = 256;  // tokens in one answer
-inline constexpr std::size_t kBlocksMax = 32;    // asked for at once
+inline constexpr std::size_t kHeadersMax = 256;  // block tokens in one message
+inline constexpr std::size_t kBlocksMax = 32;    // in one request
 inline constexpr std::size_t kLinesBytesMax = kMessageBytesMax - 16 * 1024;
 
-/// A file of blocks that the sender seeds: a hint, no more.
+/// A file of blocks that the sender offers.  The receiver must validate the blocks.
 struct FileOffer {
-    std::string name;
+    std::string name;  // base::is_blocks_file
     base::TorrentId id;
     base::Height first;
     base::Height last;
     bool operator==(const FileOffer&) const = default;
 };
 
-/// The first message on a link, and again whenever what it says has changed.
+/// The first message on a connection.  It is sent again every 30 seconds, and when the files
+/// change.
 struct Hello {
     base::NetworkId network;
     base::Height height;
     base::uint128 work = 0;
     base::BlockId head;
-    base::Height justified;  // highest checkpoint with votes of two thirds, on its chain
-    base::Height final;      // its last final block
+    base::Height justified;  // of the highest justified checkpoint
+    base::Height final;      // of the last final block
     std::vector<FileOffer> files;
     bool operator==(const Hello&) const = default;
 };
-/// Entries that the sender has.
+/// Announces entries that the sender has.
 struct Inv {
     std::vector<base::EntryId> ids;
     bool operator==(const Inv&) const = default;
 };
-/// Entries that the sender wants.
+/// Asks for entries.
 struct Get {
     std::vector<base::EntryId> ids;
     bool operator==(const Get&) const = default;
@@ -55,30 +56,32 @@ struct Entries {
     std::vector<std::string> tokens;
     bool operator==(const Entries&) const = default;
 };
-/// A new block, compact: its token and its entries' ids (none when more than kIdsMax).
+/// Announces a new block: its token and the ids of its entries.  There are no ids if the block has
+/// more than kIdsMax entries, or if the receiver has sent the block to this node.
 struct Head {
     std::string token;
     std::vector<base::EntryId> entries;
     bool operator==(const Head&) const = default;
 };
-/// Ids of the sender's chain from its head back, ever further apart, block 0 last.
+/// Asks for block tokens.  The locator has ids of blocks of the sender's chain: the head, then
+/// older blocks at increasing distances, and block 0.
 struct GetHeaders {
     std::vector<base::BlockId> locator;
     bool operator==(const GetHeaders&) const = default;
 };
-/// Block tokens in order, after the first id of the locator that the sender's chain holds.
+/// The block tokens that follow the first block of the locator that is in the sender's chain.
 struct Headers {
     std::vector<std::string> tokens;
     bool more = false;
     bool operator==(const Headers&) const = default;
 };
-/// Whole blocks; of the first the lines from `from` on (0: its token).
+/// Asks for blocks.  `from` is the first line wanted of the first block; line 0 is its token.
 struct GetBlocks {
     std::vector<base::BlockId> ids;
     std::int64_t from = 0;
     bool operator==(const GetBlocks&) const = default;
 };
-/// Lines of blocks in the order asked for, as many as fit; the last block may be unfinished.
+/// As many lines of the requested blocks as fit.  The last block can be incomplete.
 struct Blocks {
     base::BlockId first;
     std::int64_t from = 0;
@@ -89,10 +92,11 @@ struct Blocks {
 using Message =
     std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks>;
 
-/// Bencoded (BEP 3): a dictionary whose member `t` names the message.
-/// Requires: within the bounds above and kMessageBytesMax.
+/// Encodes a message as a bencoded dictionary (BEP 3), with its name in the member `t`.
+/// Requires: the lists are within the limits above, and the result is within kMessageBytesMax.
 std::string encode(const Message& message);
-/// `bad_message` for anything that `encode` would not write.
+/// Returns `bad_message` for anything that `encode` would not write, and for a list with a repeated
+/// id.
 base::Result<Message> decode(std::string_view bytes);
 
 }  // namespace wire

@@ -38,7 +38,7 @@ std::vector<Message> examples() {
 
 }  // namespace
 
-TEST(Messages, come_back_as_they_were_sent) {
+TEST(Messages, can_be_decoded_after_encoding) {
     for (const auto& message : examples()) {
         const auto read = decode(encode(message));
         ASSERT_TRUE(read.has_value());
@@ -46,24 +46,24 @@ TEST(Messages, come_back_as_they_were_sent) {
     }
 }
 
-TEST(Messages, that_are_cut_or_changed_are_refused_or_mean_what_they_say) {
+TEST(Messages, have_only_one_encoding) {
     for (const auto& message : examples()) {
         const auto text = encode(message);
         for (std::size_t size = 0; size < text.size(); ++size)
             ASSERT_EQ(decode(std::string_view{text}.substr(0, size)).fault(), Fault::bad_message);
         EXPECT_EQ(decode(text + "x").fault(), Fault::bad_message);
         for (std::size_t at = 0; at < text.size(); ++at) {
-            auto bent = text;
-            bent[at] = static_cast<char>(bent[at] ^ 1);
-            const auto read = decode(bent);
+            auto changed = text;
+            changed[at] = static_cast<char>(changed[at] ^ 1);
+            const auto read = decode(changed);
             if (read) {
-                EXPECT_EQ(encode(*read), bent);
+                EXPECT_EQ(encode(*read), changed);
             }
         }
     }
 }
 
-TEST(Messages, with_one_more_than_allowed_are_refused) {
+TEST(Messages, with_too_many_items_are_refused) {
     const auto refused = [](const Message& message) {
         const auto read = decode(encode(message));
         return !read && read.fault() == Fault::bad_message;
@@ -82,14 +82,57 @@ TEST(Messages, with_one_more_than_allowed_are_refused) {
     EXPECT_TRUE(refused(Entries{{"two\nlines"}}));
     EXPECT_TRUE(refused(Entries{std::vector<std::string>(9, std::string(64 * 1024, 'a'))}));
     Hello hello;
-    hello.files.assign(kFilesMax + 1, {"a", {}, {0}, {1}});
+    hello.files.assign(kFilesMax, {"blocks.txt", {}, {0}, {1}});
+    EXPECT_FALSE(refused(hello));
+    hello.files.push_back(hello.files.front());
     EXPECT_TRUE(refused(hello));
-    for (const auto& name : {"", "../a", ".hidden", "a/b", "a\\b"})
-        EXPECT_TRUE(refused(Hello{{}, {}, 0, {}, {}, {}, {{name, {}, {0}, {1}}}}));
-    EXPECT_TRUE(refused(Hello{{}, {}, 0, {}, {}, {}, {{"a", {}, {2}, {1}}}}));
+    EXPECT_TRUE(refused(Hello{{}, {}, 0, {}, {}, {}, {{"blocks.txt", {}, {2}, {1}}}}));
 }
 
-TEST(Messages, unknown_ones_and_unknown_members_are_refused) {
+TEST(Messages, can_offer_only_files_of_blocks) {
+    const auto accepted = [](const std::string& name) {
+        return decode(encode(Hello{{}, {}, 0, {}, {}, {}, {{name, {}, {0}, {1}}}})).has_value();
+    };
+    for (const auto* name :
+         {"blocks.txt", "blocks-000000.txt", "blocks-999999.txt", "blocks-1000000.txt"})
+        EXPECT_TRUE(accepted(name)) << name;
+    for (const auto* name : {"",
+                             "../a",
+                             ".hidden",
+                             "a/b",
+                             "a\\b",
+                             "pinned.json",
+                             "segments",
+                             "incoming",
+                             "wallet.jwe",
+                             "blocks.log",
+                             "registration_blocks.txt",
+                             "segments/blocks-000000.txt",
+                             "Blocks.txt",
+                             "blocks.txt\n",
+                             "blocks-00000.txt",
+                             "blocks-0000000.txt",
+                             "blocks--00001.txt",
+                             "blocks-+00001.txt",
+                             "blocks-00000a.txt",
+                             "blocks-99999999999999999999.txt",
+                             "blocks-000000.txt ",
+                             "blocks-000000.torrent",
+                             "blocks-\x1b[2J00.txt"})
+        EXPECT_FALSE(accepted(name)) << name;
+    EXPECT_FALSE(accepted(std::string{"blocks.txt\0", 11}));
+}
+
+TEST(Messages, with_a_repeated_id_are_refused) {
+    const std::vector<base::EntryId> entries(2, {base::sha256("e")});
+    const std::vector<base::BlockId> blocks(2, {base::sha256("b")});
+    for (const Message& message :
+         std::vector<Message>{Inv{entries}, Get{entries}, Head{"a.b.c", entries},
+                              GetHeaders{blocks}, GetBlocks{blocks, 0}})
+        EXPECT_EQ(decode(encode(message)).fault(), Fault::bad_message) << encode(message);
+}
+
+TEST(Messages, with_unknown_names_or_members_are_refused) {
     EXPECT_EQ(decode("d1:t4:nopee").fault(), Fault::bad_message);
     EXPECT_EQ(decode("de").fault(), Fault::bad_message);
     auto inv = *base::parse_bencode(encode(Inv{}))->dict();

@@ -12,47 +12,49 @@
 
 namespace wire {
 
-/// A link to a peer, numbered by the swarm, never used again in this process.
+/// A connection to a peer.  A peer that connects again gets another id.
 struct PeerId {
     std::uint64_t value = 0;
     auto operator<=>(const PeerId&) const = default;
 };
 
-/// A gossip message never exceeds this (BitTorrent ends at 1 MiB).
+/// The longest gossip message.  BitTorrent messages can have up to 1 MiB.
 inline constexpr std::size_t kMessageBytesMax = 512 * 1024;
 
-/// A file that is complete: FOLDER/NAME, with its `.torrent` text (v2, or a v1 twin).
-struct Content {
+/// The complete file FOLDER/NAME.
+struct SharedFile {
     std::string name;
     std::string folder;
-    std::string torrent;
+    std::string torrent;  // content of its v1 or v2 `.torrent` file
 };
 
-/// A file to fetch: by `.torrent` text when there is one, else by v2 info-hash alone.
-struct Wanted {
+struct FetchRequest {
     base::TorrentId id;
-    std::string name;           // the file must have this name, else FetchFailed
-    std::string folder;         // where to put it
-    std::string torrent;        // may be empty
-    std::size_t bytes_max = 0;  // a larger one is refused before it is fetched
-    PeerId from;                // fetched from this peer first; 0: from whomever
+    std::string name;           // the torrent must contain one file with this name
+    std::string folder;         // for the complete file
+    std::string torrent;        // content of the `.torrent` file; if empty, peers send it
+    std::size_t bytes_max = 0;  // a longer file is refused before its content is fetched
+    PeerId from;                // the first peer to ask; 0: any
 };
 
 struct PeerUp {
     PeerId peer;
-    std::string address;  // HOST:PORT as dialled, or as seen
-    std::string node;     // the other's 16 random bytes, from its handshake
+    std::string address;  // HOST:PORT
+    std::string node;     // 16 random bytes that the peer chose; not verified
     bool outgoing = false;
+    /// IPv4 address, or the first 64 bits of an IPv6 address.  Limits count per group, because one
+    /// person can use all addresses of a group.
+    std::string address_group;
 };
 struct PeerDown {
     PeerId peer;
 };
-struct MessageArrived {
+struct MessageReceived {
     PeerId peer;
     std::string bytes;
 };
-/// Complete, hash-checked and fsynced: FOLDER/NAME.
-struct Fetched {
+/// The file FOLDER/NAME is complete and on the disk, and its hash is correct.
+struct FileFetched {
     base::TorrentId id;
     std::string name;
     std::string folder;
@@ -62,26 +64,26 @@ struct FetchFailed {
     std::string name;
     std::string reason;
 };
-using SwarmEvent = std::variant<PeerUp, PeerDown, MessageArrived, Fetched, FetchFailed>;
-/// Called by the swarm, one call at a time, on a thread of its own: enqueue and return.
+using SwarmEvent = std::variant<PeerUp, PeerDown, MessageReceived, FileFetched, FetchFailed>;
+/// Receives the events, one at a time, on a thread of the swarm.  It must return quickly.
 using SwarmSink = std::function<void(SwarmEvent)>;
 
-/// Carries bytes named by hash between peers of one network, and knows no rule.  Two hands:
-/// `swarm::TorrentSwarm` and the twin `MemorySwarm`.  All calls: any thread, none blocks.
+/// Sends messages and files between the peers of one network.  `swarm::TorrentSwarm` uses
+/// BitTorrent, `MemorySwarm` is for tests and simulations.  Any thread may call the functions, and
+/// none of them blocks.
 class Swarm {
   public:
     virtual ~Swarm() = default;
-    /// Order is kept per peer.  Nothing happens when the link is gone.
-    /// Requires: at most kMessageBytesMax.
+    /// Sends a message.  Messages to one peer arrive in order.  Does nothing if the peer is no
+    /// longer connected.  Requires: at most kMessageBytesMax bytes.
     virtual void send(PeerId peer, std::string message) = 0;
-    /// Disconnects, and stays away from that node for a while.
-    virtual void drop(PeerId peer) = 0;
-    /// Seeds a finished file; a torrent already shared is left as it is, one of the same name and
-    /// other content replaces the older.
-    virtual void share(Content content) = 0;
-    /// Ends in Fetched or FetchFailed; what was fetched is seeded.
-    virtual void fetch(Wanted wanted) = 0;
-    /// Ends a fetch (no event follows) or stops seeding; the file stays.
+    /// Disconnects a peer that broke a rule.  It may connect again.
+    virtual void disconnect(PeerId peer) = 0;
+    /// Seeds a complete file.  Another file with the same name is no longer seeded.
+    virtual void share(SharedFile file) = 0;
+    /// Downloads a file and then seeds it.  FileFetched or FetchFailed follows.
+    virtual void fetch(FetchRequest request) = 0;
+    /// Stops a download, without an event, or stops seeding a file, which stays on the disk.
     virtual void forget(base::TorrentId id) = 0;
 };
 

@@ -12,15 +12,16 @@ using contract::Status;
 
 std::optional<std::string_view> Records::get(const RecordKey& key) const {
     const auto at = records_.find(key);
-    if (at == records_.end()) return std::nullopt;
-    return at->second;
+    if (at != records_.end()) return at->second;
+    if (key.collection == "wallets" && wallets_.contains(key.key)) return "{}";
+    return std::nullopt;
 }
 
 void Records::put(const RecordKey& key, const Json& value) {
     records_[key] = base::write_json(value);
 }
 
-void Records::take(const contract::RecordDiff& diff) {
+void Records::apply(const contract::RecordDiff& diff) {
     for (const auto& [key, text] : diff) {
         if (text)
             records_[key] = *text;
@@ -36,7 +37,7 @@ std::vector<RecordKey> Records::keys() const {
     return keys;
 }
 
-Json Records::json() const {
+Json Records::to_json() const {
     auto all = Json::object();
     for (const auto& [key, text] : records_) {
         const Json* before = all.find(key.collection);
@@ -47,7 +48,7 @@ Json Records::json() const {
     return all;
 }
 
-base::Result<Records> Records::from(const Json& json) {
+base::Result<Records> Records::from_json(const Json& json) {
     Records records;
     if (json.members() == nullptr) return base::Fault::payload_value;
     for (const auto& collection : *json.members()) {
@@ -58,42 +59,46 @@ base::Result<Records> Records::from(const Json& json) {
     return records;
 }
 
-base::WalletId wallet_named(std::string_view name) { return {base::sha256(name)}; }
+base::WalletId test_wallet_id(std::string_view name) { return {base::sha256(name)}; }
 
-contract::Function as_registered(const lang::Compiled& action) {
+contract::Function make_function(const lang::CompiledAction& action) {
     auto payload = lang::payload(action, {});
     payload.set("iat", 0);
     auto function = contract::parse_function(payload, contract::Limits{});
     if (!function)
-        throw NotRegistrable{action.name + ": " + std::string{base::rule(function.fault()).says} +
-                             ": " + function.error().detail};
+        throw RegistrationError{action.name + ": " +
+                                std::string{base::rule(function.fault()).text} + ": " +
+                                function.error().detail};
     return std::move(*function);
 }
 
-Called call(const contract::Function& function, const Json& action, const Caller& caller,
-            const Moment& moment, const contract::RecordView& before,
-            const contract::Engine& engine) {
-    Called called;
-    called.outcome.status = Status::refused;
+CallReport call(const contract::Function& function, const Json& action, const Caller& caller,
+                const BlockContext& block, const contract::RecordView& before,
+                const contract::Interpreter& interpreter) {
+    CallReport report;
+    report.result.status = Status::refused;
     if (const auto missing = contract::missing_role(function, caller.roles)) {
-        called.refusal = *missing;
-        return called;
+        report.refusal = *missing;
+        return report;
     }
     if (const auto good = contract::check_arguments(function, action); !good) {
-        called.refusal = good.error().detail;
-        return called;
+        report.refusal = good.error().detail;
+        return report;
     }
-    const contract::Call made{&action,       caller.id,   caller.roles,
-                              moment.height, moment.time, function.gas_max};
-    called.outcome = engine ? contract::call(function, made, before, engine)
-                            : contract::call(function, made, before);
-    switch (called.outcome.status) {
+    const contract::Call context{&action,      caller.id,  caller.roles,
+                                 block.height, block.time, function.gas_max};
+    report.result = interpreter ? contract::call(function, context, before, interpreter)
+                                : contract::call(function, context, before);
+    switch (report.result.status) {
         case Status::applied: break;
-        case Status::refused: called.refusal = called.outcome.message; break;
-        case Status::out_of_gas: called.refusal = "out of gas"; break;
-        case Status::trapped: called.refusal = called.outcome.trap; break;
+        case Status::refused:
+            report.refusal = report.result.message;
+            if (report.refusal.empty()) report.refusal = "refused without a message";
+            break;
+        case Status::out_of_gas: report.refusal = "out of gas"; break;
+        case Status::trapped: report.refusal = report.result.trap; break;
     }
-    return called;
+    return report;
 }
 
 }  // namespace workbench

@@ -1,32 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "contract/world.hpp"
+#include "contract/port_handler.hpp"
 #include "lang/compiler.hpp"
 
 namespace workbench {
 
-/// Records in memory, for tests and dry runs.
+/// Records in memory, for tests and dry runs of contracts.
 class Records final : public contract::RecordView {
   public:
     [[nodiscard]] std::optional<std::string_view> get(
         const contract::RecordKey& key) const override;
     void put(const contract::RecordKey& key, const base::Json& value);
-    void take(const contract::RecordDiff& diff);
+    /// Stores the changes of a call.
+    void apply(const contract::RecordDiff& diff);
+    /// Registers a wallet, so that `is_wallet` finds it.  `keys`, `size` and `to_json` do not
+    /// include it.
+    void add_wallet(const base::WalletId& id) { wallets_.insert(base::text(id)); }
     [[nodiscard]] std::vector<contract::RecordKey> keys() const;
     [[nodiscard]] std::size_t size() const { return records_.size(); }
     /// {"collection": {"key": value, …}, …}
-    [[nodiscard]] base::Json json() const;
-    /// `payload_value` when it has another shape.
-    static base::Result<Records> from(const base::Json& json);
+    [[nodiscard]] base::Json to_json() const;
+    /// Returns `payload_value` if the value does not have this form.
+    static base::Result<Records> from_json(const base::Json& json);
 
   private:
     std::map<contract::RecordKey, std::string> records_;
+    std::set<std::string> wallets_;
 };
 
 struct Caller {
@@ -34,34 +40,36 @@ struct Caller {
     std::vector<std::string> roles;  // sorted
 };
 
-/// The wallet that a test calls by a name: the SHA-256 of the name.
-base::WalletId wallet_named(std::string_view name);
+/// Returns the id of the wallet with this name in tests: the SHA-256 hash of the name.
+base::WalletId test_wallet_id(std::string_view name);
 
-struct Moment {
+/// The block in which a call is executed.
+struct BlockContext {
     base::Height height{1};
     base::Time time{1'700'000'000};
 };
 
-/// What became of a call: refused before the first instruction, or what the program did.
-struct Called {
-    contract::Outcome outcome;
-    std::string refusal;  // empty: it was applied; else the words, whoever said them
+/// The result of a call, including calls that are refused before the program starts.
+struct CallReport {
+    contract::CallResult result;
+    std::string refusal;  // why the call failed; empty if it was applied
 };
 
-/// No network takes this action's token; says which rule it breaks.
-class NotRegistrable : public std::runtime_error {
+/// An action that no network would register.  The message names the rule.
+class RegistrationError : public std::runtime_error {
   public:
     using runtime_error::runtime_error;
 };
 
-/// An action as every peer would have it: through the payload of its token.
-/// Throws NotRegistrable.
-contract::Function as_registered(const lang::Compiled& action);
+/// Converts a compiled action to a function as nodes execute it.  Goes through the payload of the
+/// function token, so that all rules for registration are checked.  Throws RegistrationError.
+contract::Function make_function(const lang::CompiledAction& action);
 
-/// One call as the ledger makes it: role, arguments, program.  `action` is {"action": NAME, …}.
-/// `engine` runs the machine; none: the ledger's own.
-Called call(const contract::Function& function, const base::Json& action, const Caller& caller,
-            const Moment& moment, const contract::RecordView& before,
-            const contract::Engine& engine = {});
+/// Calls a function in the same way as the ledger does: it checks the role of the caller and the
+/// arguments, then runs the program.  `action` is {"action": NAME, …}.  `interpreter` can replace
+/// the machine.
+CallReport call(const contract::Function& function, const base::Json& action, const Caller& caller,
+                const BlockContext& block, const contract::RecordView& before,
+                const contract::Interpreter& interpreter = {});
 
 }  // namespace workbench

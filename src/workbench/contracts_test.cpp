@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The contracts of the house: their own tests hold, every one of their lines is executed by these,
-// and they cost at most three times the instructions of programs written by hand.
+// Tests the contracts in contracts/, which every new network registers.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -8,7 +7,7 @@
 #include <iterator>
 
 #include "lang/assembler.hpp"
-#include "workbench/survey.hpp"
+#include "workbench/coverage.hpp"
 #include "workbench/trace.hpp"
 
 namespace workbench {
@@ -26,18 +25,19 @@ lang::Contract compiled(const std::string& name) {
     const auto source = read("contracts/" + name + ".jot");
     auto contract = lang::compile(source);
     if (!contract) {
-        for (const auto& fault : contract.error()) ADD_FAILURE() << show(fault, source, name);
+        for (const auto& fault : contract.error())
+            ADD_FAILURE() << format_diagnostic(fault, source, name);
         return {};
     }
     return std::move(*contract);
 }
 
-/// A program written by hand, as the action of the same name would be registered.
-contract::Function by_hand(const lang::Compiled& action) {
+/// The hand-written program for an action, from tests/contracts/.
+contract::Function handwritten(const lang::CompiledAction& action) {
     const auto assembly = lang::assemble(read("tests/contracts/prelude.inc") +
                                          read("tests/contracts/" + action.name + ".oasm"));
     EXPECT_TRUE(assembly.has_value()) << action.name;
-    auto function = as_registered(action);
+    auto function = make_function(action);
     function.image = assembly->image;
     function.cells = 200;
     function.collections = {"course_writers",  "courses",  "nfts", "proposals",
@@ -47,35 +47,35 @@ contract::Function by_hand(const lang::Compiled& action) {
 
 }  // namespace
 
-TEST(Contracts, their_own_tests_hold) {
+TEST(Contracts, pass_their_own_tests) {
     for (const auto& name : kFiles) {
         const auto source = read("contracts/" + name + ".jot");
         const auto contract = compiled(name);
         const auto results = run_tests(contract);
         EXPECT_GE(results.size(), 2U) << name;
-        for (const auto& tested : results)
-            EXPECT_FALSE(tested.failure.has_value())
-                << tested.name << "\n"
-                << (tested.failure ? show(*tested.failure, source, name) : "");
+        for (const auto& result : results)
+            EXPECT_FALSE(result.failure.has_value())
+                << result.name << "\n"
+                << (result.failure ? format_diagnostic(*result.failure, source, name) : "");
     }
 }
 
-TEST(Contracts, their_tests_reach_every_instruction) {
+TEST(Contracts, have_tests_for_every_instruction) {
     for (const auto& name : kFiles) {
         const auto contract = compiled(name);
-        const auto covered = cover(contract, measure(contract, run_tests(contract)));
-        EXPECT_EQ(covered.size(), contract.actions.size());
-        for (const auto& action : covered) {
+        const auto coverage = compute_coverage(contract, measure(contract, run_tests(contract)));
+        EXPECT_EQ(coverage.size(), contract.actions.size());
+        for (const auto& action : coverage) {
             EXPECT_GT(action.instructions, 0U) << action.action;
             EXPECT_EQ(action.reached, action.instructions) << action.action;
             for (const auto& line : action.missed)
-                ADD_FAILURE() << name << ".jot:" << line.number << " is not tested by "
+                ADD_FAILURE() << name << ".jot:" << line.number << " is not reached by "
                               << action.action;
         }
     }
 }
 
-TEST(Contracts, what_no_test_reaches_is_told_by_its_line) {
+TEST(Coverage, lists_the_lines_that_no_test_executes) {
     const auto contract = lang::compile("function big(n: int): bool {\n"
                                         "    return n > 10;\n"
                                         "}\n"
@@ -97,37 +97,39 @@ TEST(Contracts, what_no_test_reaches_is_told_by_its_line) {
     EXPECT_EQ(calls[0].name, R"("t" 1 a)");
     EXPECT_EQ(calls[1].name, R"("t" 2 a)");
     EXPECT_EQ(calls[0].instructions, calls[1].instructions);
-    const auto covered = cover(*contract, calls);
-    std::vector<int> none;
-    std::vector<int> part;
-    for (const auto& line : covered.at(0).missed)
-        (line.reached == 0 ? none : part).push_back(line.number);
-    EXPECT_EQ(none, (std::vector<int>{6}));
-    EXPECT_EQ(part, (std::vector<int>{8}));  // the words of the refusal
-    EXPECT_EQ(covered.at(0).reached, calls[0].reached.size());
-    EXPECT_EQ(covered.at(1).reached, 0U);
-    EXPECT_EQ(covered.at(1).missed.front().number, 11);
+    const auto coverage = compute_coverage(*contract, calls);
+    std::vector<int> missed;
+    std::vector<int> partly_missed;
+    for (const auto& line : coverage.at(0).missed)
+        (line.reached == 0 ? missed : partly_missed).push_back(line.number);
+    EXPECT_EQ(missed, (std::vector<int>{6}));
+    EXPECT_EQ(partly_missed, (std::vector<int>{8}));  // the message of `require`
+    EXPECT_EQ(coverage.at(0).reached, calls[0].reached.size());
+    EXPECT_EQ(coverage.at(1).reached, 0U);
+    EXPECT_EQ(coverage.at(1).missed.front().number, 11);
 }
 
-TEST(Contracts, cost_the_same_every_time_and_not_one_less) {
+TEST(Contracts, need_exactly_the_gas_that_they_report) {
     int calls = 0;
     for (const auto& name : kFiles) {
         const auto contract = compiled(name);
-        for (const auto& tested : run_tests(contract)) {
-            for (const auto& made : tested.calls) {
-                if (!made.called.refusal.empty()) continue;
-                const auto& action = *std::ranges::find(
-                    contract.actions, *made.action.find("action")->string(), &lang::Compiled::name);
-                auto function = as_registered(action);
-                const auto gas = made.called.outcome.gas;
-                const auto again = [&](std::int64_t limit) {
+        for (const auto& result : run_tests(contract)) {
+            for (const auto& test_call : result.calls) {
+                if (!test_call.report.refusal.empty()) continue;
+                const auto& action =
+                    *std::ranges::find(contract.actions, *test_call.action.find("action")->string(),
+                                       &lang::CompiledAction::name);
+                auto function = make_function(action);
+                const auto gas = test_call.report.result.gas;
+                const auto call_with_limit = [&](std::int64_t limit) {
                     function.gas_max = limit;
-                    return call(function, made.action, made.caller, {}, made.before).outcome;
+                    return call(function, test_call.action, test_call.caller, {}, test_call.before)
+                        .result;
                 };
-                EXPECT_EQ(again(gas).status, contract::Status::applied) << action.name;
-                EXPECT_EQ(again(gas).gas, gas) << action.name;
-                EXPECT_EQ(again(gas).diff, made.called.outcome.diff) << action.name;
-                const auto less = again(gas - 1);
+                EXPECT_EQ(call_with_limit(gas).status, contract::Status::applied) << action.name;
+                EXPECT_EQ(call_with_limit(gas).gas, gas) << action.name;
+                EXPECT_EQ(call_with_limit(gas).diff, test_call.report.result.diff) << action.name;
+                const auto less = call_with_limit(gas - 1);
                 EXPECT_EQ(less.status, contract::Status::out_of_gas) << action.name;
                 EXPECT_TRUE(less.diff.empty() && less.events.empty()) << action.name;
                 ++calls;
@@ -137,7 +139,7 @@ TEST(Contracts, cost_the_same_every_time_and_not_one_less) {
     EXPECT_GT(calls, 10);
 }
 
-TEST(Contracts, cost_at_most_three_times_the_instructions_of_programs_by_hand) {
+TEST(Contracts, need_at_most_three_times_the_instructions_of_handwritten_programs) {
     const std::map<std::string, std::vector<std::string>> cases{
         {"campus",
          {R"({"action":"register_student","student":{"department":"CS","id":"S1","name":"Zoë"}})",
@@ -152,18 +154,20 @@ TEST(Contracts, cost_at_most_three_times_the_instructions_of_programs_by_hand) {
         for (const auto& text : calls) {
             const auto json = *base::parse_json(text);
             const auto& action = *std::ranges::find(
-                contract.actions, *json.find("action")->string(), &lang::Compiled::name);
-            const Caller caller{wallet_named("alice"), {"registrar"}};
+                contract.actions, *json.find("action")->string(), &lang::CompiledAction::name);
+            const Caller caller{test_wallet_id("alice"), {"registrar"}};
             const auto count = [&](const contract::Function& function) {
-                const auto seen =
+                const auto trace_of_call =
                     trace(action, {}, function, json, caller, {}, Records{}, Detail::nothing);
-                EXPECT_EQ(seen.called.refusal, "") << action.name;
-                return seen.instructions;
+                EXPECT_EQ(trace_of_call.report.refusal, "") << action.name;
+                return trace_of_call.instructions;
             };
-            const auto ours = count(as_registered(action));
-            const auto hand = count(by_hand(action));
-            EXPECT_LE(ours, hand * 3) << action.name << ": " << ours << " and " << hand;
-            RecordProperty(action.name, std::to_string(ours) + " of " + std::to_string(hand));
+            const auto compiled = count(make_function(action));
+            const auto by_hand = count(handwritten(action));
+            EXPECT_LE(compiled, by_hand * 3)
+                << action.name << ": " << compiled << " and " << by_hand;
+            RecordProperty(action.name,
+                           std::to_string(compiled) + " of " + std::to_string(by_hand));
         }
     }
 }

@@ -3,22 +3,28 @@
 
 #include <algorithm>
 
+#include "lang/builtins.hpp"
+
 namespace workbench {
 
 using base::Json;
 using contract::RecordKey;
+using lang::BuiltinId;
 using lang::Diagnostic;
 using lang::Expr;
+using lang::quoted;
 
 namespace {
 
 using Value = std::expected<Json, Diagnostic>;
 
 constexpr std::size_t kTextBytesMax = 64 * 1024;
-constexpr std::size_t kCopiedBytesMax = 4 * 1024 * 1024;  // of constants and records, by one value
+/// Limit for the constants and records that one expression copies.  A test could otherwise double a
+/// record with each line.
+constexpr std::size_t kCopiedBytesMax = 4 * 1024 * 1024;
 
-std::unexpected<Diagnostic> fault(const Expr& expr, std::string message) {
-    return std::unexpected{Diagnostic{expr.place, std::move(message), ""}};
+std::unexpected<Diagnostic> error(const Expr& expr, std::string message, std::string hint = {}) {
+    return std::unexpected{Diagnostic{expr.position, std::move(message), std::move(hint)}};
 }
 
 class Evaluator {
@@ -48,31 +54,37 @@ class Evaluator {
             expr.kind == Expr::Kind::index && expr.parts[0].kind == Expr::Kind::name &&
             std::ranges::find(file_.collections, expr.parts[0].text, &lang::Collection::name) !=
                 file_.collections.end();
-        if (!named) return fault(expr, "a test knows records alone: COLLECTION[KEY]");
+        if (!named)
+            return error(expr, "a test can only use records of a collection here",
+                         "write COLLECTION[KEY]");
         const auto text = value(expr.parts[1]);
         if (!text) return std::unexpected{text.error()};
-        if (text->string() == nullptr) return fault(expr.parts[1], "a key is a string");
+        if (text->string() == nullptr)
+            return error(expr.parts[1], "the key of a record must be a string");
         return RecordKey{expr.parts[0].text, *text->string()};
     }
 
   private:
-    /// JSON's integers have 53 bits; what is added up here has at most one more.
+    /// Returns the number, or an error if it has more than 53 bits.  All operands pass this check,
+    /// so their sum does not overflow.
     static Value number(const Expr& expr, std::int64_t number) {
         if (number > base::kJsonIntegerMax || number < -base::kJsonIntegerMax)
-            return fault(expr, "a number in a test has at most 53 bits");
+            return error(expr, "this number is too large: records have numbers of at most 53 bits");
         return Json{number};
     }
     Value constant(const Expr& expr) const {
         const auto at = std::ranges::find(file_.constants, expr.text, &lang::Constant::name);
-        if (at == file_.constants.end()) return fault(expr, "a test has no name " + expr.text);
-        if (!copies(at->value.text.size())) return fault(expr, "this value is too large");
+        if (at == file_.constants.end())
+            return error(expr, "unknown name " + quoted(expr.text),
+                         "tests can use constants, records and wallet(\"name\")");
+        if (!count_copy(at->value.text.size())) return error(expr, "this value is too large");
         return value(at->value);
     }
     Value member(const Expr& expr) const {
         const auto base = value(expr.parts[0]);
         if (!base) return base;
         const Json* found = base->members() == nullptr ? nullptr : base->find(expr.text);
-        if (found == nullptr) return fault(expr, "there is no member " + expr.text);
+        if (found == nullptr) return error(expr, "this value has no member " + quoted(expr.text));
         return *found;
     }
     Value index(const Expr& expr) const {
@@ -84,34 +96,54 @@ class Evaluator {
             if (items->array() == nullptr || number->integer() == nullptr ||
                 *number->integer() < 0 ||
                 *number->integer() >= static_cast<std::int64_t>(items->array()->size()))
-                return fault(expr, "there is no such item");
+                return error(expr, "this value has no item with this index");
             return items->array()->at(static_cast<std::size_t>(*number->integer()));
         }
-        const auto place = key(expr);
-        if (!place) return std::unexpected{place.error()};
-        const auto text = records_.get(*place);
+        const auto record = key(expr);
+        if (!record) return std::unexpected{record.error()};
+        const auto text = records_.get(*record);
         if (!text)
-            return fault(expr,
-                         "there is no record " + place->collection + "[\"" + place->key + "\"]");
-        if (!copies(text->size())) return fault(expr, "this value is too large");
+            return error(expr, "record " +
+                                   quoted(record->collection + "[\"" + record->key + "\"]") +
+                                   " does not exist");
+        if (!count_copy(text->size())) return error(expr, "this value is too large");
         return *base::parse_json(*text);
     }
-    bool copies(std::size_t bytes) const {
+    /// Returns false if the limit is exceeded.
+    bool count_copy(std::size_t bytes) const {
         copied_ += bytes;
         return copied_ <= kCopiedBytesMax;
     }
     Value call(const Expr& expr) const {
         if (expr.text == "wallet" && expr.parts.size() == 1 &&
             expr.parts[0].kind == Expr::Kind::text)
-            return Json{base::text(wallet_named(expr.parts[0].text))};
-        if (expr.text == "exists" && expr.parts.size() == 1) return exists(expr.parts[0]);
-        return fault(expr, "a test knows the functions wallet(\"name\") and exists(record)");
+            return Json{base::text(test_wallet_id(expr.parts[0].text))};
+        if (const auto* builtin = lang::find_builtin(expr.text)) {
+            switch (builtin->id) {
+                case BuiltinId::exists:
+                    if (expr.parts.size() == 1) return exists(expr.parts[0]);
+                    break;
+                case BuiltinId::len:  // tests cannot use these
+                case BuiltinId::push:
+                case BuiltinId::text:
+                case BuiltinId::json:
+                case BuiltinId::slice:
+                case BuiltinId::sha256:
+                case BuiltinId::has_role:
+                case BuiltinId::is_wallet:
+                case BuiltinId::to_int:
+                case BuiltinId::to_bool:
+                case BuiltinId::to_string: break;
+            }
+        }
+        return error(expr, "a test cannot call " + quoted(expr.text) + " here",
+                     "tests can use wallet(\"name\") and exists(record)");
     }
     Value exists(const Expr& what) const {
         if (what.kind != Expr::Kind::member) {
-            const auto place = key(what);
-            if (!place) return std::unexpected{place.error()};
-            return Json{records_.get(*place).has_value()};
+            const auto record = key(what);
+            if (!record) return std::unexpected{record.error()};
+            return Json{records_.get(*record).has_value()};
         }
         const auto base = value(what.parts[0]);
         if (!base) return base;
@@ -119,18 +151,20 @@ class Evaluator {
     }
     Value object(const Expr& expr) const {
         const std::size_t first = expr.kind == Expr::Kind::with ? 1 : 0;
-        Json made = Json::object();
+        Json object = Json::object();
         if (first == 1) {
             const auto base = value(expr.parts[0]);
             if (!base) return base;
-            made = *base;
+            if (base->members() == nullptr)
+                return error(expr, "`with` changes members, and this value has none");
+            object = *base;
         }
         for (std::size_t i = 0; i < expr.names.size(); ++i) {
             auto part = value(expr.parts[i + first]);
             if (!part) return part;
-            made.set(expr.names[i], std::move(*part));
+            object.set(expr.names[i], std::move(*part));
         }
-        return made;
+        return object;
     }
     Value list(const Expr& expr) const {
         Json::Array items;
@@ -145,7 +179,8 @@ class Evaluator {
         const auto operand = value(expr.parts[0]);
         if (!operand) return operand;
         if (expr.text == "!") return Json{*operand != Json{true}};
-        if (operand->integer() == nullptr) return fault(expr, "`-` stands before a number");
+        if (operand->integer() == nullptr)
+            return error(expr, "the operand of `-` must be a number");
         return Json{-*operand->integer()};
     }
     Value binary(const Expr& expr) const {
@@ -161,11 +196,11 @@ class Evaluator {
         if (expr.text == "!=") return Json{*left != *right};
         if (expr.text == "+" && left->string() != nullptr && right->string() != nullptr) {
             if (left->string()->size() + right->string()->size() > kTextBytesMax)
-                return fault(expr, "this string is too long");
+                return error(expr, "this string is too long");
             return Json{*left->string() + *right->string()};
         }
         if (left->integer() == nullptr || right->integer() == nullptr)
-            return fault(expr, "`" + expr.text + "` stands between numbers here");
+            return error(expr, "both sides of `" + expr.text + "` must be numbers");
         const auto a = *left->integer();
         const auto b = *right->integer();
         if (expr.text == "<") return Json{a < b};
@@ -174,7 +209,7 @@ class Evaluator {
         if (expr.text == ">=") return Json{a >= b};
         if (expr.text == "+") return number(expr, a + b);
         if (expr.text == "-") return number(expr, a - b);
-        return fault(expr, "a test does not know `" + expr.text + "`");
+        return error(expr, "a test cannot use `" + expr.text + "` here");
     }
 
     const lang::File& file_;

@@ -7,12 +7,12 @@
 
 namespace workbench {
 
-/// The value of an expression in a test: literals, constants of the file, `wallet("alice")`,
-/// records and their members, `exists`, comparisons, `&&`, `||`, `!`, `+` and `-`.
+/// Computes an expression of a test.  Tests can use literals, constants, records and their members,
+/// `wallet("alice")`, `exists(…)`, comparisons, `&&`, `||`, `!`, `+` and `-`.
 std::expected<base::Json, lang::Diagnostic> evaluate(const lang::Expr& expr, const lang::File& file,
                                                      const Records& records);
 
-/// The record that COLLECTION[KEY] names.
+/// Returns the key of the record that an expression `COLLECTION[KEY]` names.
 std::expected<contract::RecordKey, lang::Diagnostic> record_key(const lang::Expr& expr,
                                                                 const lang::File& file,
                                                                 const Records& records);

@@ -13,21 +13,21 @@ namespace {
 
 constexpr std::array<std::string_view, 8> kLetters{"a", "b", "1", "/", "\"", "ä", "学", " "};
 constexpr std::array<std::string_view, 3> kCallers{"alice", "bob", "carol"};
-constexpr std::int64_t kLengthMore = 6;  // how far above the least a length is mostly drawn
+constexpr std::int64_t kUsualLengthRange = 6;  // from the minimum to the longest usual length
 constexpr std::size_t kSeenMax = 32;
-constexpr std::int64_t kPartsMax = 32 * 1024;  // values and letters: more do not fit a transaction
+constexpr std::int64_t kPartsMax = 32 * 1024;  // values and characters that fit in a transaction
 
 /// SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom number generators, 2014).
-class Draw {
+class RandomArguments {
   public:
-    explicit Draw(std::uint64_t seed) : state_{seed} {}
+    explicit RandomArguments(std::uint64_t seed) : state_{seed} {}
     std::uint64_t next() {
         auto z = state_ += 0x9e3779b97f4a7c15;
         z = (z ^ (z >> 30U)) * 0xbf58476d1ce4e5b9;
         z = (z ^ (z >> 27U)) * 0x94d049bb133111eb;
         return z ^ (z >> 31U);
     }
-    /// From 0 to below n.
+    /// Returns a number from 0 to n - 1.
     std::uint64_t below(std::uint64_t n) { return next() % n; }
     bool one_in(std::uint64_t n) { return below(n) == 0; }
     std::int64_t between(std::int64_t least, std::int64_t most) {
@@ -36,16 +36,16 @@ class Draw {
         return static_cast<std::int64_t>(static_cast<std::uint64_t>(least) + below(width + 1));
     }
 
-    /// Nothing when they come out larger than a transaction.
+    /// Returns arguments that match the schema, or nothing if they are too large for a transaction.
     std::optional<Json> arguments(const Json& schema) {
         parts_ = 0;
-        auto drawn = value(schema);
+        auto arguments = value(schema);
         if (parts_ > kPartsMax) return std::nullopt;
-        return drawn;
+        return arguments;
     }
 
   private:
-    /// Requires nothing of the schema's least: from kPartsMax on it draws no more.
+    /// Stops at kPartsMax, even if the schema requires more items or characters.
     Json value(const Json& schema) {
         if (++parts_ > kPartsMax) return {};
         if (const Json* choices = schema.find("enum"))
@@ -71,7 +71,7 @@ class Draw {
     }
 
     static std::int64_t bound(const Json& schema, const char* keyword) {
-        return *schema.find(keyword)->integer();  // the compiler writes them all
+        return *schema.find(keyword)->integer();  // the compiler always writes them
     }
     Json integer(std::int64_t least, std::int64_t most) {
         switch (below(4)) {
@@ -83,24 +83,24 @@ class Draw {
     }
     std::int64_t length(std::int64_t least, std::int64_t most) {
         if (one_in(8)) return std::min(most, least + 200);
-        return between(least, std::min(most, least + kLengthMore));
+        return between(least, std::min(most, least + kUsualLengthRange));
     }
-    /// Often one that was drawn before: calls that mean the same record are the interesting ones.
+    /// Often returns a string again, so that several calls use the same record.
     Json text(std::int64_t least, std::int64_t most) {
         if (!seen_.empty() && !one_in(4)) {
             const auto& [again, size] = seen_[below(seen_.size())];
             if (size >= least && size <= most) return Json{again};
         }
         const auto size = length(least, most);
-        std::string drawn;
+        std::string text;
         parts_ += size;
         if (parts_ > kPartsMax) return {};
-        for (std::int64_t i = 0; i < size; ++i) drawn += kLetters.at(below(kLetters.size()));
+        for (std::int64_t i = 0; i < size; ++i) text += kLetters.at(below(kLetters.size()));
         if (seen_.size() < kSeenMax)
-            seen_.emplace_back(drawn, size);
+            seen_.emplace_back(text, size);
         else
-            seen_[below(kSeenMax)] = {drawn, size};
-        return Json{drawn};
+            seen_[below(kSeenMax)] = {text, size};
+        return Json{text};
     }
 
     std::uint64_t state_;
@@ -108,11 +108,11 @@ class Draw {
     std::vector<std::pair<std::string, std::int64_t>> seen_;  // with the number of characters
 };
 
-bool stops(const Called& called) {
-    return called.outcome.status == Status::trapped || called.outcome.status == Status::out_of_gas;
+bool has_stopped(const CallReport& report) {
+    return report.result.status == Status::trapped || report.result.status == Status::out_of_gas;
 }
 
-/// Simpler values in place of one, the simplest first.
+/// Returns simpler values to try instead of this one, the simplest first.
 std::vector<Json> simpler(const Json& value) {
     std::vector<Json> all;
     if (const auto* number = value.integer()) {
@@ -120,7 +120,7 @@ std::vector<Json> simpler(const Json& value) {
             if (other != *number && std::abs(other) < std::abs(*number)) all.emplace_back(other);
     } else if (const auto* text = value.string()) {
         if (text->size() > 1) all.emplace_back("a");
-        if (text->size() > 8 && text->size() % 2 == 0) all.emplace_back(text->substr(0, 4));
+        if (text->size() > 8) all.emplace_back("aaaa");
     } else if (const auto* items = value.array()) {
         for (std::size_t i = 0; i < items->size(); ++i) {
             auto fewer = *items;
@@ -148,7 +148,7 @@ std::vector<Json> simpler(const Json& value) {
     return all;
 }
 
-/// Every record under a key that begins with one word, under another in its place.
+/// Replaces `from` by `to` at the beginning of all keys.
 Records renamed(const Records& before, const std::string& from, const std::string& to) {
     Records after;
     for (const auto& key : before.keys()) {
@@ -159,7 +159,7 @@ Records renamed(const Records& before, const std::string& from, const std::strin
     return after;
 }
 
-/// The strings anywhere in a value.
+/// Adds all strings in a value to the list.
 void add_strings(const Json& value, std::vector<std::string>& strings) {
     if (const auto* text = value.string()) strings.push_back(*text);
     if (const auto* items = value.array())
@@ -168,6 +168,7 @@ void add_strings(const Json& value, std::vector<std::string>& strings) {
         for (const auto& member : *members) add_strings(member.value, strings);
 }
 
+/// Returns the value with all strings `from` replaced by `to`.
 Json replaced(const Json& value, const std::string& from, const std::string& to) {
     if (const auto* text = value.string()) return Json{*text == from ? to : *text};
     if (const auto* items = value.array()) {
@@ -182,80 +183,80 @@ Json replaced(const Json& value, const std::string& from, const std::string& to)
     return changed;
 }
 
-/// Takes away from the arguments and the records whatever is not needed.
-void shrink(Stopped& stopped, const contract::Function& function) {
-    const auto pc = stopped.called.outcome.pc;
-    const auto try_it = [&](const Json& action, const Records& before) {
+/// Removes and simplifies arguments and records while the call still fails at the same instruction.
+void shrink(FuzzFailure& failure, const contract::Function& function) {
+    const auto pc = failure.report.result.pc;
+    const auto try_call = [&](const Json& action, const Records& before) {
         if (!contract::check_arguments(function, action)) return false;
-        auto called = call(function, action, stopped.caller, {}, before);
-        if (!stops(called) || called.outcome.pc != pc) return false;
-        stopped.action = action;
-        stopped.before = before;
-        stopped.called = std::move(called);
+        auto report = call(function, action, failure.caller, {}, before);
+        if (!has_stopped(report) || report.result.pc != pc) return false;
+        failure.action = action;
+        failure.before = before;
+        failure.report = std::move(report);
         return true;
     };
     for (bool smaller = true; smaller;) {
         smaller = false;
-        for (auto action : simpler(stopped.action)) {
+        for (auto action : simpler(failure.action)) {
             action.set("action", function.name);
-            if (action != stopped.action && try_it(action, stopped.before)) {
+            if (action != failure.action && try_call(action, failure.before)) {
                 smaller = true;
                 break;
             }
         }
-        // A word that names a record becomes short in both at once.
+        // A string in the arguments can be the key of a record, so it is replaced in both.
         std::vector<std::string> strings;
-        add_strings(stopped.action, strings);
+        add_strings(failure.action, strings);
         for (const auto& text : strings) {
             if (text.size() < 2 || text == function.name) continue;
-            auto action = replaced(stopped.action, text, "a");
+            auto action = replaced(failure.action, text, "a");
             action.set("action", function.name);
-            if (try_it(action, renamed(stopped.before, text, "a"))) smaller = true;
+            if (try_call(action, renamed(failure.before, text, "a"))) smaller = true;
         }
-        for (const auto& key : stopped.before.keys()) {
-            auto fewer = stopped.before;
-            fewer.take({{key, std::nullopt}});
-            if (try_it(stopped.action, fewer)) smaller = true;
+        for (const auto& key : failure.before.keys()) {
+            auto fewer = failure.before;
+            fewer.apply({{key, std::nullopt}});
+            if (try_call(failure.action, fewer)) smaller = true;
         }
     }
 }
 
 }  // namespace
 
-void each_drawn(const lang::Contract& contract, std::int64_t cases, std::uint64_t seed,
-                const std::function<bool(const Drawn&)>& visit) {
-    Draw draw{seed};
+void run_random_calls(const lang::Contract& contract, std::int64_t calls, std::uint64_t seed,
+                      const std::function<bool(const RandomCall&)>& visit) {
+    RandomArguments random{seed};
     std::vector<contract::Function> functions;
     functions.reserve(contract.actions.size());
-    for (const auto& action : contract.actions) functions.push_back(as_registered(action));
+    for (const auto& action : contract.actions) functions.push_back(make_function(action));
     Records records;
-    for (std::int64_t number = 1; number <= cases; ++number) {
-        const auto& function = functions[draw.below(functions.size())];
-        auto action = draw.arguments(function.params.text());
+    for (std::int64_t number = 1; number <= calls; ++number) {
+        const auto& function = functions[random.below(functions.size())];
+        auto action = random.arguments(function.params.document());
         if (!action) continue;
         action->set("action", function.name);
-        Caller caller{wallet_named(kCallers.at(draw.below(kCallers.size()))), {}};
-        if (!draw.one_in(8)) caller.roles = function.roles;
-        const auto called = call(function, *action, caller, {}, records);
-        if (!visit({*action, caller, records, called, number})) return;
-        records.take(called.outcome.diff);
-        if (records.size() > 200 || draw.one_in(100)) records = {};
+        Caller caller{test_wallet_id(kCallers.at(random.below(kCallers.size()))), {}};
+        if (!random.one_in(8)) caller.roles = function.roles;
+        const auto report = call(function, *action, caller, {}, records);
+        if (!visit({*action, caller, records, report, number})) return;
+        records.apply(report.result.diff);
+        if (records.size() > 200 || random.one_in(100)) records = {};
     }
 }
 
-std::optional<Stopped> fuzz(const lang::Contract& contract, std::int64_t cases,
-                            std::uint64_t seed) {
-    std::optional<Stopped> stopped;
-    each_drawn(contract, cases, seed, [&](const Drawn& drawn) {
-        if (stops(drawn.called))
-            stopped = Stopped{drawn.action, drawn.caller, drawn.before, drawn.called, drawn.number};
-        return !stopped;
+std::optional<FuzzFailure> fuzz(const lang::Contract& contract, std::int64_t calls,
+                                std::uint64_t seed) {
+    std::optional<FuzzFailure> failure;
+    run_random_calls(contract, calls, seed, [&](const RandomCall& call) {
+        if (has_stopped(call.report))
+            failure = FuzzFailure{call.action, call.caller, call.before, call.report, call.number};
+        return !failure;
     });
-    if (!stopped) return std::nullopt;
-    const auto name = *stopped->action.find("action")->string();
-    shrink(*stopped,
-           as_registered(*std::ranges::find(contract.actions, name, &lang::Compiled::name)));
-    return stopped;
+    if (!failure) return std::nullopt;
+    const auto name = *failure->action.find("action")->string();
+    shrink(*failure,
+           make_function(*std::ranges::find(contract.actions, name, &lang::CompiledAction::name)));
+    return failure;
 }
 
 }  // namespace workbench

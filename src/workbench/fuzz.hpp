@@ -7,31 +7,35 @@
 
 namespace workbench {
 
-/// A call that stopped its program: it trapped or ran out of gas where it should have refused.
-struct Stopped {
+/// A call that trapped or ran out of gas.  A contract should refuse such arguments with a message
+/// instead.
+struct FuzzFailure {
     base::Json action;
     Caller caller;
     Records before;
-    Called called;
-    std::int64_t number = 0;  // of the case, from 1
+    CallReport report;
+    std::int64_t number = 0;  // of the call, from 1
 };
 
-/// A call with arguments drawn from its schema.
-struct Drawn {
+/// A call with random arguments, which match the schema of the action.
+struct RandomCall {
     const base::Json& action;
     const Caller& caller;
     const Records& before;
-    const Called& called;
-    std::int64_t number;  // of the case, from 1
+    const CallReport& report;
+    std::int64_t number;  // of the call, from 1
 };
 
-/// Calls the contract's actions with arguments drawn from their schemas, by callers with and
-/// without roles, each on what the calls before it left, until `visit` says false.  The same seed
-/// draws the same cases.  Arguments larger than a transaction are left out.
-void each_drawn(const lang::Contract& contract, std::int64_t cases, std::uint64_t seed,
-                const std::function<bool(const Drawn&)>& visit);
+/// Calls random actions of the contract with random arguments, from wallets with and without roles.
+/// Each call sees the records of the previous ones.  Stops after `calls` calls or when `visit`
+/// returns false.  The same seed gives the same calls.  Skips arguments that are too large for a
+/// transaction.
+void run_random_calls(const lang::Contract& contract, std::int64_t calls, std::uint64_t seed,
+                      const std::function<bool(const RandomCall&)>& visit);
 
-/// The first drawn call that stops, made smaller while it still stops in the same place.
-std::optional<Stopped> fuzz(const lang::Contract& contract, std::int64_t cases, std::uint64_t seed);
+/// Returns the first random call that trapped or ran out of gas, or nothing.  The arguments and
+/// records are reduced as far as the call still fails at the same instruction.
+std::optional<FuzzFailure> fuzz(const lang::Contract& contract, std::int64_t calls,
+                                std::uint64_t seed);
 
 }  // namespace workbench

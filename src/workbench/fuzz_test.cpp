@@ -18,7 +18,7 @@ lang::Contract compiled(const std::string& source) {
 
 }  // namespace
 
-TEST(Fuzz, finds_the_call_that_stops_and_makes_it_small) {
+TEST(Fuzz, finds_and_reduces_a_call_that_traps) {
     const auto contract =
         compiled("collection shares: int;\n"
                  "type Part { name: string(1..40); among: int(0..50); more?: [int]; }\n"
@@ -29,7 +29,7 @@ TEST(Fuzz, finds_the_call_that_stops_and_makes_it_small) {
                  "}\n");
     const auto found = fuzz(contract, 20'000, 1);
     ASSERT_TRUE(found.has_value());
-    EXPECT_EQ(found->called.outcome.status, contract::Status::trapped);
+    EXPECT_EQ(found->report.result.status, contract::Status::trapped);
     EXPECT_EQ(base::write_json(found->action),
               R"({"action":"divide","key":"a","part":{"among":0,"name":"a"}})");
     EXPECT_EQ(found->before.size(), 1U);
@@ -38,7 +38,7 @@ TEST(Fuzz, finds_the_call_that_stops_and_makes_it_small) {
     EXPECT_EQ(again->action, found->action);
 }
 
-TEST(Fuzz, finds_a_call_that_takes_more_gas_than_it_may) {
+TEST(Fuzz, finds_a_call_that_runs_out_of_gas) {
     const auto contract =
         compiled("action burn(list: [int(0..9)](0..100)) gas 3_000 {\n"
                  "    let sum = 0;\n"
@@ -47,31 +47,31 @@ TEST(Fuzz, finds_a_call_that_takes_more_gas_than_it_may) {
                  "}\n");
     const auto found = fuzz(contract, 20'000, 7);
     ASSERT_TRUE(found.has_value());
-    EXPECT_EQ(found->called.outcome.status, contract::Status::out_of_gas);
+    EXPECT_EQ(found->report.result.status, contract::Status::out_of_gas);
 }
 
-TEST(Fuzz, leaves_out_what_no_transaction_holds) {
+TEST(Fuzz, skips_arguments_that_are_too_large_for_a_transaction) {
     const auto contract =
         compiled("action large(x: [[string(1_000..2_000)](500..500)](500..500)) { }\n"
                  "action endless(x: string(9_000_000_000_000_000..9_000_000_000_000_000)) { }\n"
                  "action small(x: int) { }\n");
     int calls = 0;
-    each_drawn(contract, 300, 1, [&](const Drawn& drawn) {
-        EXPECT_EQ(*drawn.action.find("action"), base::Json{"small"});
+    run_random_calls(contract, 300, 1, [&](const RandomCall& call) {
+        EXPECT_EQ(*call.action.find("action"), base::Json{"small"});
         return ++calls > 0;
     });
     EXPECT_GT(calls, 50);
     EXPECT_LT(calls, 150);
 }
 
-TEST(Fuzz, the_contracts_of_the_house_refuse_and_do_not_stop) {
+TEST(Fuzz, finds_nothing_in_the_included_contracts) {
     for (const char* name : {"campus", "nfts", "proposals"}) {
         std::ifstream in{std::string{JOT_SOURCE_DIR "/contracts/"} + name + ".jot"};
         const auto contract = compiled({std::istreambuf_iterator<char>{in}, {}});
         const auto found = fuzz(contract, 5'000, 3);
         EXPECT_FALSE(found.has_value())
-            << name << ": " << base::write_json(found->action) << " " << found->called.refusal
-            << " on " << base::write_json(found->before.json());
+            << name << ": " << base::write_json(found->action) << " " << found->report.refusal
+            << " on " << base::write_json(found->before.to_json());
     }
 }
 

@@ -1,29 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the language means, shown by contracts that test themselves.
+// Tests the contract language with contracts that contain their own tests.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+
+#include "lang/builtins.hpp"
 #include "workbench/testing.hpp"
 
 namespace workbench {
 
 namespace {
 
-void expect_holds(const std::string& source) {
+void expect_tests_pass(const std::string& source) {
     const auto contract = lang::compile(source);
     if (!contract) {
-        for (const auto& fault : contract.error()) ADD_FAILURE() << show(fault, source, "source");
+        for (const auto& fault : contract.error())
+            ADD_FAILURE() << format_diagnostic(fault, source, "source");
         return;
     }
     EXPECT_FALSE(contract->tests.empty());
-    for (const auto& tested : run_tests(*contract)) {
-        EXPECT_FALSE(tested.failure.has_value())
-            << tested.name << "\n"
-            << (tested.failure ? show(*tested.failure, source, "source") : "");
+    for (const auto& result : run_tests(*contract)) {
+        EXPECT_FALSE(result.failure.has_value())
+            << result.name << "\n"
+            << (result.failure ? format_diagnostic(*result.failure, source, "source") : "");
     }
 }
 
-/// A contract whose action emits the value of an expression, and a test that expects it.
-std::string computes(const std::string& expression, const std::string& value) {
+/// A contract whose action emits the value of an expression, and a test for it.  The end of the
+/// source is missing: the error message if `value` is empty, and `; }`.
+std::string contract_for(const std::string& expression, const std::string& value) {
     return "collection c: int; collection r: { n: int; t: string; o?: string; };\n"
            "action a() { emit(\"is\", " +
            expression + "); }\ntest \"" + (value.empty() ? "fails" : "computes") +
@@ -32,84 +39,104 @@ std::string computes(const std::string& expression, const std::string& value) {
            value;
 }
 
-struct Computed {
+struct Example {
     std::string expression;
-    std::string value;
+    std::string value;  // or a part of an error message
 };
 
 }  // namespace
 
-TEST(Language, expressions_have_their_values) {
-    for (const auto& [expression, value] : std::vector<Computed>{
-             {"1 + 2 * 3 - 4", "3"},
-             {"(1 + 2) * 3", "9"},
-             {"7 / 2", "3"},
-             {"-7 / 2", "-3"},
-             {"-7 % 2", "-1"},
-             {"-(3 - 5)", "2"},
-             {"1 < 2", "true"},
-             {"2 <= 1", "false"},
-             {"2 >= 2 && !(1 > 2)", "true"},
-             {"1 == 2 || 3 != 4", "true"},
-             {"true == false", "false"},
-             {"\"a\" + \"b\" + text(12)", "\"ab12\""},
-             {"\"ä\" == \"a\"", "false"},
-             {"len(\"äöü\")", "3"},
-             {"len([1, 2])", "2"},
-             {"slice(\"hello\", 1, 3)", "\"ell\""},
-             {"json({ b: 1, a: [true, \"x\"] })", "\"{\\\"a\\\":[true,\\\"x\\\"],\\\"b\\\":1}\""},
-             {"sha256(\"abc\")",
-              "\"ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad\""},
-             {"caller", "wallet(\"bob\")"},
-             {"height", "1"},
-             {"time", "1700000000"},
-             {"has_role(\"clerk\")", "false"},
-             {"c[\"k\"] + 1", "8"},
-             {"exists(c[\"k\"])", "true"},
-             {"exists(c[\"l\"]) || exists(r[\"k\"].o)", "false"},
-             {"r[\"k\"].t + \"y\"", "\"xy\""},
-             {"r[\"k\"] with { n: 5, m: c[\"k\"] }", "{ n: 5, t: \"x\", m: 7 }"},
-             {"[c[\"k\"], 2, c[\"k\"] * c[\"k\"]]", "[7, 2, 49]"},
-             {"[10, 20, 30][1]", "20"},
-             {"push([1], c[\"k\"])", "[1, 7]"},
-             {"{ a: { b: c[\"k\"] } }.a.b", "7"},
-             {"4_503_599_627_370_496 * 2 - 1", "9007199254740991"},
-             {"text(-5)", "\"-5\""}})
-        expect_holds(computes(expression, value) + "; }");
+TEST(Language, computes_expressions) {
+    const std::vector<Example> examples{
+        {"1 + 2 * 3 - 4", "3"},
+        {"(1 + 2) * 3", "9"},
+        {"7 / 2", "3"},
+        {"-7 / 2", "-3"},
+        {"-7 % 2", "-1"},
+        {"-(3 - 5)", "2"},
+        {"1 < 2", "true"},
+        {"2 <= 1", "false"},
+        {"2 >= 2 && !(1 > 2)", "true"},
+        {"1 == 2 || 3 != 4", "true"},
+        {"true == false", "false"},
+        {"\"a\" + \"b\" + text(12)", "\"ab12\""},
+        {"\"ä\" == \"a\"", "false"},
+        {"len(\"äöü\")", "3"},
+        {"len([1, 2])", "2"},
+        {"slice(\"hello\", 1, 3)", "\"ell\""},
+        {"json({ b: 1, a: [true, \"x\"] })", "\"{\\\"a\\\":[true,\\\"x\\\"],\\\"b\\\":1}\""},
+        {"sha256(\"abc\")", "\"ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad\""},
+        {"caller", "wallet(\"bob\")"},
+        {"height", "1"},
+        {"time", "1700000000"},
+        {"has_role(\"clerk\")", "false"},
+        {"is_wallet(caller)", "true"},
+        {"is_wallet(\"nobody\")", "false"},
+        {"c[\"k\"] + 1", "8"},
+        {"exists(c[\"k\"])", "true"},
+        {"exists(c[\"l\"]) || exists(r[\"k\"].o)", "false"},
+        {"r[\"k\"].t + \"y\"", "\"xy\""},
+        {"r[\"k\"] with { n: 5, m: c[\"k\"] }", "{ n: 5, t: \"x\", m: 7 }"},
+        {"[c[\"k\"], 2, c[\"k\"] * c[\"k\"]]", "[7, 2, 49]"},
+        {"[10, 20, 30][1]", "20"},
+        {"push([1], c[\"k\"])", "[1, 7]"},
+        {"{ a: { b: c[\"k\"] } }.a.b", "7"},
+        {"4_503_599_627_370_496 * 2 - 1", "9007199254740991"},
+        {"text(-5)", "\"-5\""},
+        {"int(c[\"k\"])", "7"},
+        {"bool(r[\"k\"].n == 1)", "true"},
+        {"string(r[\"k\"].t)", "\"x\""}};
+    for (const auto& [expression, value] : examples)
+        expect_tests_pass(contract_for(expression, value) + "; }");
+    for (const auto& builtin : lang::builtins())
+        EXPECT_TRUE(std::ranges::any_of(examples,
+                                        [&](const Example& example) {
+                                            return example.expression.contains(
+                                                std::string{builtin.name} + '(');
+                                        }))
+            << "add an example for " << builtin.name;
 }
 
-TEST(Language, arithmetic_that_does_not_fit_stops_the_call) {
+TEST(Language, has_a_description_of_every_built_in_function) {
+    std::ifstream in{JOT_SOURCE_DIR "/docs/CONTRACTS.md"};
+    const std::string page{std::istreambuf_iterator<char>{in}, {}};
+    for (const auto& builtin : lang::builtins())
+        EXPECT_TRUE(page.contains("| `" + std::string{builtin.name} + '('))
+            << "docs/CONTRACTS.md does not describe " << builtin.name;
+}
+
+TEST(Language, traps_where_an_expression_has_no_value) {
     const std::string most = "9_223_372_036_854_775_807";
-    for (const auto& [expression, words] :
-         std::vector<Computed>{{most + " + c[\"k\"]", "the number does not fit 64 bits"},
-                               {"0 - " + most + " - c[\"k\"]", "the number does not fit 64 bits"},
-                               {most + " * c[\"k\"]", "the number does not fit 64 bits"},
-                               {"1 / (c[\"k\"] - 7)", "division by zero"},
-                               {"1 % (c[\"k\"] - 7)", "division by zero"},
-                               {most, "53 bits"},
-                               {"[1][c[\"k\"]]", "not"},
-                               {"r[\"none\"].n", "not"}}) {
-        const auto source = computes(expression, "") + "\"?\"; }";
+    for (const auto& [expression, message] :
+         std::vector<Example>{{most + " + c[\"k\"]", "the number does not fit 64 bits"},
+                              {"0 - " + most + " - c[\"k\"]", "the number does not fit 64 bits"},
+                              {most + " * c[\"k\"]", "the number does not fit 64 bits"},
+                              {"1 / (c[\"k\"] - 7)", "division by zero"},
+                              {"1 % (c[\"k\"] - 7)", "division by zero"},
+                              {most, "53 bits"},
+                              {"[1][c[\"k\"]]", "not"},
+                              {"r[\"none\"].n", "not"}}) {
+        const auto source = contract_for(expression, "") + "\"?\"; }";
         const auto contract = lang::compile(source);
         ASSERT_TRUE(contract.has_value()) << expression;
-        const auto tested = run_tests(*contract).at(0);
-        EXPECT_EQ(tested.calls.at(0).called.outcome.status, contract::Status::trapped)
-            << expression << ": " << tested.calls.at(0).called.refusal;
+        const auto result = run_tests(*contract).at(0);
+        EXPECT_EQ(result.calls.at(0).report.result.status, contract::Status::trapped)
+            << expression << ": " << result.calls.at(0).report.refusal;
     }
 }
 
-TEST(Language, order_is_right_over_all_64_bits) {
-    expect_holds("function less(a: int, b: int): bool { return a < b; }\n"
-                 "action a(x: int, y: int) {\n"
-                 "    let most = 9_223_372_036_854_775_807;\n"
-                 "    require(less(-most, most) && !less(most, -most), \"wrapped\");\n"
-                 "    require(-most < x && x < most && y > -most, \"range\");\n"
-                 "}\n"
-                 "test \"t\" { a(-9007199254740991, 9007199254740991) by \"x\"; }");
+TEST(Language, compares_numbers_of_64_bits) {
+    expect_tests_pass("function less(a: int, b: int): bool { return a < b; }\n"
+                      "action a(x: int, y: int) {\n"
+                      "    let most = 9_223_372_036_854_775_807;\n"
+                      "    require(less(-most, most) && !less(most, -most), \"wrapped\");\n"
+                      "    require(-most < x && x < most && y > -most, \"range\");\n"
+                      "}\n"
+                      "test \"t\" { a(-9007199254740991, 9007199254740991) by \"x\"; }");
 }
 
-TEST(Language, loops_branches_and_functions) {
-    expect_holds(R"(
+TEST(Language, runs_loops_branches_and_functions) {
+    expect_tests_pass(R"(
 const LIMIT = 5;
 collection out: int;
 collection words: string;
@@ -181,8 +208,8 @@ test "t" {
 )");
 }
 
-TEST(Language, records_are_read_changed_and_deleted) {
-    expect_holds(R"(
+TEST(Language, reads_changes_and_deletes_records) {
+    expect_tests_pass(R"(
 type Inner { n: int; flag: bool; }
 type Outer { inner: Inner; tags: [string]; note?: string; }
 collection outers: Outer;
@@ -223,8 +250,46 @@ test "t" {
 )");
 }
 
-TEST(Language, conditions_stop_as_soon_as_they_are_known) {
-    expect_holds(R"(
+TEST(Language, converts_numbers_and_booleans_that_are_used_as_a_value) {
+    expect_tests_pass(R"(
+function same(v: value): value {
+    return v;
+}
+function answer(): value {
+    return 42;
+}
+action a(n: int) {
+    let v = same("text");
+    v = n;
+    emit("is", [v, same(n), same(n > 1), answer()]);
+}
+test "t" {
+    a(7) by "x";
+    expect event "is", [7, 7, true, 42];
+}
+)");
+}
+
+TEST(Language, reads_items_of_a_list_that_was_empty_as_a_value) {
+    expect_tests_pass(R"(
+action a(n: int) {
+    let list = [];
+    list = push(list, n);
+    let sum = int(list[0]);
+    for (item in list) { sum = sum + int(item); }
+    emit("is", sum);
+}
+test "t" {
+    a(7) by "x";
+    expect event "is", 14;
+}
+)");
+    EXPECT_FALSE(
+        lang::compile("action a() { let list = []; emit(\"is\", list[0] + 1); }").has_value());
+}
+
+TEST(Language, skips_the_right_side_of_a_condition_that_is_decided) {
+    expect_tests_pass(R"(
 collection c: int;
 action a(k: string) {
     let seen = exists(c[k]) && c[k] > 1;
@@ -244,53 +309,63 @@ test "t" {
 )");
 }
 
-TEST(Language, a_test_that_is_wrong_says_what_it_found) {
+TEST(Language, reports_what_a_failed_test_found) {
     const std::string source = R"(collection c: int;
-action a(n: int(0..9)) { c["k"] = n; emit("said", n); }
+action a(n: int(0..9)) { require(n > 0, "no"); c["k"] = n; emit("said", n); }
 test "value" { a(1) by "x"; expect c["k"] == 2; }
-test "words" { a(1) by "x" fails "no"; }
-test "bounds" { a(10) by "x"; }
+test "no failure" { a(1) by "x" fails "no"; }
+test "other failure" { a(0) by "x" fails "yes"; }
+test "limit" { a(10) by "x"; }
 test "event" { a(1) by "x"; expect event "said", 2; }
 test "record" { expect c["k"] == 1; }
-test "well" { a(1) by "x"; expect event "said"; }
+test "passes" { a(1) by "x"; expect event "said"; }
+action b() { fail(""); }
+test "no message" { b() by "x"; }
+test "expects no message" { a(1) by "x" fails ""; }
+test "no members" { expect 5 with { a: 1 } == 5; }
 )";
     const auto contract = lang::compile(source);
     ASSERT_TRUE(contract.has_value());
     std::string all;
-    for (const auto& tested : run_tests(*contract))
-        all += tested.name + ": " +
-               (tested.failure ? std::to_string(tested.failure->place.line) + " " +
-                                     tested.failure->message + " | " + tested.failure->hint
+    for (const auto& result : run_tests(*contract))
+        all += result.name + ": " +
+               (result.failure ? std::to_string(result.failure->position.line) + " " +
+                                     result.failure->message + " | " + result.failure->hint
                                : "ok") +
                "\n";
-    EXPECT_EQ(all, "value: 3 this does not hold | left: 1   right: 2\n"
-                   "words: 4 this call did not fail | \n"
-                   "bounds: 5 this call failed: /n: maximum is 9 | \n"
-                   "event: 6 the last call did not say this | it said said: 1\n"
-                   "record: 7 there is no record c[\"k\"] | \n"
-                   "well: ok\n");
+    EXPECT_EQ(all, "value: 3 this is not true | the left side is 1, the right side is 2\n"
+                   "no failure: 4 this call did not fail | \n"
+                   "other failure: 5 this call failed with another message | the message is: no\n"
+                   "limit: 6 this call failed: /n: maximum is 9 | \n"
+                   "event: 7 the last call did not emit this event | it emitted said: 1\n"
+                   "record: 8 record `c[\"k\"]` does not exist | \n"
+                   "passes: ok\n"
+                   "no message: 11 this call failed: refused without a message | \n"
+                   "expects no message: 12 this call did not fail | \n"
+                   "no members: 13 `with` changes members, and this value has none | \n");
 }
 
-TEST(Language, a_test_that_gives_what_no_record_can_be_fails_there) {
-    for (const auto& [value, words] :
-         std::vector<Computed>{{"9_007_199_254_740_991 + 1", "at most 53 bits"},
-                               {"9_223_372_036_854_775_807", "at most 53 bits"},
-                               {"-9_007_199_254_740_991 - 1", "at most 53 bits"},
-                               {"{ \"ä\": 1 }", "no record is like this"}}) {
+TEST(Language, refuses_given_values_that_cannot_be_records) {
+    for (const auto& [value, message] :
+         std::vector<Example>{{"9_007_199_254_740_991 + 1", "at most 53 bits"},
+                              {"9_223_372_036_854_775_807", "at most 53 bits"},
+                              {"-9_007_199_254_740_991 - 1", "at most 53 bits"}}) {
         const auto contract = lang::compile("collection c: value; action a() { }\ntest \"t\" { "
                                             "given c[\"k\"] = " +
                                             value + "; expect c[\"k\"] == 1; }");
         ASSERT_TRUE(contract.has_value()) << value;
-        const auto tested = run_tests(*contract).at(0);
-        ASSERT_TRUE(tested.failure.has_value()) << value;
-        EXPECT_NE(tested.failure->message.find(words), std::string::npos)
-            << value << ": " << tested.failure->message;
+        const auto result = run_tests(*contract).at(0);
+        ASSERT_TRUE(result.failure.has_value()) << value;
+        EXPECT_NE(result.failure->message.find(message), std::string::npos)
+            << value << ": " << result.failure->message;
     }
     std::string doubled = "collection c: value; action a() { }\ntest \"t\" { given c[\"k\"] = [1];";
     for (int i = 0; i < 30; ++i) doubled += " given c[\"k\"] = [c[\"k\"], c[\"k\"]];";
     const auto contract = lang::compile(doubled + " }");
     ASSERT_TRUE(contract.has_value());
-    EXPECT_TRUE(run_tests(*contract).at(0).failure.has_value());
+    const auto result = run_tests(*contract).at(0);
+    ASSERT_TRUE(result.failure.has_value());
+    EXPECT_EQ(result.failure->message, "this value cannot be a record");
 }
 
 }  // namespace workbench

@@ -17,27 +17,41 @@ constexpr std::size_t kRecordBytesMax = 64 * 1024;
 
 using Functions = std::map<std::string, contract::Function>;
 
-/// What both sides of a comparison are, where a test expected them to be equal.
-std::string sides(const lang::Expr& expr, const lang::File& file, const Records& records) {
+/// Describes both sides of a comparison that is false.
+std::string describe_operands(const lang::Expr& expr, const lang::File& file,
+                              const Records& records) {
     if (expr.kind != lang::Expr::Kind::binary) return {};
     const auto left = evaluate(expr.parts[0], file, records);
     const auto right = evaluate(expr.parts[1], file, records);
     if (!left || !right) return {};
-    return "left: " + base::write_json(*left) + "   right: " + base::write_json(*right);
+    return "the left side is " + base::write_json(*left) + ", the right side is " +
+           base::write_json(*right);
+}
+
+/// Registers each wallet that an expression names with `wallet("alice")`.
+void add_wallets(const lang::Expr& expr, Records& records) {
+    if (expr.kind == lang::Expr::Kind::call && expr.text == "wallet" && expr.parts.size() == 1)
+        records.add_wallet(test_wallet_id(expr.parts[0].text));
+    for (const auto& part : expr.parts) add_wallets(part, records);
 }
 
 class Run {
   public:
     Run(const lang::Contract& contract, const Functions& functions, const lang::Test& test)
-        : contract_{contract}, functions_{functions}, test_{test} {}
-
-    Tested run() {
-        tested_.name = test_.name;
-        for (const Step& step : test_.steps) {
-            tested_.failure = perform(step);
-            if (tested_.failure) break;
+        : contract_{contract}, functions_{functions}, test_{test} {
+        for (const Step& step : test.steps) {
+            if (step.kind == Step::Kind::call) records_.add_wallet(test_wallet_id(step.caller));
+            for (const auto& part : step.parts) add_wallets(part, records_);
         }
-        return std::move(tested_);
+    }
+
+    TestResult run() {
+        result_.name = test_.name;
+        for (const Step& step : test_.steps) {
+            result_.failure = perform(step);
+            if (result_.failure) break;
+        }
+        return std::move(result_);
     }
 
   private:
@@ -45,92 +59,99 @@ class Run {
 
     Failure perform(const Step& step) {
         switch (step.kind) {
-            case Step::Kind::given: return given(step);
+            case Step::Kind::given: return put_record(step);
             case Step::Kind::call: return call(step);
-            case Step::Kind::expect: return expect(step);
+            case Step::Kind::expect: return check_condition(step);
             case Step::Kind::event: break;
         }
-        return event(step);
+        return check_event(step);
     }
 
-    Failure given(const Step& step) {
+    Failure put_record(const Step& step) {
         const auto key = record_key(step.parts[0], contract_.file, records_);
         if (!key) return key.error();
         const auto value = evaluate(step.parts[1], contract_.file, records_);
         if (!value) return value.error();
         const auto text = base::write_json(*value);
         if (text.size() > kRecordBytesMax || !base::parse_json(text))
-            return Diagnostic{step.parts[1].place, "no record is like this",
-                              "it is too large, nests too deep, or a name in it is not ASCII"};
+            return Diagnostic{step.parts[1].position, "this value cannot be a record",
+                              "it is too large or nested too deeply"};
         records_.put(*key, *value);
         return std::nullopt;
     }
 
     Failure call(const Step& step) {
         const auto& expr = step.parts[0];
-        const auto action = std::ranges::find(contract_.actions, expr.text, &lang::Compiled::name);
+        const auto action =
+            std::ranges::find(contract_.actions, expr.text, &lang::CompiledAction::name);
         auto json = Json::object({{"action", expr.text}});
         for (std::size_t i = 0; i < expr.parts.size(); ++i) {
             const auto argument = evaluate(expr.parts[i], contract_.file, records_);
             if (!argument) return argument.error();
             json.set(action->parameters.at(i), *argument);
         }
-        Caller caller{wallet_named(step.who), step.roles};
+        Caller caller{test_wallet_id(step.caller), step.roles};
         std::ranges::sort(caller.roles);
         const auto& function = functions_.at(expr.text);
-        auto called = workbench::call(function, json, caller, {}, records_);
-        tested_.calls.push_back({&step, std::move(json), caller, records_, called});
-        if (called.refusal != step.refusal.value_or("")) return surprise(step, called);
-        records_.take(called.outcome.diff);
+        auto report = workbench::call(function, json, caller, {}, records_);
+        result_.calls.push_back({&step, std::move(json), caller, records_, report});
+        const bool failed = !report.refusal.empty();
+        if (failed != step.refusal.has_value() || (failed && report.refusal != *step.refusal))
+            return describe_failure(step, report);
+        records_.apply(report.result.diff);
         return std::nullopt;
     }
 
-    static Failure surprise(const Step& step, const Called& called) {
-        if (!step.refusal) return Diagnostic{step.place, "this call failed: " + called.refusal, ""};
-        if (called.refusal.empty()) return Diagnostic{step.place, "this call did not fail", ""};
-        return Diagnostic{step.place, "this call failed otherwise: " + called.refusal, ""};
+    static Failure describe_failure(const Step& step, const CallReport& report) {
+        if (!step.refusal)
+            return Diagnostic{step.position, "this call failed: " + report.refusal, ""};
+        if (report.refusal.empty()) return Diagnostic{step.position, "this call did not fail", ""};
+        return Diagnostic{step.position, "this call failed with another message",
+                          "the message is: " + report.refusal};
     }
 
-    Failure expect(const Step& step) {
-        const auto holds = evaluate(step.parts[0], contract_.file, records_);
-        if (!holds) return holds.error();
-        if (*holds == Json{true}) return std::nullopt;
-        return Diagnostic{step.place, "this does not hold",
-                          sides(step.parts[0], contract_.file, records_)};
+    Failure check_condition(const Step& step) {
+        const auto value = evaluate(step.parts[0], contract_.file, records_);
+        if (!value) return value.error();
+        if (*value == Json{true}) return std::nullopt;
+        return Diagnostic{step.position, "this is not true",
+                          describe_operands(step.parts[0], contract_.file, records_)};
     }
 
-    Failure event(const Step& step) {
-        if (tested_.calls.empty()) return Diagnostic{step.place, "nothing was called", ""};
-        const auto& events = tested_.calls.back().called.outcome.events;
-        const auto words = evaluate(step.parts[0], contract_.file, records_);
-        if (!words) return words.error();
-        std::string said;
+    Failure check_event(const Step& step) {
+        if (result_.calls.empty())
+            return Diagnostic{step.position, "no action was called before this line", ""};
+        const auto& events = result_.calls.back().report.result.events;
+        const auto text = evaluate(step.parts[0], contract_.file, records_);
+        if (!text) return text.error();
+        std::string emitted;
         for (const auto& event : events) {
-            said += (said.empty() ? "" : "; ") + event.text + ": " + base::write_json(event.data);
-            if (Json{event.text} != *words) continue;
+            emitted +=
+                (emitted.empty() ? "" : "; ") + event.text + ": " + base::write_json(event.data);
+            if (Json{event.text} != *text) continue;
             if (step.parts.size() == 1) return std::nullopt;
             const auto data = evaluate(step.parts[1], contract_.file, records_);
             if (!data) return data.error();
             if (*data == event.data) return std::nullopt;
         }
-        return Diagnostic{step.place, "the last call did not say this",
-                          said.empty() ? "it said nothing" : "it said " + said};
+        return Diagnostic{step.position, "the last call did not emit this event",
+                          emitted.empty() ? "it emitted no event" : "it emitted " + emitted};
     }
 
     const lang::Contract& contract_;
     const Functions& functions_;
     const lang::Test& test_;
     Records records_;
-    Tested tested_;
+    TestResult result_;
 };
 
 }  // namespace
 
-std::vector<Tested> run_tests(const lang::Contract& contract) {
+std::vector<TestResult> run_tests(const lang::Contract& contract) {
     Functions functions;
     for (const auto& action : contract.actions)
-        functions.emplace(action.name, as_registered(action));
-    std::vector<Tested> results;
+        functions.emplace(action.name, make_function(action));
+    std::vector<TestResult> results;
     results.reserve(contract.tests.size());
     for (const auto& test : contract.tests) results.push_back(Run{contract, functions, test}.run());
     return results;

@@ -8,22 +8,22 @@
 
 namespace workbench {
 
-/// How a test of a contract ended.
-struct Tested {
+/// The result of one test of a contract.
+struct TestResult {
     std::string name;
-    std::optional<lang::Diagnostic> failure;
-    struct Made {
+    std::optional<lang::Diagnostic> failure;  // nothing if the test passed
+    struct TestCall {
         const lang::Step* step;
         base::Json action;
         Caller caller;
         Records before;
-        Called called;
+        CallReport report;
     };
-    std::vector<Made> calls;  // in order, the last of which may be why it failed
+    std::vector<TestCall> calls;  // in order, up to the failure
 };
 
-/// Runs the tests that stand in the source, each on records of its own.  The result refers to the
-/// contract.
-std::vector<Tested> run_tests(const lang::Contract& contract);
+/// Runs the tests of a contract.  Each one starts without records.  The result contains pointers
+/// into the contract.
+std::vector<TestResult> run_tests(const lang::Contract& contract);
 
 }  // namespace workbench

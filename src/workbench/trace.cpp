@@ -3,21 +3,21 @@
 
 #include <fmt/core.h>
 
-#include "contract/world.hpp"
+#include "contract/port_handler.hpp"
 
 namespace workbench {
 
+using contract::PortHandler;
 using contract::Word;
-using contract::World;
 using Memory = oisc::Memory<Word>;
 
 namespace {
 
-constexpr std::size_t kShownMax = 72;  // bytes of a value
+constexpr std::size_t kValueBytesMax = 72;  // longer values are shortened
 
 std::string shortened(std::string text) {
-    if (text.size() <= kShownMax) return text;
-    std::size_t end = kShownMax;
+    if (text.size() <= kValueBytesMax) return text;
+    std::size_t end = kValueBytesMax;
     while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
     return text.substr(0, end) + "…";
 }
@@ -27,15 +27,17 @@ std::string trimmed(std::string_view line) {
     return from == std::string_view::npos ? "" : std::string{line.substr(from)};
 }
 
-/// The machine of SPEC 7 in its plainest form, watched.
+/// Interpreter for the machine (SPEC, section 7) that records each step.  It is simple and slow.  A
+/// test compares it with the interpreter that nodes use.
 class Stepper {
   public:
-    Stepper(const lang::Compiled& action, std::string_view source, Detail detail, Trace& trace)
+    Stepper(const lang::CompiledAction& action, std::string_view source, Detail detail,
+            Trace& trace)
         : action_{action}, source_{source}, detail_{detail}, trace_{trace} {}
 
-    oisc::Run run(Memory& memory, std::int64_t entry, std::int64_t& gas, World& world) {
+    oisc::RunResult run(Memory& memory, std::int64_t entry, std::int64_t& gas, PortHandler& ports) {
         memory_ = &memory;
-        world_ = &world;
+        ports_ = &ports;
         before_ = values();
         const auto end = steps(entry, gas);
         leave_line();
@@ -43,7 +45,7 @@ class Stepper {
     }
 
   private:
-    oisc::Run steps(std::int64_t entry, std::int64_t& gas) {
+    oisc::RunResult steps(std::int64_t entry, std::int64_t& gas) {
         auto& cells = memory_->cells;
         const auto size = static_cast<std::int64_t>(cells.size());
         const auto cell = [&](std::int64_t at) -> Word& {
@@ -65,11 +67,11 @@ class Stepper {
             if (a >= 0)
                 value = cell(a);
             else
-                answer = world_->in(a, value, gas);
+                answer = ports_->in(a, value, gas);
             if (answer != oisc::PortAnswer::ok) return {halt_of(answer), pc, a};
             bool taken = false;
             if (b < 0) {
-                answer = world_->out(b, value, gas);
+                answer = ports_->out(b, value, gas);
                 taken = answer == oisc::PortAnswer::jump;
                 if (taken)
                     next = value;
@@ -77,9 +79,9 @@ class Stepper {
                     return {halt_of(answer), pc, b};
             } else {
                 if (b >= size || b < memory_->code) return {oisc::Halt::trapped, pc, b};
-                const auto held = static_cast<std::uint64_t>(cell(b));
+                const auto old = static_cast<std::uint64_t>(cell(b));
                 const auto operand = static_cast<std::uint64_t>(value);
-                cell(b) = static_cast<Word>(a < 0 ? held + operand : held - operand);
+                cell(b) = static_cast<Word>(a < 0 ? old + operand : old - operand);
                 taken = cell(b) <= 0;
             }
             show_instruction(pc, a, b, b < 0 ? value : cell(b), taken);
@@ -100,21 +102,22 @@ class Stepper {
                                                       : oisc::Halt::trapped;
     }
 
-    void say(std::string line) {
+    void add_line(std::string line) {
         if (trace_.lines.size() < kTraceLinesMax) trace_.lines.push_back(std::move(line));
     }
 
     void show_instruction(std::int64_t pc, Word a, Word b, Word result, bool taken) {
         if (detail_ != Detail::instructions) return;
-        const auto named = [](Word operand) {
-            const auto* row = operand < 0 ? contract::find_port(operand) : nullptr;
+        const auto name = [](Word operand) {
+            const auto* row = operand < 0 ? contract::latest_port_list().find(operand) : nullptr;
             return row != nullptr ? std::string{row->name} : std::to_string(operand);
         };
-        say(fmt::format("{:>6}  A={:<7} B={:<7} C={:<6} {} {}{}", pc, named(a), named(b),
-                        memory_->cells[static_cast<std::size_t>(pc) + 2], b < 0 ? "sends" : "makes",
-                        result, taken ? ", branches" : ""));
+        add_line(fmt::format("{:>6}  A={:<7} B={:<7} C={:<6} writes {}{}", pc, name(a), name(b),
+                             memory_->cells[static_cast<std::size_t>(pc) + 2], result,
+                             taken ? ", jumps" : ""));
     }
 
+    /// The cells of all variables.
     [[nodiscard]] std::vector<Word> values() const {
         std::vector<Word> values;
         values.reserve(action_.variables.size());
@@ -123,53 +126,62 @@ class Stepper {
         return values;
     }
 
-    [[nodiscard]] std::string shown(lang::Type::Kind kind, Word word) const {
+    [[nodiscard]] std::string describe(lang::Type::Kind kind, Word word) const {
         if (kind == lang::Type::Kind::integer) return std::to_string(word);
         if (kind == lang::Type::Kind::boolean) return word > 0 ? "true" : "false";
-        const auto* json = world_->value(word);
+        const auto* json = ports_->value(word);
         return json == nullptr ? "nothing" : shortened(base::write_json(*json));
     }
 
+    /// Called before each instruction.
     void enter_line(std::int64_t pc) {
-        const int line = action_.line_of(pc);
-        if (line == line_) return;
-        leave_line();
-        line_ = line;
+        if (const int line = action_.line_of(pc); line != line_) {
+            leave_line();
+            line_ = line;
+            line_instructions_ = 0;
+        }
+        ++line_instructions_;
     }
+    /// Adds the line that ends here, with the variables that it changed.
     void leave_line() {
         if (line_ == 0 || detail_ == Detail::nothing) return;
         const auto after = values();
         std::string text = trimmed(lang::line_of(source_, line_));
+        // The instruction that returns from a function belongs to the line with its name, which the
+        // trace shows where the function begins.
+        const bool is_return = line_instructions_ == 1 &&
+                               (text.starts_with("action ") || text.starts_with("function "));
+        if (is_return && !trace_.lines.empty()) return;
         for (std::size_t i = 0; i < after.size(); ++i) {
             const auto& variable = action_.variables[i];
             if (after[i] != before_[i])
-                text += "\n         " + variable.name + " = " + shown(variable.kind, after[i]);
+                text += "\n         " + variable.name + " = " + describe(variable.kind, after[i]);
         }
         before_ = after;
-        say(fmt::format("{:>5}  {}", line_, text));
+        add_line(fmt::format("{:>5}  {}", line_, text));
     }
 
-    const lang::Compiled& action_;
+    const lang::CompiledAction& action_;
     std::string_view source_;
     Detail detail_;
     Trace& trace_;
     Memory* memory_ = nullptr;
-    World* world_ = nullptr;
+    PortHandler* ports_ = nullptr;
     std::vector<Word> before_;
     int line_ = 0;
+    int line_instructions_ = 0;  // that were executed since the program entered the line
 };
 
 }  // namespace
 
-Trace trace(const lang::Compiled& action, std::string_view source,
+Trace trace(const lang::CompiledAction& action, std::string_view source,
             const contract::Function& function, const base::Json& json, const Caller& caller,
-            const Moment& moment, const contract::RecordView& before, Detail detail) {
+            const BlockContext& block, const contract::RecordView& before, Detail detail) {
     Trace trace;
     Stepper stepper{action, source, detail, trace};
-    trace.called = call(function, json, caller, moment, before,
-                        [&](Memory& memory, std::int64_t entry, std::int64_t& gas, World& world) {
-                            return stepper.run(memory, entry, gas, world);
-                        });
+    trace.report = call(function, json, caller, block, before,
+                        [&](Memory& memory, std::int64_t entry, std::int64_t& gas,
+                            PortHandler& ports) { return stepper.run(memory, entry, gas, ports); });
     return trace;
 }
 

@@ -11,19 +11,19 @@ namespace workbench {
 
 enum class Detail { nothing, statements, instructions };
 
-/// A call that was watched: what it did, in how many instructions, and a line for each statement
-/// (with the variables that it changed) or each instruction (A, B, C and the cell that changed).
+/// The trace of a call.  With Detail::statements it has a line for each statement and the variables
+/// that it changed.  With Detail::instructions it also has a line for each instruction.
 struct Trace {
-    Called called;
+    CallReport report;
     std::int64_t instructions = 0;
-    std::set<std::int64_t> reached;  // every pc that was executed
+    std::set<std::int64_t> reached;  // addresses of the executed instructions
     std::vector<std::string> lines;  // at most kTraceLinesMax
 };
 inline constexpr std::size_t kTraceLinesMax = 10'000;
 
-/// The same call as workbench::call, on a plain interpreter that shows every step.
-Trace trace(const lang::Compiled& action, std::string_view source,
+/// Like workbench::call, but with an interpreter that records each step.
+Trace trace(const lang::CompiledAction& action, std::string_view source,
             const contract::Function& function, const base::Json& json, const Caller& caller,
-            const Moment& moment, const contract::RecordView& before, Detail detail);
+            const BlockContext& block, const contract::RecordView& before, Detail detail);
 
 }  // namespace workbench

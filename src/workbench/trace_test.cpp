@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The stepper of `contract trace` is a second machine: whatever a call does in the one that the law
-// runs, it does in this one, and to watch it more closely changes nothing.
+// `contract trace` has an interpreter of its own.  These tests compare it with the one that nodes
+// use: for every call, both must have the same result.
 #include "workbench/trace.hpp"
 
 #include <gtest/gtest.h>
@@ -22,9 +22,9 @@ std::string read(const std::string& path) {
     return {std::istreambuf_iterator<char>{in}, {}};
 }
 
-void expect_equal(const Called& traced, const Called& plain, const std::string& what) {
+void expect_equal(const CallReport& traced, const CallReport& plain, const std::string& what) {
     const auto& [a, refusal] = traced;
-    const auto& b = plain.outcome;
+    const auto& b = plain.result;
     EXPECT_EQ(refusal, plain.refusal) << what;
     EXPECT_EQ(a.status, b.status) << what;
     EXPECT_EQ(a.gas, b.gas) << what;
@@ -35,42 +35,44 @@ void expect_equal(const Called& traced, const Called& plain, const std::string& 
     EXPECT_EQ(a.diff, b.diff) << what;
 }
 
-/// Compares calls of one contract, and counts how they ended.
-class Twins {
+/// Compares the two interpreters for calls of one contract, and counts the results.
+class Comparison {
   public:
-    explicit Twins(const std::string& source) : source_{source} {
+    explicit Comparison(const std::string& source) : source_{source} {
         auto contract = lang::compile(source);
         EXPECT_TRUE(contract.has_value());
         if (contract) contract_ = std::move(*contract);
         for (const auto& action : contract_.actions)
-            functions_.emplace(action.name, as_registered(action));
+            functions_.emplace(action.name, make_function(action));
     }
     [[nodiscard]] const lang::Contract& contract() const { return contract_; }
 
     void compare(const base::Json& json, const Caller& caller, const Records& before,
-                 const Called& plain, std::optional<std::int64_t> gas = {}) {
+                 const CallReport& plain, std::optional<std::int64_t> gas = {}) {
         const auto& name = *json.find("action")->string();
-        const auto& action = *std::ranges::find(contract_.actions, name, &lang::Compiled::name);
+        const auto& action =
+            *std::ranges::find(contract_.actions, name, &lang::CompiledAction::name);
         auto function = functions_.at(name);
         function.gas_max = gas.value_or(function.gas_max);
-        ++ended[plain.outcome.status];
+        ++results[plain.result.status];
         for (const auto detail : {Detail::nothing, Detail::statements, Detail::instructions}) {
-            const auto seen = trace(action, source_, function, json, caller, {}, before, detail);
-            expect_equal(seen.called, plain, base::write_json(json));
-            EXPECT_EQ(detail == Detail::nothing || seen.reached.empty(), seen.lines.empty());
+            const auto traced = trace(action, source_, function, json, caller, {}, before, detail);
+            expect_equal(traced.report, plain, base::write_json(json));
+            EXPECT_EQ(detail == Detail::nothing || traced.reached.empty(), traced.lines.empty());
         }
     }
-    /// As `compare`, with every limit that lets the call begin and not end, up to what it needs.
-    void starve(const base::Json& json, const Caller& caller, const Records& before,
-                const Called& enough, std::int64_t stride) {
+    /// Compares with lower and lower gas limits, so that the call ends at many different
+    /// instructions.
+    void compare_with_less_gas(const base::Json& json, const Caller& caller, const Records& before,
+                               const CallReport& enough, std::int64_t stride) {
         auto function = functions_.at(*json.find("action")->string());
-        for (auto gas = enough.outcome.gas; gas > 0; gas -= stride) {
+        for (auto gas = enough.result.gas; gas > 0; gas -= stride) {
             function.gas_max = gas;
             compare(json, caller, before, call(function, json, caller, {}, before), gas);
         }
     }
 
-    std::map<contract::Status, int> ended;
+    std::map<contract::Status, int> results;
 
   private:
     std::string source_;
@@ -78,8 +80,8 @@ class Twins {
     std::map<std::string, contract::Function> functions_;
 };
 
-/// What the house's contracts never do: stop, loop for long, fill what has a bound.
-constexpr const char* kStops = R"(
+/// A contract with calls that trap, run out of gas or exceed a limit.
+constexpr const char* kFailures = R"(
 collection c: value;
 type Part { n: int(-3..3); text: string(0..8); list: [int(-9..9)](0..6); more?: bool; }
 function sum(list: [int], unit: int): int {
@@ -106,50 +108,70 @@ action wide(n: int) { emit("wide", n * n - 1); }
 
 }  // namespace
 
-TEST(Trace, does_what_the_law_does_in_every_test_of_the_house) {
+TEST(Trace, has_the_same_results_in_the_tests_of_the_included_contracts) {
     for (const char* name : {"campus", "nfts", "proposals"}) {
-        Twins twins{read(std::string{"contracts/"} + name + ".jot")};
+        Comparison comparison{read(std::string{"contracts/"} + name + ".jot")};
         int calls = 0;
-        for (const auto& tested : run_tests(twins.contract())) {
-            for (const auto& made : tested.calls) {
-                twins.compare(made.action, made.caller, made.before, made.called);
+        for (const auto& test : run_tests(comparison.contract())) {
+            for (const auto& call : test.calls) {
+                comparison.compare(call.action, call.caller, call.before, call.report);
                 if (++calls % 4 == 1)
-                    twins.starve(made.action, made.caller, made.before, made.called, 37);
+                    comparison.compare_with_less_gas(call.action, call.caller, call.before,
+                                                     call.report, 37);
             }
         }
         using enum contract::Status;
         EXPECT_GT(calls, 5) << name;
-        EXPECT_GT(twins.ended[applied], 2) << name;
-        EXPECT_GT(twins.ended[refused], 0) << name;
-        EXPECT_GT(twins.ended[out_of_gas], 100) << name;
+        EXPECT_GT(comparison.results[applied], 2) << name;
+        EXPECT_GT(comparison.results[refused], 0) << name;
+        EXPECT_GT(comparison.results[out_of_gas], 100) << name;
     }
 }
 
-TEST(Trace, does_what_the_law_does_in_drawn_calls_of_the_house) {
+TEST(Trace, has_the_same_results_for_random_calls_of_the_included_contracts) {
     for (const char* name : {"campus", "nfts", "proposals"}) {
-        Twins twins{read(std::string{"contracts/"} + name + ".jot")};
-        each_drawn(twins.contract(), 400, 11, [&](const Drawn& drawn) {
-            twins.compare(drawn.action, drawn.caller, drawn.before, drawn.called);
+        Comparison comparison{read(std::string{"contracts/"} + name + ".jot")};
+        run_random_calls(comparison.contract(), 400, 11, [&](const RandomCall& call) {
+            comparison.compare(call.action, call.caller, call.before, call.report);
             return true;
         });
-        EXPECT_GT(twins.ended[contract::Status::applied], 20) << name;
-        EXPECT_GT(twins.ended[contract::Status::refused], 20) << name;
+        EXPECT_GT(comparison.results[contract::Status::applied], 20) << name;
+        EXPECT_GT(comparison.results[contract::Status::refused], 20) << name;
     }
 }
 
-TEST(Trace, does_what_the_law_does_where_programs_stop) {
-    Twins twins{kStops};
-    each_drawn(twins.contract(), 1'500, 5, [&](const Drawn& drawn) {
-        twins.compare(drawn.action, drawn.caller, drawn.before, drawn.called);
+TEST(Trace, has_the_same_results_for_calls_that_fail) {
+    Comparison comparison{kFailures};
+    run_random_calls(comparison.contract(), 1'500, 5, [&](const RandomCall& call) {
+        comparison.compare(call.action, call.caller, call.before, call.report);
         return true;
     });
     using enum contract::Status;
     for (const auto status : {applied, refused, out_of_gas, trapped})
-        EXPECT_GT(twins.ended[status], 20) << static_cast<int>(status);
+        EXPECT_GT(comparison.results[status], 20) << static_cast<int>(status);
 }
 
-/// Programs that the compiler does not write: jumps and addresses from anywhere, its own code.
-TEST(Trace, does_what_the_law_does_in_programs_that_are_not_compiled) {
+TEST(Trace, shows_the_header_of_an_action_only_at_its_start) {
+    const std::string source =
+        "action add(a: int) {\n    let b = twice(a);\n    emit(\"sum\", b);\n}\n"
+        "function twice(n: int): int {\n    return n + n;\n}\n";
+    const auto contract = lang::compile(source);
+    ASSERT_TRUE(contract.has_value()) << contract.error()[0].message;
+    const auto& action = contract->actions[0];
+    const auto json = base::Json::object({{"action", "add"}, {"a", 3}});
+    const auto traced =
+        trace(action, source, make_function(action), json, {}, {}, Records{}, Detail::statements);
+    EXPECT_EQ(traced.report.refusal, "");
+    std::vector<std::string> numbers;
+    for (const auto& line : traced.lines) numbers.push_back(line.substr(0, 5));
+    // Line 2 continues when the function has returned.
+    EXPECT_EQ(numbers, (std::vector<std::string>{"    1", "    2", "    6", "    2", "    3"}));
+    EXPECT_EQ(traced.lines[0], "    1  action add(a: int) {\n         a = 3");
+}
+
+/// The compiler never generates such programs: they use invalid addresses and modify their own
+/// code.
+TEST(Trace, has_the_same_results_for_handwritten_programs) {
     struct Program {
         const char* text;
         contract::Status status;
@@ -176,12 +198,12 @@ TEST(Trace, does_what_the_law_does_in_programs_that_are_not_compiled) {
         action.image = assembly->image;
         action.cells = 200;
         action.variables.clear();
-        auto function = as_registered(action);
+        auto function = make_function(action);
         const auto json = base::Json::object({{"action", "a"}});
         const auto plain = call(function, json, {}, {}, Records{});
-        EXPECT_EQ(plain.outcome.status, status) << text << ": " << plain.refusal;
+        EXPECT_EQ(plain.result.status, status) << text << ": " << plain.refusal;
         for (const auto detail : {Detail::nothing, Detail::instructions})
-            expect_equal(trace(action, text, function, json, {}, {}, Records{}, detail).called,
+            expect_equal(trace(action, text, function, json, {}, {}, Records{}, detail).report,
                          plain, text);
     }
 }

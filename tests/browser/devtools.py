@@ -1,30 +1,37 @@
-"""A headless Chromium driven through the pipe of its DevTools protocol: messages are JSON, ended by
-a zero byte; the browser reads descriptor 3 and writes descriptor 4."""
+"""Controls a headless Chromium with the DevTools protocol. Messages are JSON texts that end with a zero
+byte. The browser reads them from file descriptor 3 and writes to 4.
+
+Import this module before `harness`, because it adds the directory of `harness` to the path."""
 import atexit
 import base64
 import fcntl
 import json
 import os
+import pathlib
 import select
 import shutil
 import subprocess
+import sys
 import tempfile
 import time
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
+from harness import wait_for  # noqa: E402
 
 ANSWER_SECONDS = 60
 
 
 class Browser:
-    def __init__(self):
+    def __init__(self, *options):
         self.folder = tempfile.mkdtemp(prefix="jotchain_chromium_")
         theirs_in, self.out = os.pipe()
         self.into, theirs_out = os.pipe()
-        # Above 4, so that putting one on its place cannot close the other.
+        # Numbers above 4, so that dup2 to 3 and 4 cannot close one of them.
         high = [fcntl.fcntl(fd, fcntl.F_DUPFD_CLOEXEC, 20) for fd in (theirs_in, theirs_out)]
         os.close(theirs_in)
         os.close(theirs_out)
 
-        def places():
+        def set_descriptors():
             os.dup2(high[0], 3)
             os.dup2(high[1], 4)
 
@@ -33,9 +40,9 @@ class Browser:
             self.process = subprocess.Popen(
                 ["chromium", "--headless=new", "--remote-debugging-pipe", "--no-first-run",
                  "--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking",
-                 "--disable-component-update", "--no-proxy-server", *root,
+                 "--disable-component-update", "--no-proxy-server", *root, *options,
                  f"--user-data-dir={self.folder}/profile", "about:blank"],
-                preexec_fn=places, close_fds=False, stdin=subprocess.DEVNULL, stdout=log,
+                preexec_fn=set_descriptors, close_fds=False, stdin=subprocess.DEVNULL, stdout=log,
                 stderr=log)
         for fd in high:
             os.close(fd)
@@ -53,7 +60,7 @@ class Browser:
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def read(self, seconds):
-        """Takes in what the browser says within that time, at least one message if there is one."""
+        """Reads messages of the browser.  Waits up to `seconds` for the first one."""
         ready, _, _ = select.select([self.into], [], [], seconds)
         if not ready:
             return
@@ -85,14 +92,14 @@ class Browser:
 
 
 class Tab:
-    """One page.  What it complains of is collected in `complaints`."""
+    """A tab of the browser."""
 
     def __init__(self, browser, width=1280, height=900):
         self.browser = browser
         self.target = browser.call("Target.createTarget", url="about:blank")["targetId"]
         self.session = browser.call("Target.attachToTarget", targetId=self.target,
                                     flatten=True)["sessionId"]
-        self.alter = None  # from an answer's bytes to those that a lying node would send
+        self.alter = None  # changes the body of responses, like a malicious node
         for domain in ("Page", "Runtime", "Log", "Network", "Audits"):
             self.call(domain + ".enable")
         self.size(width, height)
@@ -101,7 +108,7 @@ class Tab:
         return self.browser.call(method, self.session, **parameters)
 
     def front(self):
-        """In front of the other tabs, which are hidden by that."""
+        """Shows this tab and hides the others."""
         self.browser.call("Target.activateTarget", targetId=self.target)
 
     def size(self, width, height):
@@ -112,21 +119,22 @@ class Tab:
         self.call("Page.navigate", url=url)
 
     def run(self, expression):
-        """The value of a JavaScript expression; a promise is waited for."""
+        """Returns the value of a JavaScript expression, or of its promise."""
         said = self.call("Runtime.evaluate", expression=expression, returnByValue=True,
                          awaitPromise=True)
         assert "exceptionDetails" not in said, (expression, said["exceptionDetails"])
         return said["result"].get("value")
 
-    def wait(self, what, expression, seconds=30):
-        until = time.monotonic() + seconds
-        while True:
+    def wait(self, what, expression):
+        """Waits until a JavaScript expression is true, and returns its value."""
+        def value():
             self.answer_altered()
-            if value := self.run(expression):
-                return value
-            assert time.monotonic() < until, \
-                f"waited {seconds} s in vain for: {what}\n{self.run('document.body.innerText')}"
-            self.browser.read(0.1)
+            return self.run(expression)
+        try:
+            return wait_for(what, value)
+        except AssertionError:
+            print(self.run("document.body.innerText"))
+            raise
 
     def key(self, name, number, text=""):
         for kind in ("keyDown", "keyUp"):
@@ -134,7 +142,7 @@ class Tab:
                       windowsVirtualKeyCode=number, **({"text": text} if kind == "keyDown" else {}))
 
     def lie(self, path, change):
-        """From now on answers of that path come back changed."""
+        """Changes all responses for this path from now on."""
         self.alter = change
         self.call("Fetch.enable", patterns=[{"urlPattern": "*" + path, "requestStage": "Response"}])
 
@@ -155,7 +163,7 @@ class Tab:
                       body=base64.b64encode(self.alter(body)).decode())
 
     def complaints(self):
-        """Console errors, exceptions, refused loads, violations of the content policy."""
+        """Console errors, exceptions, failed requests and violations of the content security policy."""
         self.browser.read(0)
         found = []
         for event in self.browser.events:
@@ -171,7 +179,7 @@ class Tab:
         return found
 
     def requested(self):
-        """Every address that the tab asked for."""
+        """The URLs of all requests of the tab."""
         return [e["params"]["request"]["url"] for e in self.browser.events
                 if e["method"] == "Network.requestWillBeSent" and
                 e.get("sessionId") == self.session]

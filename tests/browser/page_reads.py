@@ -1,14 +1,11 @@
-"""The page can be read: enough contrast in light and in dark, nothing wider than a phone of 360
-pixels, a name for whatever can be operated, landmarks, and a way through it by keyboard alone."""
+"""The page is accessible: enough contrast in light and dark mode, no content wider than a phone with 360
+pixels, names for all controls, landmarks, and everything can be reached with the keyboard."""
 import json
-import pathlib
-import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "functional"))
-from devtools import Browser, Tab  # noqa: E402
-from harness import found, student  # noqa: E402
+from devtools import Browser, Tab
+from harness import create_network, student
 
-# Of each piece of text on show: its contrast with what is painted behind it (WCAG 2, 1.4.3).
+# The contrast of each visible text with its background (WCAG 2, 1.4.3).
 CONTRAST = """(() => {
   const parse = (text) => text.match(/[\\d.]+/g).map(Number);
   const light = ([r, g, b]) => [r, g, b].map((c) => (c /= 255) <= 0.04045 ? c / 12.92
@@ -34,8 +31,8 @@ CONTRAST = """(() => {
 })()"""
 OPERATED = {"button", "link", "textbox", "searchbox", "region", "DisclosureTriangle"}
 
-node = found("Registry")[0].start("--alone")
-for number in range(9):  # enough for a filter
+node = create_network("Registry")[0].start("--alone")
+for number in range(9):  # so many that the table has a filter
     node.cli("submit", student(number, f"Student {number}"))
 node.cli("submit", student(10, "Unbroken" * 25))
 node.cli("submit", json.dumps({"action": "generate_nft", "nft": {
@@ -86,7 +83,7 @@ levels = tab.run("[...document.querySelectorAll('h1, h2, h3, h4')].map((h) => +h
 assert levels[0] == 1 and levels.count(1) == 1, levels
 assert all(b - a <= 1 for a, b in zip(levels, levels[1:])), levels
 
-# By keyboard: the first stop leads past the menu; each stop is seen to have the focus.
+# With the keyboard, the first link skips the menu, and each element with the focus has an outline.
 tab.size(1280, 800)
 tab.open("about:blank")
 tab.open(node.api + "/")
@@ -105,11 +102,11 @@ for _ in range(400):
     assert stop[2] != "none", stop
     stops.add(tuple(stop[:2]))
 else:
-    raise AssertionError("no end of stops")
+    raise AssertionError("the focus never leaves the page")
 for stop in (("BUTTON", "button"), ("INPUT", "search"), ("DIV", "scroll"), ("DIV", "raw")):
     assert stop in stops, (stop, stops)
 
-# The filter is typed into, and looks at every row.
+# The filter searches all rows.
 tab.run("document.querySelector('input[aria-label=\"Filter Students\"]').focus()")
 tab.call("Input.insertText", text="student 7")
 tab.wait("one row", "document.querySelector('#registry-cards tbody').rows.length === 1")

@@ -1,19 +1,16 @@
-"""Whatever a record, a name or a lying node says is shown as text and nothing else: no field is ever
-run, and what a token does not prove is said not to hold."""
+"""Attacks on the page: HTML and scripts in records and names are shown as text and never run, and the
+page notices if a node changes a block, a transaction or a key."""
 import json
-import pathlib
-import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "functional"))
-from devtools import Browser, Tab  # noqa: E402
-from harness import FOLDER, at_rest, found, jotchain, wait  # noqa: E402
+from devtools import Browser, Tab
+from harness import FOLDER, create_network, jotchain, wait_for, wait_until_idle
 
 IMAGE = "<img src=x onerror=window.hacked=1>"
 SCRIPT = "\"><script>window.hacked=1</script>"
 LINK = "javascript:window.hacked=1"
 CLOSE = "</td></table><svg onload=window.hacked=1>\u202e'`${window.hacked=1}"
 SHORT = ["<a onclick=h()>", "\"><script>h=1", "__proto__", "<b/onmouseover=h=1>"]
-node = found(IMAGE, 1, "--founder", SCRIPT)[0].start("--alone")
+node = create_network(IMAGE, 1, "--founder", SCRIPT)[0].start("--alone")
 url = node.api
 
 mallory, token = FOLDER / "mallory", FOLDER / "mallory.token"
@@ -40,7 +37,7 @@ for number, (short, long) in enumerate(zip(SHORT, [IMAGE, SCRIPT, LINK, CLOSE]))
     submit("vote_proposal", proposal={"id": short, "description": long})
     submit("generate_nft", nft={"id": short, "name": long, "metadata": {
         "artist": long, "creation_date": LINK, "description": long}})
-head = at_rest([node])["height"]
+head = wait_until_idle([node])["height"]
 height = next(h for h in range(head, 2, -1) if any(
     entry["receipt"]["gas"] for entry in node.get(f"/v1/blocks/{h}")["entries"][:1]))
 
@@ -50,7 +47,7 @@ tab.open(url + "/")
 tab.wait("the page to be live", "document.querySelector('#live-text')?.textContent === 'live'")
 
 
-def unharmed(where):
+def assert_unharmed(where):
     assert tab.run("typeof window.hacked") == "undefined", where
     assert tab.run("typeof window.h") == "undefined", where
     strange = tab.run("[...document.querySelectorAll('img,svg,iframe,object,embed,form,base,style,"
@@ -76,7 +73,7 @@ tab.wait("the owner's name", "document.querySelector('#registry-cards').textCont
          f".includes({json.dumps(IMAGE)})")
 assert tab.run("document.querySelector('h1').textContent") == IMAGE
 assert tab.run("document.title") == f"{head} · {IMAGE} · jotchain"
-unharmed("registries")
+assert_unharmed("registries")
 
 
 def open_block(number):
@@ -92,11 +89,11 @@ texts = ""
 for number in range(head + 1):
     open_block(number)
     assert not tab.run("document.querySelector('#block .checks [data-state=no]')?.innerText"), number
-    unharmed(f"block {number}")
+    assert_unharmed(f"block {number}")
     texts += tab.run("document.querySelector('#block').textContent")
 for field in fields:
     assert json.dumps(field, ensure_ascii=False) in texts, field
-# Whatever a key is, it leads to its history.
+# Each key is a link to the history of its record, also if it looks like HTML.
 links = tab.run("[...document.querySelectorAll('#registry-cards tbody th a')].map((a) => "
                 "[a.getAttribute('href'), a.textContent])")
 assert len(links) == 4 * len(SHORT), links
@@ -107,26 +104,26 @@ for link, key in links:
     tab.wait(title, "document.querySelector('#record-title').textContent === "
              f"{json.dumps(title)} && document.querySelectorAll('.versions li').length === 1")
     assert key in tab.run("document.querySelector('.versions .json').textContent"), key
-    unharmed(title)
+    assert_unharmed(title)
 for link in ("#record/students/%E0%A4%A", "#record/students/nobody", "#record/<b>/x"):
     tab.run(f"location.hash = {json.dumps(link)}")
-    unharmed(link)
-tab.wait("no version", "document.querySelector('#record').innerText.includes('No block left a')")
+    assert_unharmed(link)
+tab.wait("no version", "document.querySelector('#record').innerText.includes('has no versions')")
 assert IMAGE in tab.run("document.querySelector('#block-body').innerText")  # the signer's name
 assert not tab.complaints(), tab.complaints()
 
-# A style or a script that did get in would be stopped by the policy: show that it stands.
+# The content security policy would stop a script that got into the page nevertheless.
 tab.run("document.body.append(Object.assign(document.createElement('script'), "
         "{textContent: 'window.hacked = 1'}))")
 tab.run("document.body.insertAdjacentHTML('beforeend', "
-        + json.dumps(f"<p onclick='window.hacked=1' id=bait>{IMAGE}</p>") + ")")
-tab.run("document.querySelector('#bait').click()")
+        + json.dumps(f"<p onclick='window.hacked=1' id=trap>{IMAGE}</p>") + ")")
+tab.run("document.querySelector('#trap').click()")
 assert tab.run("typeof window.hacked") == "undefined"
-wait("the browser's complaints", lambda: tab.run("true") and sum(
+wait_for("the violations of the policy", lambda: tab.run("true") and sum(
     "violate" in complaint for complaint in tab.complaints()) >= 2)
 
 
-# A node that lies about one letter, of an entry and of a block.
+# A node that changes one letter of a transaction, and then also one of the block.
 def change(block_too):
     def altered(body):
         block = json.loads(body)
@@ -154,13 +151,13 @@ for block_too in (False, True):
     said = states()
     block, entry = said[:4], said[4:]
     assert [state for state, _ in entry] == ["no", "no"], said
-    assert "does not hold" in entry[1][1] and "but the text gives" in entry[0][1], said
-    # The id and the signature of a block cover its last part; work and root only what is before.
+    assert "is not valid" in entry[1][1] and "but the token has" in entry[0][1], said
+    # The id covers the whole token, but work and entries root do not cover the signature.
     want = ["no", "yes", "no", "no"] if block_too else ["yes", "yes", "no", "yes"]
     assert [state for state, _ in block] == want, said
 
 
-# A node that shows another key under the signer's name; a fresh tab, which knows no key yet.
+# A node that returns a wrong key for the signer.  The tab is new, so it has no keys yet.
 def other_key(body):
     wallet = json.loads(body)
     n = wallet["jwk"]["n"]
@@ -172,6 +169,6 @@ tab = Tab(browser)
 tab.front()
 tab.lie("/v1/wallets/*", other_key)
 tab.open(f"{url}/#block/{height}")
-tab.wait("the false keys to be seen", "[...document.querySelectorAll('#block .checks li')].filter("
-         "(c) => c.dataset.state === 'no' && c.innerText.includes('the key shown is not'))"
+tab.wait("the wrong keys to be noticed", "[...document.querySelectorAll('#block .checks li')].filter("
+         "(c) => c.dataset.state === 'no' && c.innerText.includes('a wrong key'))"
          ".length === 2")

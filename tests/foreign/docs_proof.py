@@ -1,5 +1,5 @@
-"""The JavaScript of docs/VERIFY.md, copied out of it, finds a node's proofs good by npm jose alone,
-and refuses each that its signer bent before he signed."""
+"""The Python program in docs/VERIFY.md and the page web/verify.html verify the proofs of a node.  They refuse proofs
+that a dishonest signer has changed before signing them, and the vectors that they must refuse."""
 import base64
 import json
 import pathlib
@@ -13,39 +13,36 @@ from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
 TESTS = pathlib.Path(__file__).parents[1]
 sys.path.insert(0, str(TESTS / "functional"))
-from harness import ENV, FOLDER, Node, jotchain, student, wait
-from npm import TREE, install
+from harness import FOLDER, Node, claims_of, jotchain, student, wait_for
+from verifypage import verify_in_page
 
 page = (TESTS.parent / "docs/VERIFY.md").read_text()
-(program,) = re.findall(r"```javascript\n(.*?)```", page, re.S)
-(FOLDER / "proof.cjs").write_text(program)
-install()
+program = re.findall(r"```python\n(.*?)```", page, re.S)[0]
+assert "proof+jwt" in program and program.count("\n") <= 100, program
+(FOLDER / "verify_proof.py").write_text(program)
 
-# The founder's key is a known one, so that this test can sign what a dishonest founder might.
+# The network uses a known key, so that the test can sign false proofs with it.
 pem = TESTS / "keys/founder.pem"
 node = Node("founder")
 node.cli("wallet", "import", pem)
 node.cli("network", "create", "--name", "proofs", "--difficulty", "256", "--single-admin")
 node.start("--alone")
 actions = [json.loads(student(number, name)) for number, name in enumerate(("Zoë", "a\"\\\n", "c"), 1)]
-sent = json.loads(node.cli("submit", json.dumps(actions), "--json"))
-wait("the record to be final",
-     lambda: node.get("/v1/state/finality/now")["final"] >= sent["height"], 90)
-keys = FOLDER / "keys.json"
-keys.write_text(node.cli("wallet", "list", "--jwks"))
-wallet = json.loads(keys.read_text())["keys"][0]["kid"]
-made = {
-    "record": node.cli("proof", "students", "S002", "--at", sent["height"]),
-    "law": node.cli("proof", "wallets", wallet, "--at", "final"),
-    "absent": node.cli("proof", "students", "S009", "--at", "final"),
-    "empty": node.cli("proof", "students", "S002", "--at", "2"),
-    "receipt": node.cli("proof", "--transaction", sent["id"])}
+transaction = json.loads(node.cli("submit", json.dumps(actions), "--json"))
+wait_for("the record to be final",
+         lambda: node.get("/v1/state/finality/now")["final"] >= transaction["height"], 90)
+wallet = json.loads(node.cli("wallet", "show", "--json"))["id"]
+pin = json.loads(node.cli("network", "pin", "--json"))["pin"]
+pin = f"{pin['height']}.{pin['id']}"
+proofs = {
+    "record": node.cli("proof", "students/S002", "--at", transaction["height"]),
+    "several": node.cli("proof", "students/S002", f"wallets/{wallet}", "students/S009", "students/S001"),
+    "absent": node.cli("proof", "students/S009", "--at", "final"),
+    "empty": node.cli("proof", "students/S002", "--at", "2"),
+    "pinned": node.cli("proof", "students/S002", "--at", transaction["height"], "--pin", pin),
+    "receipt": node.cli("proof", "--transaction", transaction["id"])}
 node.kill()
 key = load_pem_private_key(pem.read_bytes(), None)
-
-
-def claims_of(token):
-    return json.loads(base64.urlsafe_b64decode(token.split(".")[1] + "=="))
 
 
 def b64(octets):
@@ -57,57 +54,83 @@ def sign(token, claims):
     return text + "." + b64(key.sign(text.encode(), PKCS1v15(), SHA256()))
 
 
-def run(token, *voters):
+def run(token, known):
+    """Returns the facts that the Python program prints, or its error message."""
     file = FOLDER / "a.proof"
     file.write_text(token + "\n")
-    done = subprocess.run(["node", FOLDER / "proof.cjs", file, keys, *voters], timeout=60,
-                          env={**ENV, "NODE_PATH": str(TREE / "node_modules")},
-                          capture_output=True, text=True)
-    assert done.returncode == 0 or not done.stdout, done
-    return json.loads(done.stdout) if done.returncode == 0 else done.stderr
+    result = subprocess.run(["/usr/bin/python3", FOLDER / "verify_proof.py", file, known], timeout=60,
+                            capture_output=True, text=True)
+    assert result.returncode == 0 or not result.stdout, result
+    return [json.loads(line) for line in result.stdout.splitlines()[1:]] if result.returncode == 0 else result.stderr
 
 
-for name, token in made.items():
-    said = run(token, keys)
-    ours = json.loads(jotchain("verify", FOLDER / "a.proof", "--json", "--voters", keys))
-    assert isinstance(said, dict), (name, said)
-    for member in ("record", "absent", "receipt", "height", "network", "final"):
-        assert said.get(member) == ours.get(member), (name, member, said, ours)
-assert run(made["record"], keys)["final"] and not run(made["record"])["final"]
+def known_block(name):
+    return pin if name == "pinned" else node.network
 
-bent = 0
-for name, token in made.items():
-    good = claims_of(token)
 
-    def refused(story, change):
-        global bent
-        claims = json.loads(json.dumps(good))
-        change(claims)
-        said, token_bent = run(sign(token, claims), keys), sign(token, claims)
-        assert isinstance(said, str), (name, story, said)
-        (FOLDER / "bent.proof").write_text(token_bent)
-        jotchain("verify", FOLDER / "bent.proof", "--voters", keys, code=1)
-        bent += 1
+def by_name(records):
+    return sorted(records, key=lambda record: (record["collection"], record["key"]))
 
-    assert isinstance(run(sign(token, good), keys), dict), "as the test signs, an honest one holds"
-    fact = good.get("record") or good.get("absent") or good["receipt"]
-    if name in ("record", "law"):
-        refused("value", lambda c: c["record"]["value"].update(name="another"))
-        refused("key", lambda c: c["record"].update(key="S003"))
-    if name == "absent":
-        refused("key", lambda c: c["absent"].update(key="S002"))
+
+for name, token in proofs.items():
+    found = run(token, known_block(name))
+    assert isinstance(found, list), (name, found)
+    option = "--pin" if name == "pinned" else "--network"
+    ours = json.loads(jotchain("verify", FOLDER / "a.proof", "--json", option, known_block(name)))
+    in_page = verify_in_page(FOLDER / "a.proof", known_block(name))
     if name == "receipt":
-        refused("line", lambda c: c["receipt"]["line"].update(gas=1))
-        refused("entry", lambda c: c["receipt"].update(entry="x"))
-    refused("longer path", lambda c: c["path"].append("0" * 64))
-    if good["path"]:
-        refused("shorter path", lambda c: c["path"].pop())
-        refused("bit of the path", lambda c: c["path"].__setitem__(0, "0" * 63 + "1"))
-    refused("block", lambda c: c.update(block=claims_of(made["empty" if name != "empty" else "law"])["block"]))
-    if "history" in good:
-        refused("history", lambda c: c["history"]["path"].reverse() or c["history"]["path"].pop())
-    if "votes" in good:
-        refused("network", lambda c: c.update(network="0" * 64))
-assert bent >= 15, bent
-head, payload, signature = made["record"].split(".")
-assert "verification failed" in run(f"{head}.{payload}.{signature[1:101]}{signature[0]}{signature[101:]}")
+        assert [ours["receipt"]] == found and in_page["receipt"] == ours["receipt"], (found, ours, in_page)
+    else:
+        assert ours["records"] == by_name(found) == by_name(in_page["records"]), (name, found, ours, in_page)
+    assert "refused" in run(token, "0" * 64) and isinstance(verify_in_page(FOLDER / "a.proof", "0" * 64), str), name
+
+changed_proofs = 0
+for name, token in proofs.items():
+    original = claims_of(token)
+
+    def check_refused(description, change):
+        global changed_proofs
+        claims = json.loads(json.dumps(original))
+        change(claims)
+        changed = sign(token, claims)
+        found = run(changed, known_block(name))
+        assert isinstance(found, str), (name, description, found)
+        in_page = verify_in_page(FOLDER / "a.proof", known_block(name))
+        assert isinstance(in_page, str), (name, description, in_page)
+        jotchain("verify", FOLDER / "a.proof", "--pin" if name == "pinned" else "--network", known_block(name), code=1)
+        changed_proofs += 1
+
+    assert isinstance(run(sign(token, original), known_block(name)), list), "the test can sign valid proofs"
+    if name == "receipt":
+        check_refused("line", lambda c: c["receipt"]["line"].update(gas=1))
+        check_refused("entry", lambda c: c["receipt"].update(entry="x"))
+        check_refused("longer path", lambda c: c["receipt"]["path"].append("0" * 64))
+    else:
+        if "value" in original["records"][0]:
+            check_refused("value", lambda c: c["records"][0].update(value="another"))
+            check_refused("no value", lambda c: c["records"][0].pop("value"))
+        if name != "empty":  # there, no other student exists either
+            check_refused("key", lambda c: c["records"][0].update(key="S002" if name == "absent" else "S003"))
+        check_refused("longer path", lambda c: c["records"][-1]["path"].append("0" * 64))
+    if "steps" in original:  # without votes, nothing depends on the id of the network
+        check_refused("network", lambda c: c.update(network="0" * 64))
+    other = claims_of(proofs["record" if name == "pinned" else "pinned"])["start"]["block"]
+    check_refused("start", lambda c: c["start"].update(block=other))
+    check_refused("jwk", lambda c: c["jwk"].update(n=c["jwk"]["n"][:-4] + "AAAB"))
+    if "history" in original:
+        check_refused("history", lambda c: c["history"]["path"].append("0" * 64))
+    if "steps" in original:
+        check_refused("no votes", lambda c: c["steps"][0].update(signatures={}))
+        check_refused("source", lambda c: c["steps"][-1]["source"].update(id="0" * 64))
+        check_refused("witnesses", lambda c: c["start"]["finality"].update(restarts=1))
+assert changed_proofs >= 40, changed_proofs
+
+# The page accepts and refuses the same vectors as the program.
+for vector in json.loads((TESTS / "vectors/proofs.json").read_text()):
+    file = FOLDER / "vector.proof"
+    file.write_text(vector["token"])
+    known = [vector["network"]]
+    if "pin" in vector:
+        known.append(f"{vector['pin']['height']}.{vector['pin']['id']}")
+    accepted = any(isinstance(verify_in_page(file, block), dict) for block in known)
+    assert accepted == (vector["rule"] is None and vector["trusted"]), vector["name"]

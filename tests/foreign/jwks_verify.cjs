@@ -1,5 +1,4 @@
-// Each token's payload, verified by npm jose with nothing but the address of a JWK Set;
-// or the code of the error.
+// Verifies tokens with npm jose and the address of a JWK Set.  Prints the payload of each, or an error code.
 const { createRemoteJWKSet, compactVerify } = require('jose');
 const { url, tokens } = JSON.parse(require('fs').readFileSync(0));
 const keys = createRemoteJWKSet(new URL(url));

@@ -1,5 +1,5 @@
-"""npm jose and PyJWT verify a block and its transaction with nothing but the node's JWK Set, and
-refuse a changed token and a stranger's; `wallet list` prints who is registered."""
+"""npm jose and PyJWT verify a block and a transaction with the JWK Set of a node.  They refuse a changed token and one
+of an unregistered wallet.  `wallet list` prints the registered wallets."""
 import json
 import pathlib
 import re
@@ -8,18 +8,19 @@ import sys
 import jwt
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
-from harness import Node, fetch, found, student
+from harness import Node, create_network, fetch, student
 from npm import node as run_js
 
-founder, second = found("keys", 2)
+founder, second = create_network("keys", 2)
 founder.start("--alone")
+second.start(link=founder.magnet, mine=False)
 sent = json.loads(founder.cli("submit", student(1), "--json"))
 block = founder.get(f"/v1/blocks/{sent['height']}")
 transaction = block["entries"][-1]["token"]
 
-stranger = Node("stranger")
-stranger.cli("wallet", "new")
-foreign = stranger.cli("wallet", "token", "--name", "Stranger")
+unregistered = Node("unregistered")
+unregistered.cli("wallet", "new")
+foreign = unregistered.cli("wallet", "token", "--name", "Eve")
 head, payload, signature = transaction.split(".")
 swapped = f"{head}.{payload}.{signature[1:101]}{signature[0]}{signature[101:]}"
 assert swapped != transaction
@@ -55,7 +56,7 @@ refused(foreign, jwt.PyJWKClientError)
 rows = [re.split(" {2,}", line) for line in founder.cli("wallet", "list").splitlines()]
 ids = {n: json.loads(n.cli("wallet", "show", "--json"))["id"] for n in (founder, second)}
 assert sorted(rows) == sorted([[ids[founder], "founder", "admin,miner,witness",
-                                "has a seat among the witnesses"],
+                                "is in the list of witnesses"],
                                [ids[second], "peer 2", "miner,registrar"]]), rows
 printed = founder.cli("wallet", "list", "--jwks")
 assert json.loads(printed) == json.loads(fetch(url)[1])

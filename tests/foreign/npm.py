@@ -1,4 +1,4 @@
-"""npm's packages for tests, installed once per build tree as package-lock.json says."""
+"""Installs the npm packages of package-lock.json, once for each build directory, and runs scripts with them."""
 import fcntl
 import hashlib
 import json
@@ -24,17 +24,17 @@ def install():
             return
         for name in ("package.json", "package-lock.json", ".npmrc"):
             shutil.copy(HERE / name, TREE)
-        done = subprocess.run(["npm", "ci"], cwd=TREE, env=os.environ, timeout=200,
-                              capture_output=True, text=True)
-        assert done.returncode == 0, done.stdout + done.stderr
+        result = subprocess.run(["npm", "ci"], cwd=TREE, env=os.environ, timeout=200,
+                                capture_output=True, text=True)
+        assert result.returncode == 0, result.stdout + result.stderr
         stamp.write_text(wanted)
 
 
-def node(script, **facts):
-    """Runs one of this folder's scripts; the facts are its input, its answer is JSON too."""
+def node(script, **arguments):
+    """Runs a script of this directory with the arguments as JSON on stdin.  Returns its JSON output."""
     install()
-    done = subprocess.run(["node", HERE / script], input=json.dumps(facts), timeout=60,
-                          env={**ENV, "NODE_PATH": str(TREE / "node_modules")},
-                          capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return json.loads(done.stdout)
+    result = subprocess.run(["node", HERE / script], input=json.dumps(arguments), timeout=60,
+                            env={**ENV, "NODE_PATH": str(TREE / "node_modules")},
+                            capture_output=True, text=True)
+    assert result.returncode == 0, result.stdout + result.stderr
+    return json.loads(result.stdout)

@@ -1,16 +1,16 @@
-"""A wallet and a vote made by npm jose and by npm jsonwebtoken, each with its own order of header
-members, enter a real node's blocks; what their default options add or leave out is refused by rule."""
+"""A node accepts wallet tokens and votes that npm jose and npm jsonwebtoken have created, although the two write the
+header members in different orders.  It refuses votes that the libraries create with other options."""
 import base64
 import json
 import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
-from ballot import PROPOSAL, check
-from harness import found
+from harness import create_network
 from npm import node
+from tokens import PROPOSAL, check
 
-founder = found("strangers")[0].start("--alone")
+founder = create_network()[0].start("--alone")
 orders = set()
 for count, script in enumerate(("jose_vote.cjs", "jsonwebtoken_vote.cjs"), 1):
     made = node(script, network=founder.network, proposal=PROPOSAL)

@@ -1,5 +1,5 @@
-"""A wallet and a vote made by PyJWT enter a real node's blocks; what its default options add or
-leave out is refused by rule."""
+"""A node accepts a wallet token and a vote that PyJWT has created.  It refuses votes that PyJWT creates with
+other options."""
 import base64
 import hashlib
 import json
@@ -11,10 +11,10 @@ import jwt
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
-from ballot import PROPOSAL, check
-from harness import found
+from harness import create_network
+from tokens import PROPOSAL, check
 
-founder = found("strangers")[0].start("--alone")
+founder = create_network()[0].start("--alone")
 
 key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
 n = key.public_key().public_numbers().n.to_bytes(256, "big")
@@ -24,37 +24,37 @@ kid = base64.urlsafe_b64encode(hashlib.sha256(text).digest()).rstrip(b"=").decod
 times = {"iat": int(time.time()), "exp": int(time.time()) + 600, "aud": founder.network}
 wallet = jwt.encode({"name": "PyJWT", "jwk": jwk, **times}, key, "RS256",
                     {"kid": kid, "typ": "wallet+jwt"})
-facts = {"seq": 1, "actions": [{"action": "vote_proposal", "proposal": PROPOSAL}], **times}
-vote = jwt.encode(facts, key, "RS256", {"kid": kid, "typ": "transaction+jwt"})
+claims = {"seq": 1, "actions": [{"action": "vote_proposal", "proposal": PROPOSAL}], **times}
+vote = jwt.encode(claims, key, "RS256", {"kid": kid, "typ": "transaction+jwt"})
 
 
-def bent(headers=None, **change):
-    payload = {k: v for k, v in {**facts, **change}.items() if v is not None}
+def vote_with(headers=None, **change):
+    payload = {k: v for k, v in {**claims, **change}.items() if v is not None}
     return jwt.encode(payload, key, "RS256", headers or {"kid": kid, "typ": "transaction+jwt"})
 
 
 check(founder, kid, wallet, vote, votes=1, pitfalls={
-    "header left to the library": ("2.03", jwt.encode(facts, key, "RS256")),
-    "typ left to the library": ("2.03", bent({"kid": kid})),
-    "no iat of its own": ("2.05", bent(iat=None)),
-    "time.time() as it is": ("1.05", bent(iat=time.time())),
-    "a list of audiences": ("2.06", bent(aud=[founder.network])),
-    "jti": ("2.05", bent(jti="one")),
+    "default header": ("2.03", jwt.encode(claims, key, "RS256")),
+    "default typ": ("2.03", vote_with({"kid": kid})),
+    "no iat": ("2.05", vote_with(iat=None)),
+    "time.time() without int()": ("1.05", vote_with(iat=time.time())),
+    "a list of audiences": ("2.06", vote_with(aud=[founder.network])),
+    "jti": ("2.05", vote_with(jti="one")),
 })
 
-# What decode must be told, and what the defaults do without it.
+# By default, PyJWT checks aud and exp.  Tokens in old blocks have expired, so these checks must be switched off.
 public = key.public_key()
 options = {"verify_exp": False, "verify_iat": False, "verify_aud": False}
 assert jwt.decode(vote, public, algorithms=["RS256"], options=options)["seq"] == 1
 try:
     jwt.decode(vote, public, algorithms=["RS256"])
-    raise AssertionError("aud must be judged by default")
+    raise AssertionError("PyJWT must check aud by default")
 except jwt.InvalidAudienceError:
     pass
-late = bent(iat=1, exp=2)
+expired = vote_with(iat=1, exp=2)
 try:
-    jwt.decode(late, public, algorithms=["RS256"], audience=founder.network)
-    raise AssertionError("exp must be judged by default")
+    jwt.decode(expired, public, algorithms=["RS256"], audience=founder.network)
+    raise AssertionError("PyJWT must check exp by default")
 except jwt.ExpiredSignatureError:
     pass
-assert jwt.decode(late, public, algorithms=["RS256"], options=options)["exp"] == 2
+assert jwt.decode(expired, public, algorithms=["RS256"], options=options)["exp"] == 2

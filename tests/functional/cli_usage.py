@@ -1,4 +1,5 @@
-"""Every verb has a help with an example; wrong usage names the nearest right one and exits with 2."""
+"""Each command has a help text with an example.  Wrong usage is an error with exit code 2 that names the
+most similar command or option."""
 import re
 import subprocess
 
@@ -10,32 +11,50 @@ def run(*arguments):
                           timeout=30)
 
 
-def verbs_of(*path):
-    """Names under `Subcommands:` of that help."""
-    said = run(*path, "--help")
-    assert said.returncode == 0, said
-    part = said.stdout.partition("Subcommands:")[2]
-    return re.findall(r"^  ([a-z-]+) ", part, re.M)
+def help_of(*path):
+    """Sections of the help by their headings."""
+    result = run(*path, "--help")
+    assert result.returncode == 0, result
+    sections = re.findall(r"^(\S.*):\n((?:  .*\n)+)", result.stdout, re.M)
+    assert max(map(len, result.stdout.splitlines())) < 120, result.stdout
+    return dict(sections)
 
 
-def walk(*path):
-    inner = verbs_of(*path)
-    said = run(*path, "--help").stdout
-    if path:
-        assert f"jotchain {' '.join(path)}" in said, f"{path}: no example in its help\n{said}"
-    return [path] + [leaf for verb in inner for leaf in walk(*path, verb)]
+def check_help(*path):
+    """Checks the help of a command and its subcommands.  Returns the number of commands."""
+    sections = help_of(*path)
+    assert not path or f"jotchain {' '.join(path)}" in sections["Example"], (path, sections)
+    commands = [name for heading, text in sections.items()
+                if heading not in ("Arguments", "Options", "Example")
+                for name in re.findall(r"^  ([a-z-]+) ", text, re.M)]
+    return 1 + sum(check_help(*path, command) for command in commands)
 
 
-verbs = walk()
-assert len(verbs) > 15, verbs
+assert check_help() > 40
 for typed, meant in [(["sumbit"], "submit"), (["stauts"], "status"), (["wallet", "shwo"], "show"),
+                     (["chain", "pni", "1.ab"], "pin"),
                      (["network", "create", "--diffculty", "3"], "--difficulty"),
                      (["node", "--mien"], "--mine")]:
-    said = run(*typed)
-    assert said.returncode == 2 and f"did you mean {meant}?" in said.stderr, said
-for typed in (["xyzzy"], [], ["node", "--port", "abc"], ["tx"], ["verify"]):
-    said = run(*typed)
-    assert said.returncode == 2 and said.stderr.startswith("error: "), said
-    assert "did you mean" not in said.stderr, said
+    result = run(*typed)
+    assert result.returncode == 2 and f"Did you mean {meant}?" in result.stderr, result
+for typed, message in [(["xyzzy"], "Unknown command: xyzzy."),
+                       (["wallet"], "Commands of `jotchain wallet`: new, "),
+                       (["node", "--port", "abc"], "--port: abc is not a whole number from -1 to"),
+                       (["node", "--log-level", "loud"], "loud is not one of error, warning"),
+                       (["node", "--home"], "--home needs a value."),
+                       (["stop", "--home", "a", "--home", "b"], "--home was given more than once."),
+                       (["tx"], "Missing argument: id."),
+                       (["network", "create"], "Missing option: --name."),
+                       (["tx", "a", "b"], "Unexpected argument: b."),
+                       (["--home", "a", "status"], "Write --home after `jotchain status`."),
+                       (["chain", "--home", "a", "pin", "1.ab"],
+                        "Write --home after `jotchain chain pin`."),
+                       (["contract", "gas", "a.jot", "--check", "--write"],
+                        "Use either --write or --check, not both.")]:
+    result = run(*typed)
+    assert result.returncode == 2 and result.stderr.startswith("error: "), result
+    assert message in result.stderr and "Did you mean" not in result.stderr, result
+without_arguments = run()  # shows the first steps
+assert without_arguments.returncode == 2 and "jotchain wallet new" in without_arguments.stderr, without_arguments
 version = run("--version")
 assert re.fullmatch(r"\d+\.\d+\.\d+", version.stdout.strip()), version

@@ -1,6 +1,6 @@
-"""The walk of docs/CONTRACTS.md, taken as it stands: a contract that did not exist when the network
-was founded is written, tested, registered on three running nodes, called from another peer, changed
-to version 2; `dev` runs it on a network of its own; and its history, read again, gives the same records."""
+"""The tutorial in docs/CONTRACTS.md works as it is written.  The test runs its commands: they test a new
+contract, register it in a running network of three nodes, call it from another node, and replace it by
+version 2.  After a restart, a node computes the same records from its blocks."""
 import atexit
 import os
 import pathlib
@@ -8,11 +8,11 @@ import re
 import signal
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, at_rest, found, jotchain, same_head, wait
+from harness import (ENV, FOLDER, JOTCHAIN, TESTS, create_network, wait_for, wait_for_same_head,
+                     wait_until_idle)
 
-PAGE = pathlib.Path(__file__).parents[2] / "docs" / "CONTRACTS.md"
-walk = PAGE.read_text().partition("## Reference")[0]
-parts = re.findall(r"^```(\w+)( \w+)?\n(.*?)^```$", walk, re.M | re.S)
+tutorial = (TESTS.parent / "docs/CONTRACTS.md").read_text().partition("## Reference")[0]
+parts = re.findall(r"^```(\w+)( \w+)?\n(.*?)^```$", tutorial, re.M | re.S)
 assert [kind for kind, *_ in parts].count("jot") == 1 and len(parts) >= 6
 
 (FOLDER / "bin").mkdir()
@@ -21,57 +21,61 @@ PATH = f"{FOLDER / 'bin'}:{os.environ['PATH']}"
 
 
 def bash(text, home, code=0):
-    done = subprocess.run(["bash", "-euo", "pipefail", "-c", text], cwd=FOLDER, capture_output=True,
-                          env={**ENV, "PATH": PATH, "JOTCHAIN_HOME": str(home)}, text=True,
-                          timeout=200)
-    assert done.returncode == code, f"{text}\n{done.stdout}{done.stderr}"
-    return done.stdout + done.stderr
+    result = subprocess.run(["bash", "-euo", "pipefail", "-c", text], cwd=FOLDER, capture_output=True,
+                            env={**ENV, "PATH": PATH, "JOTCHAIN_HOME": str(home)}, text=True,
+                            timeout=200)
+    assert result.returncode == code, f"{text}\n{result.stdout}{result.stderr}"
+    return result.stdout + result.stderr
 
 
-nodes = found("tutorial", 3)
+def dev_has_registered():
+    printed = (FOLDER / "dev.log").read_text()
+    assert dev.poll() is None, printed
+    return "return_book version 1" in printed
+
+
+nodes = create_network("tutorial", 3)
 nodes[0].start()
 for node in nodes[1:]:
     node.start(link=nodes[0].magnet)
-said = []
-temporary = FOLDER / "temporary"  # where `dev` makes its home
+outputs = []
+temporary = FOLDER / "temporary"  # where `dev` creates its data directory
 temporary.mkdir()
-for kind, whose, text in parts:
+for kind, where, text in parts:  # where: "", or " second" (node), " dev", or " there" (the terminal beside `dev`)
     if kind == "jot":
         (FOLDER / "library.jot").write_text(text)
         continue
-    if whose == " dev":
+    if where == " dev":
         log = open(FOLDER / "dev.log", "w")
         dev = subprocess.Popen(["bash", "-euc", "exec " + text], cwd=FOLDER, stdout=log, stderr=log,
                                env={**ENV, "PATH": PATH, "TMPDIR": str(temporary)})
         atexit.register(dev.kill)  # its node ends with it
-        wait("dev to register", lambda: "return_book version 1" in (
-            printed := (FOLDER / "dev.log").read_text()) or dev.poll() is not None and printed, 60)
+        wait_for("dev to register the contract", dev_has_registered, 60)
         continue
-    if whose == " there":
+    if where == " there":
         export = re.search(r"^ *export .*$", (FOLDER / "dev.log").read_text(), re.M)[0]
-        there = bash(f"{export}\n{text}", FOLDER / "nobody")
-        assert "Added book" in there and "Lent book" in there and '"reader":' in there, there
+        output = bash(f"{export}\n{text}", FOLDER / "no_node")
+        assert "Added book" in output and "Lent book" in output and '"reader":' in output, output
         dev.send_signal(signal.SIGINT)
         assert dev.wait(30) == 0 and not list(temporary.iterdir()), log.name
         continue
-    if "trace" in text:  # the part without a node: nothing may be asked of one
-        said.append(bash(text.replace(" | head -20", ""), FOLDER / "nobody"))
+    if "trace" in text:  # these commands must work without a node
+        outputs.append(bash(text.replace(" | head -20", ""), FOLDER / "no_node"))
         continue
-    if whose:
-        same_head(nodes)
-    said.append(bash(text, nodes[1 if whose else 0].home))
-    same_head(nodes, 60)
-everything = "".join(said)
-for words in ("2 passed, 0 failed", "1000 calls drawn", "lend_book version 1: ", "instructions", "Lent book", "A=ARGS",
+    if where:
+        wait_for_same_head(nodes)
+    outputs.append(bash(text, nodes[1 if where else 0].home))
+    wait_for_same_head(nodes, 60)
+everything = "".join(outputs)
+for words in ("2 passed, 0 failed", "1000 random calls", "lend_book version 1: ", "instructions", "Lent book", "A=ARGS",
               "book = {", "nothing was sent", "lend_book version 2", "in block "):
     assert words in everything, f"{words} is not in\n{everything}"
 versions = [line for line in everything.splitlines() if line.startswith('{"height":')]
 assert len(versions) == 2 and '"reader"' in versions[0] and '"reader"' not in versions[1], versions
 reader = nodes[1].get("/v1/state/books/B1")["reader"]
-assert reader == nodes[1].cli("wallet", "show").split()[-1] or reader in nodes[1].cli(
-    "wallet", "show"), reader
+assert reader in nodes[1].cli("wallet", "show"), reader
 
-# Version 2 speaks now, from any peer; its receipt names function, version and line.
+# All nodes now execute version 2.  The error message contains the function, the version and the line.
 refused = bash("""jotchain submit '{"action":"lend_book","id":"B1"}'""", nodes[2].home, code=1)
 assert "somebody reads this book" in refused, refused
 lent = re.search(r"lend_book version 2, line (\d+)", refused)
@@ -80,8 +84,8 @@ assert lent and "somebody reads this book" in source[int(lent[1]) - 1], refused
 verified = bash("jotchain contract verify lend_book", nodes[2].home)
 assert "lend_book version 2" in verified, verified
 
-# History from the disk alone, and from a file, by another process.
-before = at_rest(nodes)
+# A restarted node has the same state, and so has `verify`, which reads only a file.
+before = wait_until_idle(nodes)
 for node in nodes:
     node.kill(15)
 nodes[0].start(port=nodes[0].port)
@@ -89,4 +93,4 @@ again = nodes[0].get("/v1/state")
 assert (again["head"], again["state_root"]) == (before["head"], before["state_root"])
 height = nodes[0].status()["height"]
 nodes[0].cli("block", "export", "0", str(height))
-assert before["state_root"] in jotchain("verify", nodes[0].home / "blocks.txt")
+assert before["state_root"] in nodes[0].cli("verify", nodes[0].home / "blocks.txt")

@@ -1,4 +1,4 @@
-"""`demo --json` prints one document, and only that."""
+"""`demo --json` prints one JSON document and nothing else."""
 import json
 import subprocess
 

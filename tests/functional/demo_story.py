@@ -1,6 +1,5 @@
-"""The main job: order and fixed texts of what it prints, no private key anywhere, every token
-verified by another JOSE library and by sha256sum, sealed history fetched by another BitTorrent
-client."""
+"""`jotchain demo` prints the expected steps in order.  Neither its output nor its files contain a private key.
+PyJWT verifies all tokens, sha256sum computes the printed hash, and aria2c downloads a segment."""
 import atexit
 import base64
 import hashlib
@@ -13,35 +12,36 @@ import subprocess
 import jwt
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_unwrap
-from harness import ENV, FOLDER, JOTCHAIN
+from harness import ENV, FOLDER, JOTCHAIN, download_with_aria2
 
-STORY = [
-    r"jotchain demo: three peers, three processes, one magnet link",
+STEPS = [
+    r"jotchain demo: a network of three nodes on this machine",
     r"1  Create wallets and keys for each peer",
     r"Peer 1 Wallet:  Public Key: -----BEGIN RSA PUBLIC KEY----- MII",
     r"Peer 2 Wallet:  Public Key: -----BEGIN RSA PUBLIC KEY----- MII",
     r"Peer 3 Wallet:  Public Key: -----BEGIN RSA PUBLIC KEY----- MII",
     r"2  Generate JWT tokens for function and wallet registration",
-    r"Generated Block with Nonce: \S+, Hash: [0-9a-f]{64}   block 0, network demo",
     r"Function Registration Token: eyJ",
-    r"Generated Block with Nonce: \S+, Hash: [0-9a-f]{64}   block 1, functions",
     r"Wallet Registration Token: eyJ",
+    r"Generated Block with Nonce: \S+, Hash: [0-9a-f]{64}   block 0, network demo",
+    r"Generated Block with Nonce: \S+, Hash: [0-9a-f]{64}   block 1, functions",
     r"Generated Block with Nonce: \S+, Hash: [0-9a-f]{64}   block 2, wallets",
     r"3  Distribute JWT tokens using torrent",
     r"Torrent file created at \S*/peer1/registration_blocks.torrent",
     r"magnet:\?xt=urn:btmh:1220[0-9a-f]{64}&dn=demo&x.pe=127.0.0.1:\d+",
+    r"This link works only on this machine\.",
     r"4  Each peer downloads, decodes and registers",
     *[rf"peer {n} │ {text}" for n in (2, 3) for text in (
         r"Downloading: registration_blocks.txt",
         r"Downloading\.\.\. 100\.00% complete \(down: [\d.]+ kB/s, up: [\d.]+ kB/s, peers: [1-9]",
-        r"Download complete", r"3 blocks: signatures, links, work, roots checked",
+        r"Download complete", r"3 blocks are valid: signatures, proof of work, entries and state",
         r"Functions and wallets registered successfully\.")],
-    r"peers 1 2 3 hold \{students: \{\}, courses: \{\}, proposals: \{\}, nfts: \{\}\}",
-    r"5  Executing smart contracts, each from another peer",
+    r"Records of peers 1, 2 and 3: \{students: \{\}, courses: \{\}, proposals: \{\}, nfts: \{\}\}",
+    r"5  Executing smart contracts that different peers submit",
     *[r"Verifying and executing blocks for Peer with Public Key: MII"] * 3,
     r"peer 1 │ register_student +Generated Block with Nonce: \S+, Hash: [0-9a-f]+…",
     r'Registered student: \{"department":"Computer Science","id":"S001","name":"John Doe"\}',
-    r"gas \d+; executed by peers 1 2 3, state root [0-9a-f]{8}… on each",
+    r"gas \d+; all peers executed it and have the state root [0-9a-f]{8}…",
     r"peer 2 │ add_course +Generated Block with Nonce",
     r'Added course: \{"department":"Computer Science","id":"C001","name":"Blockchain Tech',
     r"peer 3 │ vote_proposal +Generated Block with Nonce",
@@ -50,14 +50,14 @@ STORY = [
     r"Voted on proposal: .* votes: 2",
     r"peer 2 │ generate_nft +Generated Block with Nonce",
     r'Generated NFT: \{"id":"NFT001","metadata":\{"artist":"Alice".*owner: peer 2',
-    r"6  What the peers refuse",
-    r"peer 3 votes for P001 again +refused by the contract: this wallet has voted already",
-    r"peer 3's vote is sent once more +replay: number 1 of this wallet was used in block \d+",
-    r"one changed letter +Failed to verify the JWT signature\. +\(rule 2\.09\)",
-    r'"alg":"none" +Invalid token: protected header +\(rule 2\.03\)',
-    r"a vote an hour too late +Token has expired +\(rule 4\.05\)",
-    r"an action nobody registered +Unknown action: delete_all +\(rule 5\.01\)",
-    r"7  A newcomer, with nothing but the magnet link",
+    r"6  Transactions that the peers refuse",
+    r"a second vote of peer 3 for P001 +.*this wallet has voted already",
+    r"the first vote of peer 3 again +replay: number 1 of this wallet was used in block \d+.* \(rule 4\.07\)",
+    r"this vote with one changed letter +Failed to verify the JWT signature\. \(rule 2\.09\)",
+    r'this vote with "alg":"none" +Invalid token: the header must contain exactly alg .* \(rule 2\.03\)',
+    r"a vote that expired an hour ago +Token has expired.* \(rule 4\.05\)",
+    r"an action that is not registered +Unknown action: delete_all.* \(rule 5\.01\)",
+    r"7  A fourth peer joins with the magnet link",
     r"Torrent file created at \S*/peer1/blocks.torrent",
     r"Peer 4 Wallet:",
     r"peer 4 │ Downloading: registration_blocks.txt",
@@ -65,11 +65,12 @@ STORY = [
     r"peer 4 │ Downloading: blocks.txt",
     r"peer 4 │ Downloading\.\.\. 100\.00% complete .*peers: [1-9]",
     r"peer 4 │ Download complete",
-    r"peer 4 │ blocks 0 to \d+ checked and executed",
-    r"peer 4 │ admitted by peer 1's token in block \d+; votes for P001 in block \d+; votes: 3",
-    r"8  The same state on every peer",
+    r"peer 4 │ verified and executed blocks 0 to \d+",
+    r"peer 4 │ registered by peer 1 in block \d+; voted for P001 in block \d+; votes: 3",
+    r"8  The records of each peer, read from its own node",
     *[rf'peer {n} │ \{{students: \{{"S001":' for n in (1, 2, 3, 4)],
-    r"Sealed: \S*/peer1/segments/blocks-000000\.txt +blocks 0 to 3, .* block \d+ names their torrent",
+    r"All peers share blocks 0 to 3 in the same file, \S*/peer1/segments/blocks-000000\.txt\.",
+    r"Block \d+ contains its info-hash\.",
     r"All 4 state roots are equal: [0-9a-f]{64}",
 ]
 
@@ -79,14 +80,14 @@ def b64(text):
 
 
 def secrets_of(wallet, passphrase):
-    """The private members of a wallet's JWK, read by another implementation (RFC 7518 4.8)."""
+    """Decrypts a wallet with other libraries (RFC 7518, 4.8), and returns the private members of its JWK."""
     head, key, iv, text, tag = wallet.read_text().strip().split(".")
     header = json.loads(b64(head))
     assert header["alg"] == "PBES2-HS512+A256KW" and header["p2c"] >= 600_000
     salt = header["alg"].encode() + b"\0" + b64(header["p2s"])
     wrap = hashlib.pbkdf2_hmac("sha512", passphrase.encode(), salt, header["p2c"], 32)
     plain = AESGCM(aes_key_unwrap(wrap, b64(key))).decrypt(b64(iv), b64(text) + b64(tag),
-                                                          head.encode())
+                                                           head.encode())
     jwk = json.loads(plain)
     return [jwk[member] for member in ("d", "p", "q", "dp", "dq", "qi")]
 
@@ -108,7 +109,7 @@ def check_no_private_key(folder, output):
 
 
 def check_tokens(blocks):
-    """PyJWT verifies each token with the key that registration gave; sha256 gives the ids."""
+    """Verifies each token with PyJWT and the key that the blocks before it registered.  Returns their number."""
     header = json.loads(b64(blocks[0].split(".")[1]))
     keys, previous, checked = {}, None, 0
 
@@ -139,11 +140,13 @@ def check_tokens(blocks):
 folder = FOLDER / "demo"
 run = subprocess.run([JOTCHAIN, "demo", "--keep", "--folder", str(folder)], env=ENV, timeout=150,
                      capture_output=True, text=True)
-peers = [int(pid) for pid in run.stdout.rpartition("end it: kill")[2].split()]
-atexit.register(lambda: [os.kill(pid, signal.SIGKILL) for pid in peers])
+kept = re.search(r"To stop the nodes: kill ([\d ]+)", run.stdout)
+peers = [int(pid) for pid in kept[1].split()] if kept else []
+for pid in peers:
+    atexit.register(os.kill, pid, signal.SIGKILL)
 assert run.returncode == 0, run.stdout + run.stderr
 rest = run.stdout
-for text in STORY:
+for text in STEPS:
     found = re.search(text, rest)
     assert found, f"missing, or out of order: {text}\n{run.stdout}"
     rest = rest[found.end():]
@@ -155,23 +158,19 @@ lines = files.pop().decode().splitlines()
 assert check_tokens(lines) >= 8 + 9 + 6, "too few tokens"
 registered = [action["action"] for line in lines
               for action in json.loads(b64(line.split(".")[1])).get("actions", [])]
-for kind, what in (("function", "programs for"), ("wallet", "wallets, public")):
-    told = int(re.search(rf"(\d+) {what}", run.stdout)[1])
-    assert told == registered.count(f"register_{kind}"), told
+for kind in ("function", "wallet"):
+    printed = int(re.search(rf"(\d+) {kind}s in block", run.stdout)[1])
+    assert printed == registered.count(f"register_{kind}"), printed
 
-printed = re.search(r"Check it without us:  (.*?)      → ([0-9a-f]+)…", run.stdout)
-shell = subprocess.run(printed[1], shell=True, cwd=FOLDER, capture_output=True, text=True)
-assert shell.stdout.startswith(printed[2]), (printed[0], shell.stdout, shell.stderr)
+check = re.search(r"without jotchain:\n +(.*)\n +It begins with ([0-9a-f]+)\.", run.stdout)
+shell = subprocess.run(check[1], shell=True, cwd=FOLDER, capture_output=True, text=True)
+assert shell.stdout.startswith(check[2]), (check[0], shell.stdout, shell.stderr)
 miners = set(re.findall(r"block \d+ by (peer \d)", run.stdout))
 assert len(miners) >= 2, miners
 
-# The network stays up, and what it prints to try is true: any client fetches what is sealed.
+# With --keep, the nodes continue to run, and aria2c can download the segment as the demo says.
 assert len(peers) == 4, run.stdout
 address = re.search(r"aria2c (http://\S+)", run.stdout)[1]
-fetched = FOLDER / "aria2"
-done = subprocess.run(
-    ["aria2c", "-d", str(fetched), "--seed-time=0", "--enable-dht=false", "--bt-enable-lpd=false",
-     "--file-allocation=none", "--summary-interval=0", "--bt-stop-timeout=60", address],
-    timeout=120, capture_output=True, text=True)
-assert (fetched / "blocks-000000.txt").read_text().splitlines() == lines[:lines.index(next(
-    token for token in lines if b'"height":4,' in b64(token.split(".")[1])))], done.stdout
+output = download_with_aria2(address, FOLDER / "aria2")
+assert (FOLDER / "aria2/blocks-000000.txt").read_text().splitlines() == lines[:lines.index(next(
+    token for token in lines if b'"height":4,' in b64(token.split(".")[1])))], output

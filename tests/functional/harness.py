@@ -1,10 +1,12 @@
-"""What functional tests share: real nodes in folders of their own, on ports that the kernel chose."""
+"""Starts real nodes for functional tests, each with its own data directory and free ports."""
 import atexit
+import base64
 import json
 import os
 import pathlib
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -13,69 +15,127 @@ import urllib.error
 import urllib.request
 
 JOTCHAIN = sys.argv[1]
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+sys.path.append(str(TESTS / "second_client"))  # some tests build tokens and chains with it
 FOLDER = pathlib.Path(tempfile.mkdtemp(prefix="jotchain_test_"))
 atexit.register(shutil.rmtree, FOLDER, ignore_errors=True)
-ENV = {**os.environ, "JOTCHAIN_PASSPHRASE": "a passphrase for tests", "HOME": str(FOLDER)}
+ENV = {name: value for name, value in os.environ.items() if not name.startswith("JOTCHAIN_")}
+ENV |= {"JOTCHAIN_PASSPHRASE": "a passphrase for tests", "HOME": str(FOLDER)}
 
 
-def jotchain(*arguments, code=0, timeout=120):
-    """Runs the program to its end; its stdout, stripped."""
-    done = subprocess.run([JOTCHAIN, *map(str, arguments)], env=ENV, timeout=timeout,
-                          capture_output=True, text=True)
-    assert done.returncode == code, f"{arguments}: exit {done.returncode}, not {code}\n" \
-                                    f"{done.stdout}{done.stderr}"
-    return (done.stdout if code == 0 else done.stderr).strip()
+def jotchain(*arguments, code=0, timeout=120, env=None):
+    """Runs a command and returns its stdout.  If `code` is not 0, it returns stderr, or stdout if stderr
+    is empty."""
+    result = subprocess.run([JOTCHAIN, *map(str, arguments)], env=env or ENV, timeout=timeout,
+                            capture_output=True, text=True)
+    assert result.returncode == code, f"{arguments}: exit {result.returncode}, not {code}\n" \
+                                    f"{result.stdout}{result.stderr}"
+    return (result.stdout if code == 0 else result.stderr or result.stdout).strip()
 
 
-def wait(what, condition, seconds=30):
-    """Waits for a true value and gives it back."""
+def wait_for(what, condition, seconds=30):
+    """Calls `condition` until its result is true, and returns that result.  `seconds` is the longest time
+    that an idle machine needs.  The time limit is ten times as long, so that tests also pass on a busy one."""
+    seconds *= 10
     until = time.monotonic() + seconds
     while True:
         if value := condition():
             return value
-        assert time.monotonic() < until, f"waited {seconds} s in vain for: {what}"
+        assert time.monotonic() < until, f"waited {seconds} s without success for {what}"
         time.sleep(0.05)
 
 
-def fetch(url, body=None):
-    """Status and body, whatever the status."""
+def fetch(url, body=None, headers=None):
+    """Returns status and body of the response, also for errors.  Sets the content type that a node requires."""
+    if body is not None and not headers:
+        headers = {"Content-Type": f"application/{'jwt' if url.endswith('/tokens') else 'json'}"}
     try:
-        with urllib.request.urlopen(urllib.request.Request(url, data=body), timeout=40) as reply:
-            return reply.status, reply.read()
+        request = urllib.request.Request(url, data=body, headers=headers or {})
+        with urllib.request.urlopen(request, timeout=40) as response:
+            return response.status, response.read()
     except urllib.error.HTTPError as error:
         return error.code, error.read()
 
 
+def claims_of(token):
+    """Returns the payload of a token.  Does not verify the signature."""
+    return json.loads(base64.urlsafe_b64decode(token.split(".")[1] + "=="))
+
+
+def read_events(log, offset=0):
+    """Returns the events in the log of a node, from this byte on.  Ignores a line that is not complete yet."""
+    lines = pathlib.Path(log).read_bytes()[offset:].split(b"\n")[:-1]
+    return [json.loads(line) for line in lines if line.startswith(b"{")]
+
+
+def is_running(pid):
+    """Returns False for a zombie, too."""
+    try:
+        return pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
+    except (FileNotFoundError, ProcessLookupError):  # the latter if it ends after the file was opened
+        return False
+
+
+def fetch_torrent(url):
+    """Returns a torrent file from a node, which may need two seconds until it serves a new one."""
+    def served():
+        status, torrent = fetch(url)
+        return torrent if status == 200 else None
+    return wait_for(f"{url} to be served", served)
+
+
+def download_with_aria2(url, folder):
+    """Downloads the file of a node's torrent.  Returns the output, for error messages."""
+    fetch_torrent(url)
+    result = subprocess.run(
+        ["aria2c", "-d", str(folder), "--seed-time=0", "--enable-dht=false", "--bt-enable-lpd=false",
+         "--file-allocation=none", "--summary-interval=0", "--bt-tracker-timeout=5",
+         "--bt-stop-timeout=60", url], timeout=120, capture_output=True, text=True)
+    return result.stdout + result.stderr
+
+
+def clock_ahead(seconds):
+    """Environment variables that set the clock of a process ahead.  Needs the Debian package `faketime`."""
+    library = next(pathlib.Path("/usr/lib").glob("*/faketime/libfaketime.so.1"))
+    return {**ENV, "LD_PRELOAD": str(library), "FAKETIME": f"{seconds:+}s",
+            "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
+
+
 class Node:
-    """A node's process."""
+    """A node, with its process and its data directory (`home`)."""
 
     def __init__(self, name):
         self.name = name
         self.home = FOLDER / name
         self.process = None
+        self.port = None
+        self.reservation = None
+        self.env = ENV  # for the node, and for commands that use its data directory
         atexit.register(self.kill)
 
-    def start(self, *arguments, link=None, port=-1, mine=True):
-        verb = ["join", link] if link else ["node"]
+    def start(self, *arguments, link=None, port=-1, mine=True, environment=None):
+        subcommand = ["join", link] if link else ["node"]
         self.log = open(FOLDER / f"{self.name.replace('/', '_')}.log", "a")
-        command = [JOTCHAIN, *verb, "--home", str(self.home), "--port", str(port), "--json",
+        command = [JOTCHAIN, *subcommand, "--home", str(self.home), "--port", str(port), "--json",
                    *(["--mine"] if mine else []), *map(str, arguments)]
         offset = self.log.tell()
-        self.process = subprocess.Popen(command, env=ENV, stdout=self.log, stderr=self.log)
-        ready = wait(f"{self.home.name} to be ready", lambda: self.event("ready", offset), 60)
+        self.process = subprocess.Popen(command, env={**self.env, **(environment or {})},
+                                        stdout=self.log, stderr=self.log)
+        ready = wait_for(f"{self.home.name} to be ready", lambda: self.event("ready", offset), 60)
+        self.reservation = None
         self.port, self.api = ready["swarm"], f"http://127.0.0.1:{ready['api']}"
         self.magnet, self.network = ready["magnet"], ready["network"]
         return self
 
     def events(self, offset=0):
-        text = pathlib.Path(self.log.name).read_text()[offset:]
-        return [json.loads(line) for line in text.splitlines() if line.startswith("{")]
+        return read_events(self.log.name, offset)
 
     def event(self, name, offset=0):
-        found = next((e for e in self.events(offset) if e["event"] == name), None)
-        dead = self.process.poll() is not None and not found
-        assert not dead, pathlib.Path(self.log.name).read_text()[offset:]
-        return found
+        """Returns the first event with this name in the log, or None.  Fails if the node has ended without it."""
+        has_ended = self.process.poll() is not None  # checked first, so that no last event is missed
+        event = next((e for e in self.events(offset) if e["event"] == name), None)
+        assert event or not has_ended, pathlib.Path(self.log.name).read_bytes()[offset:].decode()
+        return event
 
     def get(self, path):
         status, body = fetch(self.api + path)
@@ -85,19 +145,29 @@ class Node:
     def status(self):
         return self.get("/v1/status")
 
-    def kill(self, number=signal.SIGKILL):
+    def kill(self, signal_number=signal.SIGKILL):
         if self.process and self.process.poll() is None:
             self.process.send_signal(signal.SIGCONT)
-            self.process.send_signal(number)
+            self.process.send_signal(signal_number)
             self.process.wait(20)
+        self.reserve_port()
+
+    def reserve_port(self):
+        """Prevents that another program gets the port before this node starts again.  The node can still use it,
+        because the socket does not listen, and both set SO_REUSEADDR."""
+        if self.port and not self.reservation:
+            self.reservation = socket.socket()
+            self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            self.reservation.bind(("127.0.0.1", self.port))
 
     def cli(self, *arguments, code=0):
-        return jotchain(*arguments, "--home", self.home, code=code)
+        return jotchain(*arguments, "--home", self.home, code=code, env=self.env)
 
 
-def found(name="test", peers=1, *arguments):
-    """Homes of a founder and of members who may mine; the network's genesis in the first."""
-    nodes = [Node(f"peer{i + 1}") for i in range(peers)]
+def create_network(name="test", count=1, *arguments):
+    """Creates a network and returns its nodes, which are not started yet.  The first node has the genesis.
+    The wallets of the others have the roles miner and registrar."""
+    nodes = [Node(f"peer{i + 1}") for i in range(count)]
     wallets = []
     for i, node in enumerate(nodes):
         token = FOLDER / f"peer{i + 1}.token"
@@ -105,32 +175,39 @@ def found(name="test", peers=1, *arguments):
         if i:
             wallets += ["--wallet", f"{token}=miner,registrar"]
     difficulty = [] if "--difficulty" in arguments else ["--difficulty", "256"]
-    nodes[0].cli("network", "create", "--name", name, "--single-admin", *difficulty, *wallets,
-                 *arguments)
+    founder = [] if "--founder" in arguments else ["--founder", "founder"]
+    nodes[0].cli("network", "create", "--name", name, "--single-admin", *founder, *difficulty,
+                 *wallets, *arguments)
     return nodes
 
 
-def same_head(nodes, seconds=30):
-    """Waits until all name one head, then compares the roots that each computed."""
-    def one():
+def wait_for_peers(*nodes):
+    """Waits until each of the nodes is connected to another one."""
+    wait_for("the nodes to be connected", lambda: all(node.status()["ready_peers"] for node in nodes))
+
+
+def wait_for_same_head(nodes, seconds=30):
+    """Waits until all nodes have the same head, checks that their root hashes are equal, and returns the state."""
+    def states_at_same_head():
         states = [node.get("/v1/state") for node in nodes]
         return states if len({s["head"] for s in states}) == 1 else None
-    states = wait("one head", one, seconds)
+    states = wait_for("all nodes to have the same head", states_at_same_head, seconds)
     assert len({s["state_root"] for s in states}) == 1, states
     assert len({s["ledger_root"] for s in states}) == 1, states
     return states[0]
 
 
-def at_rest(nodes, seconds=90):
-    """Waits until everything is final everywhere, so that nobody mines any more."""
-    def rests():
+def wait_until_idle(nodes, seconds=90):
+    """Waits until no transaction is pending and every checkpoint is final, so that the nodes stop mining."""
+    def are_idle():
         states = [node.get("/v1/status") for node in nodes]
-        busy = any(s["finality"]["finishing"] or s["waiting"] for s in states)
+        busy = any(s["finality"]["in_progress"] or s["pending"] for s in states)
         return not busy and len({s["head"] for s in states}) == 1
-    wait("everything final", rests, seconds)
-    return same_head(nodes)
+    wait_for("all nodes to be idle", are_idle, seconds)
+    return wait_for_same_head(nodes)
 
 
 def student(number, name="John Doe"):
+    """Returns an action that registers a student, as JSON."""
     return json.dumps({"action": "register_student",
                        "student": {"id": f"S{number:03}", "name": name, "department": "CS"}})

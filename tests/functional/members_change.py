@@ -1,8 +1,10 @@
-"""What admins and owners change: roles hold from the next block on, a revoked wallet is refused, a
-wallet goes on with another key and its next number, the last admin stays."""
+"""Admins change roles and parameters and revoke wallets; owners change their keys.  A wallet continues
+with its new key and its next number.  The last admin cannot be removed.  (changes_approved.py shows what needs
+several admins.)"""
 import json
+import re
 
-from harness import FOLDER, Node, same_head, student, wait
+from harness import FOLDER, Node, student, wait_for, wait_for_same_head
 
 founder, member, second = Node("founder"), Node("member"), Node("second")
 tokens = {}
@@ -11,14 +13,14 @@ for node, name in ((founder, "founder"), (member, "Bob"), (second, "Bob")):
     node.id = json.loads(node.cli("wallet", "new", "--json", "--name", name, "--token",
                                   tokens[node]))["id"]
 
-# Who founds a network with one admin must say so.
+# A network with only one admin needs an explicit option.
 create = ["network", "create", "--name", "members", "--difficulty", "256", "--interval", "1"]
-said = founder.cli(*create, "--wallet", f"{tokens[member]}=registrar", code=2)
-assert said.startswith("error: name a second admin") and "--single-admin" in said, said
+output = founder.cli(*create, "--wallet", f"{tokens[member]}=registrar", code=2)
+assert "only one admin" in output and "--single-admin" in output, output
 assert not (founder.home / "registration_blocks.txt").exists()
-said = founder.cli(*create, "--wallet", f"{tokens[member]}=registrar", "--wallet",
-                   f"{tokens[second]}=admin,witness")
-assert "2 witnesses: bear none that is silent, none that lies (three bear one silent" in said, said
+output = founder.cli(*create, "--wallet", f"{tokens[member]}=registrar", "--wallet",
+                     f"{tokens[second]}=admin,witness")
+assert "2 witnesses: finality requires that all are online and honest" in output, output
 
 founder.start("--alone")
 member.start(link=founder.magnet, mine=False)
@@ -29,9 +31,9 @@ def wallet(node):
     return founder.get(f"/v1/wallets/{node.id}")
 
 
-def standing(said):
-    """The block that the output of a verb speaks of."""
-    line = next(line for line in said.splitlines() if line.startswith("in block "))
+def block_in(output):
+    """The block that contains the transaction, from the output of a command."""
+    line = next(line for line in output.splitlines() if line.startswith("in block "))
     return int(line.split()[2])
 
 
@@ -39,61 +41,66 @@ def listed():
     return {line.split()[0]: line for line in founder.cli("wallet", "list").splitlines()}
 
 
-# Roles: all that it shall have, or --none; by a name only when one wallet has it.
-said = founder.cli("roles", "Bob", "miner", code=2)
-assert "2 wallets are called Bob" in said and member.id in said and second.id in said, said
-assert "did you mean founder?" in founder.cli("roles", "foundre", "miner", code=2)
+# A wallet is named by its id, or by its name if only one wallet has it.
+output = founder.cli("roles", "Bob", "miner", code=2)
+assert "2 wallets have the name Bob" in output and member.id in output and second.id in output, output
+assert "Did you mean founder?" in founder.cli("roles", "foundre", "miner", code=2)
 assert "--none" in founder.cli("roles", member.id, code=2)
 assert "Registered student" in member.cli("submit", student(1))
-block = standing(founder.cli("roles", member.id, "--none"))
-wait("the member's node to have it", lambda: member.status()["height"] >= block)
-said = member.cli("submit", student(2), code=1)
-assert "rule 5.02 missing_role" in said, said
-founder.cli("roles", member.id, "registrar", "--role", "miner")
-same_head([founder, member])
-assert wallet(member)["roles"] == ["miner", "registrar"]
+assert "not both" in founder.cli("roles", member.id, "miner", "--none", code=2)
+block = block_in(founder.cli("roles", member.id, "--none"))
+wait_for("the member's node to have the block", lambda: member.status()["height"] >= block)
+output = member.cli("submit", student(2), code=1)
+assert "rule 5.02 missing_role" in output, output
+founder.cli("roles", member.id, "registrar", "--role", "teacher")
+wait_for_same_head([founder, member])
+assert wallet(member)["roles"] == ["registrar", "teacher"]
 assert "Registered student" in member.cli("submit", student(2))
 assert "rule 5.02" in member.cli("roles", member.id, "admin", code=1)
 line = listed()[member.id]
-assert "miner,registrar" in line and "seat" not in line and "revoked" not in line, line
-assert "seat" in listed()[founder.id]
-wait("the second witness to have a seat", lambda: "seat" in listed()[second.id], 60)
+WITNESS = "is in the list of witnesses"
+assert "registrar,teacher" in line and WITNESS not in line and "revoked" not in line, line
+assert WITNESS in listed()[founder.id]
+wait_for("the second witness to be in the list", lambda: WITNESS in listed()[second.id], 60)
 
 # Two witnesses: what was submitted becomes final when both have voted for it.
-said = founder.cli("submit", "--final", json.dumps({"action": "vote_proposal", "proposal": {
+output = founder.cli("submit", "--final", json.dumps({"action": "vote_proposal", "proposal": {
     "id": "P001", "description": "Increase Research Funding"}}))
-assert "in block " in said and "final after " in said.splitlines()[-1], said
+assert "in block " in output and "final after " in output.splitlines()[-1], output
 shown = founder.cli("submit", "--final", "--json", student(5))
 assert json.loads(shown)["final"] is True, shown
 
-# The second admin goes, the last one stays.
-second_token = second.cli("wallet", "token", "--name", "again", "--network", founder.network)
-founder.cli("roles", second.id, "witness")
-same_head([founder, second])
-for said in (founder.cli("roles", founder.id, "miner,witness", code=1),
-             founder.cli("revoke", "founder", code=1)):
-    assert "rule 5.15 last_admin" in said, said
+# The second admin can lose the role, the last one cannot.
+output = founder.cli("roles", second.id, "--take", "admin")
+assert f"1 of 2 admins has approved; 2 must. Bob ({second.id}) can approve: jotchain approve" in output, output
+wait_for_same_head([founder, second])
+assert "The change was applied." in second.cli("approve", output.split()[-1])
+wait_for_same_head([founder, second])
+assert wallet(second)["roles"] == ["witness"]
+for output in (founder.cli("roles", founder.id, "miner,witness", code=1),
+               founder.cli("revoke", "founder", code=1)):
+    assert "rule 5.15 last_of_role" in output, output
 
-# An owner changes its key, and goes on with its next number; the old key is refused.
+# An owner changes the key, and the wallet continues with its next number.  The old key is refused.
 before = wallet(member)
 other = Node("other")
 key = json.loads(other.cli("wallet", "new", "--json"))["id"]
-said = member.cli("wallet", "set-key", other.home / "wallet.jwe")
-assert f"mv {other.home}/wallet.jwe {member.home}/wallet.jwe" in said, said
-same_head([founder, member])
+output = member.cli("wallet", "set-key", other.home / "wallet.jwe")
+assert f"mv {other.home}/wallet.jwe {member.home}/wallet.jwe" in output, output
+wait_for_same_head([founder, member])
 after = wallet(member)
 assert after["id"] == before["id"] and after["kid"] == key != before["kid"], after
 assert after["next_seq"] == before["next_seq"] + 1, (before, after)
 assert founder.get(f"/v1/wallets/{key}") == after
-said = member.cli("submit", student(3), code=1)
-assert "rule 4.01 unknown_wallet" in said, said
+output = member.cli("submit", student(3), code=1)
+assert "rule 4.01 unknown_wallet" in output, output
 (other.home / "wallet.jwe").rename(member.home / "wallet.jwe")
 assert "Registered student" in member.cli("submit", student(3))
-same_head([founder, member])
+wait_for_same_head([founder, member])
 assert wallet(member)["next_seq"] == before["next_seq"] + 2
 assert founder.get("/v1/state/students/S003")["registered_by"] == member.id
 
-# An admin sets a key whose owner lost the old one, by the token that this owner sent.
+# An owner has lost the key.  An admin sets the new one, with a wallet token from the owner.
 third = Node("third")
 third.cli("wallet", "new")
 token = FOLDER / "third.token"
@@ -101,26 +108,30 @@ token.write_text(third.cli("wallet", "token", "--name", "Bob", "--network", foun
 assert "rule 5.02" in member.cli("wallet", "set-key", "--token", token, "--of", second.id, code=1)
 founder.cli("wallet", "set-key", "--token", token, "--of", second.id)
 assert wallet(second)["kid"] == json.loads(third.cli("wallet", "show", "--json"))["id"]
-said = founder.cli("wallet", "set-key", "--token", token, "--of", second.id, code=1)
-assert "rule 5.06 key_used" in said, said
+output = founder.cli("wallet", "set-key", "--token", token, "--of", second.id, code=1)
+assert "rule 5.06 key_used" in output, output
 assert "wallet file" in founder.cli("wallet", "set-key", code=2)
 
-# Parameters: what holds, what will, and nothing at short notice.
-assert "interval_seconds     1\n" in founder.cli("network", "params")
-assert "did you mean miner_spacing?" in founder.cli("network", "params", "--from", "500", "--set",
-                                                    "miner_spaceing=2", code=2)
-assert "--from" in founder.cli("network", "params", "--set", "interval_seconds=2", code=2)
-assert "rule 5.18 bad_params" in founder.cli("network", "params", "--from", "9", "--set",
-                                             "interval_seconds=2", code=1)
-founder.cli("network", "params", "--from", "500", "--set", "interval_seconds=2")
-said = founder.cli("network", "params")
-assert "interval_seconds     1, from block 500 on 2\n" in said, said
-assert said.count("from block 500") == 1, said
+# Parameters change from a later block on, but not at short notice.
+assert re.search(r"^interval_seconds +1$", founder.cli("network", "params"), re.M)
+assert "Did you mean miner_spacing?" in founder.cli("network", "params", "--set", "miner_spaceing=2", code=2)
+assert "from 64 to" in founder.cli("network", "params", "--set", "interval_seconds=2", "--after", "9", code=2)
+assert "rule 5.18 bad_params" in founder.cli("network", "params", "--set", "checkpoint_interval=8", code=1)
+assert "supports only protocol version 1" in founder.cli("network", "params", "--protocol-version", "2", code=1)
+block = block_in(founder.cli("network", "params", "--after", "500", "--set", "interval_seconds=2"))
+output = founder.cli("network", "params")
+assert re.search(rf"^interval_seconds +1 \(from block {block + 500} on: 2\)$", output, re.M), output
+assert output.count("from block") == 1, output
 
-# Revoked: for ever, and the record says since when.
-block = standing(founder.cli("revoke", member.id))
-same_head([founder, member])
-said = member.cli("submit", student(4), code=1)
-assert "rule 4.01 unknown_wallet" in said, said
+# A revoked wallet can no longer sign, and the list shows the block that revoked it.
+block = block_in(founder.cli("revoke", member.id))
+wait_for_same_head([founder, member])
+output = member.cli("submit", student(4), code=1)
+assert "rule 4.01 unknown_wallet" in output, output
 assert f"revoked in block {block}" in listed()[member.id], listed()
 assert "rule 5.14 no_such_wallet" in founder.cli("roles", member.id, "miner", code=1)
+
+# An admin can restore it, with the same key and the same roles.
+founder.cli("restore", member.id)
+wait_for_same_head([founder, member])
+assert "Registered student" in member.cli("submit", student(4))

@@ -1,5 +1,5 @@
-"""A network is joined by its magnet link, by its .torrent file, and by that file's address, over
-TLS too; a server that cannot show who it is teaches nothing."""
+"""`join` accepts a magnet link, a .torrent file, and the HTTP or HTTPS address of one.  It refuses an HTTPS
+server without a valid certificate."""
 import functools
 import http.server
 import ssl
@@ -7,9 +7,9 @@ import subprocess
 import threading
 
 import harness
-from harness import FOLDER, found, jotchain
+from harness import FOLDER, create_network, jotchain
 
-founder = found()[0].start("--alone")
+founder = create_network()[0].start("--alone")
 torrent = founder.home / "registration_blocks.torrent"
 subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2",
                 "-subj", "/CN=registry", "-addext", "subjectAltName=IP:127.0.0.1",
@@ -37,18 +37,18 @@ def join(name, link, code=0):
                           "--peer", f"127.0.0.1:{founder.port}", code=code, timeout=60)
 
 
-ours = (founder.home / "registration_blocks.txt").read_bytes()
+genesis = (founder.home / "registration_blocks.txt").read_bytes()
 harness.ENV["SSL_CERT_FILE"] = str(FOLDER / "tls.pem")
 for name, link in [("by_magnet", founder.magnet), ("by_file", torrent),
                    ("by_http", f"{founder.api}/v1/torrents/{torrent.name}"), ("by_https", secure)]:
-    home, said = join(name, link)
-    assert (home / "registration_blocks.txt").read_bytes() == ours, said
-    assert founder.network in said, said
+    home, output = join(name, link)
+    assert (home / "registration_blocks.txt").read_bytes() == genesis, output
+    assert founder.network in output, output
 
 harness.ENV["SSL_CERT_FILE"] = "/dev/null"
-home, said = join("by_stranger", secure, code=3)
-assert "certificate of 127.0.0.1 is refused" in said, said
+home, output = join("unknown_certificate", secure, code=3)
+assert "The certificate of 127.0.0.1 is not valid" in output, output
 assert not (home / "registration_blocks.txt").exists()
 harness.ENV["SSL_CERT_FILE"] = str(FOLDER / "tls.pem")
-_, said = join("by_other_name", secure.replace("127.0.0.1", "localhost"), code=3)
-assert "certificate of localhost is refused" in said, said
+_, output = join("other_host_name", secure.replace("127.0.0.1", "localhost"), code=3)
+assert "The certificate of localhost is not valid" in output, output

@@ -1,7 +1,8 @@
-"""Nodes of a running network are killed with -9, at random and between the write and the fsync of a
-block; each comes back, catches up and agrees.  One that sleeps for half a minute heals.  A full
-disk and a folder that is read-only are said, and nothing is lost."""
+"""Nodes are killed with SIGKILL at random moments, and between writing and syncing a block.  Each one restarts,
+catches up and has the same state as the others.  A node that was suspended for 30 seconds catches up, too.  A
+full disk and a read-only one are reported as errors, and the node loses no blocks."""
 import os
+import pathlib
 import random
 import signal
 import subprocess
@@ -10,28 +11,38 @@ import threading
 import time
 
 import harness
-from harness import ENV, FOLDER, JOTCHAIN, found, same_head, student, wait
+from harness import (ENV, FOLDER, JOTCHAIN, create_network, student, wait_for, wait_for_peers,
+                     wait_for_same_head)
 
-ROUNDS, HITS, ROUNDS_MAX = 20, 5, 60
-TRACE = ("--log-level", "trace")
+ROUNDS = 20
 random.seed(1)
-nodes = found("killed", 3)
-nodes[0].start(*TRACE)
-for node in nodes[1:]:
-    node.start(*TRACE, link=nodes[0].magnet)
+subprocess.run(["cc", "-shared", "-fPIC", "-o", FOLDER / "die_at_sync.so",
+                pathlib.Path(__file__).with_name("die_at_sync.c"), "-ldl"], check=True)
+nodes = create_network("killed", 3)
+kill_files = [FOLDER / f"die{index}" for index in range(3)]  # a node kills itself if its file exists
 
-done = threading.Event()
-sent = [0, 0, 0]
+
+def start(index, **options):
+    nodes[index].start(environment={"LD_PRELOAD": str(FOLDER / "die_at_sync.so"),
+                                    "DIE_AT_SYNC": str(kill_files[index])}, **options)
+
+
+start(0)
+for peer in (1, 2):
+    start(peer, link=nodes[0].magnet)
+
+finished = threading.Event()
+submitted = [0, 0, 0]
 
 
 def submit(index):
-    """Keeps the network busy; while its node is down it only tries."""
-    while not done.is_set():
-        number = 1000 * index + sent[index]
-        said = subprocess.run([JOTCHAIN, "submit", student(number), "--no-wait", "--home",
-                               nodes[index].home], env=ENV, capture_output=True)
-        sent[index] += said.returncode == 0
-        done.wait(0.2)
+    """Submits transactions until the test is finished.  While the node is down, they fail."""
+    while not finished.is_set():
+        number = 1000 * index + submitted[index]
+        result = subprocess.run([JOTCHAIN, "submit", student(number), "--no-wait", "--home",
+                                 nodes[index].home], env=ENV, capture_output=True)
+        submitted[index] += result.returncode == 0
+        finished.wait(0.2)
 
 
 submitters = [threading.Thread(target=submit, args=(i,)) for i in range(3)]
@@ -39,65 +50,48 @@ for thread in submitters:
     thread.start()
 
 
-def log_of(node):
-    return open(node.log.name, "rb").read()
+def kill_at_sync(index):
+    """Lets the node kill itself after it has written its next block, before it syncs the file."""
+    kill_files[index].touch()
+    wait_for("the node to write a block", lambda: nodes[index].process.poll() is not None, 60)
+    assert nodes[index].process.returncode == -signal.SIGKILL and not kill_files[index].exists()
 
 
-def kill_at_write(node):
-    """Dies as soon as its log says that a block is written; true when not yet that it is synced."""
-    log = os.open(node.log.name, os.O_RDONLY)
-    os.lseek(log, 0, os.SEEK_END)
-    until = time.monotonic() + 20
-    seen = b""
-    while b'"event":"written"' not in seen:
-        seen += os.read(log, 1 << 16)
-        if time.monotonic() > until:
-            return False
-    os.kill(node.process.pid, signal.SIGKILL)
-    node.process.wait(20)
-    os.close(log)
-    text = log_of(node)
-    return text.rfind(b'"event":"written"') > text.rfind(b'"event":"synced"')
-
-
-hits = rounds = 0
 try:
-    while rounds < ROUNDS or hits < HITS:
-        rounds += 1
-        assert rounds <= ROUNDS_MAX, f"{hits} of {rounds} kills hit between write and fsync"
-        victim = nodes[rounds % 3]
-        if rounds % 2 or rounds > ROUNDS:
-            hits += kill_at_write(victim)
+    for number in range(ROUNDS):
+        index = number % 3
+        node = nodes[index]
+        if number % 2:
+            kill_at_sync(index)
         else:
-            done.wait(random.random())
-        victim.kill()
-        victim.start(*TRACE, port=victim.port)
-        wait("the victim to catch up", lambda: victim.status()["height"] >= max(
-            n.status()["height"] for n in nodes) - 1 and victim.status()["greeted"] == 2, 60)
+            finished.wait(random.random())
+        node.kill()
+        start(index, port=node.port)
+        wait_for("the killed node to catch up", lambda: node.status()["height"] >= max(
+            n.status()["height"] for n in nodes) - 1 and node.status()["ready_peers"] >= 2, 60)
 
-    sleeper = nodes[1]
-    sleeper.process.send_signal(signal.SIGSTOP)
+    nodes[1].process.send_signal(signal.SIGSTOP)
     time.sleep(30)
-    sleeper.process.send_signal(signal.SIGCONT)
-    wait("the sleeper to be greeted", lambda: all(n.status()["greeted"] == 2 for n in nodes), 60)
+    nodes[1].process.send_signal(signal.SIGCONT)
+    wait_for("the suspended node to be connected again",
+             lambda: all(n.status()["ready_peers"] >= 2 for n in nodes), 60)
 finally:
-    done.set()
+    finished.set()
     for thread in submitters:
         thread.join()
-state = same_head(nodes, 60)
+state = wait_for_same_head(nodes, 60)
 assert state["height"] > 20
-for node in nodes:  # what is on the disk alone gives the same state again
+for node in nodes:  # after a restart, each node has the same state from its files
     node.kill(signal.SIGTERM)
-    node.start(*TRACE, port=node.port)
-again = same_head(nodes, 60)  # which may be a later one: what waited in a pool is mined on
+    node.start(port=node.port)
+again = wait_for_same_head(nodes, 60)  # it may be later, because pending transactions get into blocks
 for node in nodes:
     block = node.get(f"/v1/blocks/{state['height']}")
     assert block["id"] == state["head"], (block["id"], state, again)
-print(f"{rounds} kills, {hits} between write and fsync, height {state['height']}, "
-      f"{sum(sent)} submitted")
+print(f"{ROUNDS} kills, height {state['height']}, {sum(submitted)} submitted")
 
 if os.geteuid() != 0:
-    print("not root: no disk of its own to fill")
+    print("The tests with a full disk need root.")
     sys.exit()
 disk = FOLDER / "disk"
 disk.mkdir()
@@ -112,7 +106,8 @@ small = harness.Node("disk/small")
 try:
     small.home.mkdir()
     small.start(link=nodes[0].magnet, mine=False)
-    before = small.status()["height"]  # it may stop as soon as the disk is full
+    wait_for_peers(small)  # while it can still write the address of the peer to the disk
+    before = small.status()["height"]  # now, because the node may stop as soon as the disk is full
     ballast = disk / "ballast"
     with open(ballast, "wb", buffering=0) as file:
         try:
@@ -122,21 +117,21 @@ try:
             pass
     for number in range(9000, 9003):
         nodes[0].cli("submit", student(number))
-    wait("the node to stop", lambda: small.process.poll() is not None, 60)
+    wait_for("the node to stop", lambda: small.process.poll() is not None, 60)
     log = open(FOLDER / "disk_small.log").read()
     assert small.process.returncode == 3 and "No space left on device" in log, log
     ballast.unlink()
     small.start(mine=False)
-    assert same_head([nodes[0], small])["height"] > before
+    assert wait_for_same_head([nodes[0], small])["height"] > before
     small.kill(signal.SIGTERM)
 
     mount("-o", "remount,ro", disk)
-    said = subprocess.run([JOTCHAIN, "node", "--home", str(small.home), "--port", "-1"], env=ENV,
-                          capture_output=True, text=True, timeout=60)
-    assert said.returncode == 3 and "Read-only file system" in said.stderr, said
+    result = subprocess.run([JOTCHAIN, "node", "--home", str(small.home), "--port", "-1"], env=ENV,
+                            capture_output=True, text=True, timeout=60)
+    assert result.returncode == 3 and "Read-only file system" in result.stderr, result
     mount("-o", "remount,rw", disk)
     small.start(mine=False)
-    same_head([nodes[0], small])
+    wait_for_same_head([nodes[0], small])
 finally:
     small.kill()
     subprocess.run(["umount", disk])

@@ -1,17 +1,18 @@
-"""A node killed at any moment comes back with what it had; a torn log is cut and said; a folder
-has one node; who is not admitted is told so; what is too large is refused."""
+"""A killed node restarts with its blocks.  It removes an incomplete last record from blocks.log and reports that.
+Only one node can use a data directory.  Wallets that are not registered cannot submit transactions, and the API
+refuses requests that are too large."""
 import json
 import subprocess
 
-from harness import (ENV, FOLDER, JOTCHAIN, Node, at_rest, fetch, found, jotchain, same_head,
-                     student, wait)
+from harness import (ENV, FOLDER, JOTCHAIN, Node, create_network, fetch, student,
+                     wait_for_same_head, wait_until_idle)
 
-founder, second = found("restart", 2, "--miner-spacing", "1")
+founder, second = create_network("restart", 2, "--miner-spacing", "1")
 founder.start("--alone")
 second.start(link=founder.magnet)
 for number in range(1, 5):
     founder.cli("submit", student(number))
-before = at_rest([founder, second])
+before = wait_until_idle([founder, second])
 assert before["height"] >= 4
 
 other = subprocess.run([JOTCHAIN, "node", "--home", str(founder.home), "--port", "-1"], env=ENV,
@@ -22,23 +23,23 @@ second.kill()
 log = second.home / "blocks.log"
 whole = log.read_bytes()
 log.write_bytes(whole[:-100])
-second.start(mine=False)  # else it may mine its own last block before it hears of the lost one
+second.start(mine=False)  # otherwise, it could mine another block before it has received the lost one
 assert any(e["event"] == "repaired" for e in second.events()), second.events()
-assert same_head([founder, second]) == before
+assert wait_for_same_head([founder, second]) == before
 
-stranger = Node("stranger")
-stranger.cli("wallet", "new")
-stranger.start(link=founder.magnet, mine=False)
-same_head([founder, stranger])
-said = stranger.cli("submit", student(9), code=1)
-assert "admin must admit" in said, said
-token = FOLDER / "stranger.token"
-token.write_text(stranger.cli("wallet", "token", "--name", "Stranger", "--network",
-                              founder.network))
+third = Node("third")
+third.cli("wallet", "new")
+third.start(link=founder.magnet, mine=False)
+wait_for_same_head([founder, third])
+output = third.cli("submit", student(9), code=1)
+assert "admin must admit" in output, output
+token = FOLDER / "third.token"
+token.write_text(third.cli("wallet", "token", "--name", "third", "--network",
+                           founder.network))
 founder.cli("admit", token, "--role", "registrar")
-same_head([founder, second, stranger])
-stranger.cli("submit", student(9))
-assert same_head([founder, second, stranger])["state"]["students"]["S009"]
+wait_for_same_head([founder, second, third])
+third.cli("submit", student(9))
+assert wait_for_same_head([founder, second, third])["state"]["students"]["S009"]
 
 assert fetch(founder.api + "/v1/tokens", b"a" * (64 * 1024 + 1))[0] == 413
 assert fetch(founder.api + "/v1/tokens", b"a" * (128 * 1024 + 1))[0] == 413

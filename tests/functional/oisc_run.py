@@ -1,17 +1,16 @@
-"""`jotchain oisc run`: the programs of tests/oisc at every width and in both dialects, with their
-exact numbers of instructions; then what it refuses, and with which exit code."""
+"""`jotchain oisc run` executes the programs in tests/oisc with all word sizes and in both dialects, each with
+the expected number of instructions.  Errors have the right message and exit code."""
 import json
-import pathlib
+import os
+import select
 import struct
 import subprocess
-import tempfile
 
-from harness import ENV, JOTCHAIN
+from harness import ENV, FOLDER, JOTCHAIN, TESTS
 
-HERE = pathlib.Path(__file__).resolve().parent.parent / "oisc"
+PROGRAMS = TESTS / "oisc"
 FORMATS = {16: "h", 32: "i", 64: "q"}
-folder = tempfile.TemporaryDirectory()
-image = pathlib.Path(folder.name) / "image"
+image = FOLDER / "image"
 
 
 def run(*arguments, stdin=b"", cells=None, **options):
@@ -22,62 +21,72 @@ def run(*arguments, stdin=b"", cells=None, **options):
                           env=ENV, capture_output=True, timeout=120)
 
 
-def refused(said, words):
-    assert said.returncode == 1 and said.stderr.decode() == f"error: {words}\n", said
+def check_refused(result, message):
+    assert result.returncode == 1 and result.stderr.decode() == f"error: {message}\n", result
 
 
 ran = 0
-for row in json.loads((HERE / "programs.json").read_text()):
-    text = "".join((HERE / f"{name}.dec").read_text() for name in row["images"])
+for row in json.loads((PROGRAMS / "programs.json").read_text()):
+    text = "".join((PROGRAMS / f"{name}.dec").read_text() for name in row["images"])
     cells = [int(number) for number in text.split()]
     for word in row["words"]:
         for dialect in row["dialects"]:
             for data in text.encode(), struct.pack(f"<{len(cells)}{FORMATS[word]}", *cells):
                 image.write_bytes(data)
-                said = run("--stats", stdin=row["input"].encode(), word=word, dialect=dialect)
-                assert said.returncode == 0, said
-                assert said.stdout == row["output"].encode(), (row["images"], word, dialect, said)
-                assert said.stderr == b"%d instructions\n" % row["steps"], (word, dialect, said)
+                result = run("--stats", stdin=row["input"].encode(), word=word, dialect=dialect)
+                assert result.returncode == 0, result
+                assert result.stdout == row["output"].encode(), (row["images"], word, dialect, result)
+                assert result.stderr == b"%d instructions\n" % row["steps"], (word, dialect, result)
                 ran += 1
 assert ran >= 80, ran
 
 EVERY = bytes(range(256))
-image.write_bytes((HERE / "echo.dec").read_bytes())
+image.write_bytes((PROGRAMS / "echo.dec").read_bytes())
 assert run(stdin=EVERY * 1000).stdout == EVERY * 1000
 
-# Input: one dialect adds it and branches, the other replaces and goes on.  Both end at -1.
+# Input: the dialect esolang adds it to the cell and can branch; howerj replaces the cell and does not branch.  A
+# branch to -1 ends the program.
 ADDS = [-1, 15, 9, 15, -1, 3, 16, 16, -1, 17, -1, 3, 16, 16, -1, 65, 0, 33]
-said = run(cells=ADDS, stdin=b"\x01", dialect="esolang")
-assert (said.returncode, said.stdout) == (0, b"B"), said
-said = run(cells=ADDS, stdin=b"a", dialect="howerj")
-assert (said.returncode, said.stdout) == (0, b"a"), said
-# At the end of input 65 - 1 > 0 does not branch; 0 - 1 does.
-said = run(cells=ADDS, dialect="esolang")
-assert (said.returncode, said.stdout) == (0, b"@"), said
-said = run(cells=[*ADDS[:15], 0, 0, 33], dialect="esolang")
-assert (said.returncode, said.stdout) == (0, b"!"), said
-# Addresses above 32767 exist in 16 bits only without sign; 65535 is -1.
+result = run(cells=ADDS, stdin=b"\x01", dialect="esolang")
+assert (result.returncode, result.stdout) == (0, b"B"), result
+result = run(cells=ADDS, stdin=b"a", dialect="howerj")
+assert (result.returncode, result.stdout) == (0, b"a"), result
+# The end of the input is read as -1.  65 - 1 is positive, so the program does not branch; with 0 - 1, it does.
+result = run(cells=ADDS, dialect="esolang")
+assert (result.returncode, result.stdout) == (0, b"@"), result
+result = run(cells=[*ADDS[:15], 0, 0, 33], dialect="esolang")
+assert (result.returncode, result.stdout) == (0, b"!"), result
+# With words of 16 bits, addresses above 32767 exist only in howerj, where they are unsigned.
 assert run(cells=[6, 40000, 3, 7, 7, -7, 5, 0], word=16, dialect="howerj").returncode == 0
-refused(run(cells=[6, 40000, 3, 7, 7, -7, 5, 0], word=16),
-        "trapped at pc 0: nothing is at address -25536")
+check_refused(run(cells=[6, 40000, 3, 7, 7, -7, 5, 0], word=16),
+              "The program stopped at pc 0: address -25536 does not exist.")
 
-refused(run(cells=[3, 4, 0, 5, 5, 0], gas=7), "out of gas at pc 0 after 7 instructions")
-refused(run(cells=[3, 4, 3, 5, 5, 99999]), "trapped at pc 3: nothing is at address 99999")
-refused(run("--cells", "9", cells=[9, 9, -1]),
-        "trapped at pc 0: nothing is at address 9")
-refused(run(cells=["1", "2x"]), f"{image}: line 1: 2x is no number of 64 bits")
-refused(run(cells=[70000], word=16), f"{image}: line 1: 70000 is no number of 16 bits")
+check_refused(run(cells=[3, 4, 0, 5, 5, 0], gas=7), "The program ran out of gas at pc 0 after 7 instructions.")
+check_refused(run(cells=[3, 4, 3, 5, 5, 99999]), "The program stopped at pc 3: address 99999 does not exist.")
+check_refused(run("--cells", "9", cells=[9, 9, -1]), "The program stopped at pc 0: address 9 does not exist.")
+check_refused(run(cells=["1", "2x"]), f"{image}: line 1: 2x is not a 64-bit number")
+check_refused(run(cells=[70000], word=16), f"{image}: line 1: 70000 is not a 16-bit number")
 image.write_bytes(b"\x01\x02\x03")
-refused(run(word=16), f"{image}: 3 bytes are no whole words of 16 bits")
-for said in (run(cells=[1], word=8), run(cells=[1], dialect="c"), run(cells=[1], gas=-1),
-             run("--cells", "3", cells=[1, 2, 3, 4]), run(cells=[1], format="hex")):
-    assert said.returncode == 2 and said.stderr.startswith(b"error: "), said
+check_refused(run(word=16), f"{image}: the size of 3 bytes is not a multiple of a 16-bit word")
+for result in (run(cells=[1], word=8), run(cells=[1], dialect="c"), run(cells=[1], gas=-1),
+               run("--cells", "3", cells=[1, 2, 3, 4]), run(cells=[1], format="hex")):
+    assert result.returncode == 2 and result.stderr.startswith(b"error: "), result
+# This program prints a character and then never ends.  The character appears at once.
+image.write_text("9 -1 3 10 10 3 0 0 0 65 0")
+printing = subprocess.Popen([JOTCHAIN, "oisc", "run", str(image)], env=ENV, stdout=subprocess.PIPE)
+try:
+    ready, _, _ = select.select([printing.stdout], [], [], 60)
+    assert ready and os.read(printing.stdout.fileno(), 10) == b"A", ready
+    assert printing.poll() is None, printing.returncode
+finally:
+    printing.kill()
+    printing.wait()
 image.unlink()
-said = run()
-assert said.returncode == 2 and b"cannot be read" in said.stderr, said
-# A program that prints without end into a full device: the machine's fault, exit code 3.
+result = run()
+assert result.returncode == 2 and b"cannot be read" in result.stderr, result
+# The output device is full.  This is a failure of the machine, with exit code 3.
 image.write_text("6 -1 0 6 6 0 65")
 with open("/dev/full", "wb") as full:
-    said = subprocess.run([JOTCHAIN, "oisc", "run", str(image), "--gas", "1000000"], env=ENV,
-                          stdout=full, stderr=subprocess.PIPE, timeout=60)
-assert said.returncode == 3, said
+    result = subprocess.run([JOTCHAIN, "oisc", "run", str(image), "--gas", "1000000"], env=ENV,
+                            stdout=full, stderr=subprocess.PIPE, timeout=60)
+assert result.returncode == 3, result

@@ -1,10 +1,11 @@
-"""`verify` checks a file offline: reversed order, a missing block, a foreign block and a changed
-byte are refused by their rules, with exit code 1."""
+"""`verify` verifies a file of blocks without a node.  It refuses blocks in the wrong order, missing blocks, changed
+bytes, and blocks of another network than expected."""
+import hashlib
 import json
 
-from harness import FOLDER, found, jotchain
+from harness import FOLDER, create_network, jotchain
 
-home = found()[0].home
+home = create_network()[0].home
 good = (home / "registration_blocks.txt").read_bytes()
 lines = good.decode().splitlines(keepends=True)
 counts = []
@@ -19,21 +20,35 @@ assert [len(block) > 1 for block in counts] == [False, True, False], counts
 def refused(text, rule):
     path = FOLDER / "bent.txt"
     path.write_text(text)
-    said = jotchain("verify", path, code=1)
-    assert rule in said, said
+    output = jotchain("verify", path, code=1)
+    assert rule in output, output
 
 
-assert "3, linked" in jotchain("verify", home / "registration_blocks.txt")
-assert json.loads(jotchain("verify", home / "registration_blocks.txt", "--json"))["blocks"] == 3
+# Valid blocks are verified only if they belong to a known network.
+file, trust = home / "registration_blocks.txt", FOLDER / "network.json"
+network = hashlib.sha256(lines[0][:-1].encode()).hexdigest()
+assert jotchain("verify", file, "--home", home).startswith("VERIFIED\nAll 3 blocks are valid")
+assert json.loads(jotchain("verify", file, "--home", home, "--json"))["blocks"] == 3
+assert jotchain("verify", file, code=1).startswith("NOT VERIFIED: the 3 blocks are valid, but")
+for known, code in (network, 0), ("0" * 64, 1):
+    trust.write_text(json.dumps({"network": known}))
+    for options in (("--trust", trust), ("--network", known)):
+        output = jotchain("verify", file, *options, code=code)
+        assert output.startswith("NOT VERIFIED: the blocks are of network" if code else "VERIFIED"), output
+block_2 = hashlib.sha256(blocks[2].split("\n")[0].encode()).hexdigest()
+assert jotchain("verify", file, "--pin", f"2.{block_2}").startswith("VERIFIED")
+assert "another block 1 than the one that you trust" in jotchain("verify", file, "--pin", f"1.{block_2}", code=1)
+assert "They end below the block that you trust" in jotchain("verify", file, "--pin", f"3.{block_2}", code=1)
 refused("".join(reversed(blocks)), "bad_genesis")
 refused(blocks[0] + blocks[2], "unknown_parent")
 refused(blocks[0] + blocks[1][:-1], "block_shape")
 refused(blocks[0] + blocks[1].replace(counts[1][1], counts[1][2], 1), "wrong_entries_root")
-for at in range(0, len(good), 97):  # every byte: the unit test of the verifier
-    bent = bytearray(good)
-    bent[at] ^= 1
+refused("# jotchain\n", "line 1 is not a block token. Invalid token")
+for at in range(0, len(good), 97):  # the unit test of the verifier changes every byte
+    changed = bytearray(good)
+    changed[at] ^= 1
     path = FOLDER / "bent.txt"
-    path.write_bytes(bent)
+    path.write_bytes(changed)
     jotchain("verify", path, code=1)
 jotchain("verify", FOLDER / "none.txt", code=2)
 jotchain("nonsense", code=2)

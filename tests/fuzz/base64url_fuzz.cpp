@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// base/base64url against a decoder that spells every bit out.
+// Compares base/base64url with a simple decoder that works on single bits.
 #include <optional>
 #include <string>
 #include <vector>
@@ -32,7 +32,7 @@ std::optional<std::string> naive_decode(std::string_view text) {
         for (std::size_t i = 0; i < 8; ++i) byte = 2 * byte + (bits[at + i] ? 1 : 0);
         bytes += static_cast<char>(static_cast<unsigned char>(byte));
     }
-    if (bits.size() - at >= 6) return std::nullopt;  // a whole character that says nothing
+    if (bits.size() - at >= 6) return std::nullopt;  // the last character is unnecessary
     for (; at < bits.size(); ++at)
         if (bits[at]) return std::nullopt;
     return bytes;
@@ -43,13 +43,13 @@ std::optional<std::string> naive_decode(std::string_view text) {
 FUZZ(input) {
     const auto text = base::base64url(input);
     const auto back = base::base64url_decode(text);
-    LAW(back && *back == input);
-    LAW(naive_decode(text) == std::optional{std::string{input}});
+    CHECK(back && *back == input);
+    CHECK(naive_decode(text) == std::optional{std::string{input}});
 
     const auto bytes = base::base64url_decode(input);
     const auto naive = naive_decode(input);
-    LAW(bytes.has_value() == naive.has_value());
+    CHECK(bytes.has_value() == naive.has_value());
     if (!bytes) return;
-    LAW(*bytes == *naive);
-    LAW(base::base64url(*bytes) == input);
+    CHECK(*bytes == *naive);
+    CHECK(base::base64url(*bytes) == input);
 }

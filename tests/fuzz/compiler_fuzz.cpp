@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// lang/compiler: no text takes it long or far, what is wrong has a place in the text, and what
-// compiles is what peers take: the payload is read as it was written, the disassembly assembles to
-// the image.  Its tests then run, as do calls drawn from the argument schemas: the machine that the
-// law runs and the stepper of `contract trace` do the same.
+// lang/compiler: no text takes long, and every error has a position in the text.  For accepted
+// contracts, other nodes read the payload as it was written, and the disassembly assembles to the
+// same image.  Then the contract's own tests and random calls run: the machine and the interpreter
+// of `contract trace` must give the same results.
 #include <algorithm>
 #include <map>
 #include <string>
@@ -19,79 +19,81 @@
 namespace {
 
 constexpr std::int64_t kGasMax = 20'000;
-constexpr std::int64_t kDrawn = 4;
+constexpr std::int64_t kRandomCalls = 4;
 
-void mistakes(std::string_view source, const std::vector<lang::Diagnostic>& faults) {
-    LAW(!faults.empty() && faults.size() <= lang::kDiagnosticsMax);
+void check_diagnostics(std::string_view source, const std::vector<lang::Diagnostic>& diagnostics) {
+    CHECK(!diagnostics.empty() && diagnostics.size() <= lang::kDiagnosticsMax);
     const auto lines = 1 + std::ranges::count(source, '\n');
-    for (const auto& fault : faults) {
-        LAW(!fault.message.empty() && fault.message.size() < 1'000);
-        LAW(fault.place.line >= 1 && fault.place.line <= lines && fault.place.column >= 1);
-        LAW(lang::show(fault, source, "x.jot").starts_with("x.jot:"));
+    for (const auto& fault : diagnostics) {
+        CHECK(!fault.message.empty() && fault.message.size() < 1'000);
+        CHECK(fault.position.line >= 1 && fault.position.line <= lines &&
+              fault.position.column >= 1);
+        CHECK(lang::format_diagnostic(fault, source, "x.jot").starts_with("x.jot:"));
     }
 }
 
-void registers(const lang::Compiled& action, std::string_view source) {
+void check_action(const lang::CompiledAction& action, std::string_view source) {
     auto token = lang::payload(action, source);
     token.set("iat", 0);
     const auto read = base::parse_json(base::write_json(token));
-    LAW(read && *read == token);
+    CHECK(read && *read == token);
     const auto function = contract::parse_function(*read, {65'536, base::kJsonIntegerMax});
-    LAW(function && function->image == action.image && function->cells == action.cells);
+    CHECK(function && function->image == action.image && function->cells == action.cells);
     const auto decoded = oisc::decode(oisc::encode(action.image));
-    LAW(decoded && *decoded == action.image);
+    CHECK(decoded && *decoded == action.image);
     const auto schema = contract::Schema::parse(action.params);
-    LAW(schema && schema->text() == action.params);
-    LAW(action.lines.size() * 3 <= action.image.cells.size());
+    CHECK(schema && schema->document() == action.params);
+    CHECK(action.lines.size() * 3 <= action.image.cells.size());
     for (const int line : action.lines)
-        LAW(line >= 1 && line <= 1 + std::ranges::count(source, '\n'));
-    // It compiles the source again and looks whether the image is the same.
-    if (!action.lines.empty() && source.size() < 1'000)
-        LAW(lang::source_line(token, 0) == action.lines.front());
+        CHECK(line >= 1 && line <= 1 + std::ranges::count(source, '\n'));
+    // source_lines compiles the source again and compares the images.
+    if (source.size() < 1'000) CHECK(lang::source_lines(token) == action.lines);
     const auto assembly = lang::assemble(lang::disassemble(action.image, action.lines));
-    LAW(assembly && assembly->image == action.image);
+    CHECK(assembly && assembly->image == action.image);
 }
 
-void same(const workbench::Called& plain, const workbench::Called& traced) {
-    const auto& a = plain.outcome;
-    const auto& b = traced.outcome;
-    LAW(plain.refusal == traced.refusal && a.status == b.status && a.gas == b.gas && a.pc == b.pc);
-    LAW(a.message == b.message && a.trap == b.trap && a.events == b.events && a.diff == b.diff);
+void check_same_result(const workbench::CallReport& plain, const workbench::CallReport& traced) {
+    const auto& a = plain.result;
+    const auto& b = traced.result;
+    CHECK(plain.refusal == traced.refusal && a.status == b.status && a.gas == b.gas &&
+          a.pc == b.pc);
+    CHECK(a.message == b.message && a.trap == b.trap && a.events == b.events && a.diff == b.diff);
 }
 
-void runs(const lang::Contract& contract, std::string_view source) {
+void run_tests_and_random_calls(const lang::Contract& contract, std::string_view source) {
     std::map<std::string, contract::Function> functions;
     for (const auto& action : contract.actions)
-        functions.emplace(action.name, workbench::as_registered(action));
+        functions.emplace(action.name, workbench::make_function(action));
     const auto step = [&](const base::Json& json, const workbench::Caller& caller,
-                          const workbench::Records& before, const workbench::Called& called) {
+                          const workbench::Records& before, const workbench::CallReport& called) {
         const auto action = std::ranges::find(contract.actions, *json.find("action")->string(),
-                                              &lang::Compiled::name);
-        LAW(action != contract.actions.end());
-        const auto seen = workbench::trace(*action, source, functions.at(action->name), json,
-                                           caller, {}, before, workbench::Detail::statements);
-        same(called, seen.called);
+                                              &lang::CompiledAction::name);
+        CHECK(action != contract.actions.end());
+        const auto traced = workbench::trace(*action, source, functions.at(action->name), json,
+                                             caller, {}, before, workbench::Detail::statements);
+        check_same_result(called, traced.report);
     };
     for (const auto& tested : workbench::run_tests(contract))
         for (const auto& made : tested.calls)
-            step(made.action, made.caller, made.before, made.called);
-    workbench::each_drawn(contract, kDrawn, 1, [&](const workbench::Drawn& drawn) {
-        step(drawn.action, drawn.caller, drawn.before, drawn.called);
-        return true;
-    });
+            step(made.action, made.caller, made.before, made.report);
+    workbench::run_random_calls(
+        contract, kRandomCalls, 1, [&](const workbench::RandomCall& random_call) {
+            step(random_call.action, random_call.caller, random_call.before, random_call.report);
+            return true;
+        });
 }
 
 }  // namespace
 
 FUZZ(input) {
     const auto contract = lang::compile(input);
-    if (!contract) return mistakes(input, contract.error());
+    if (!contract) return check_diagnostics(input, contract.error());
     std::size_t steps = 0;
     for (const auto& test : contract->tests) steps += test.steps.size();
-    bool brief = steps <= 64;
+    bool is_fast = steps <= 64;
     for (const auto& action : contract->actions) {
-        registers(action, input);
-        brief = brief && action.gas_max <= kGasMax;
+        check_action(action, input);
+        is_fast = is_fast && action.gas_max <= kGasMax;
     }
-    if (brief) runs(*contract, input);
+    if (is_fast) run_tests_and_random_calls(*contract, input);
 }

@@ -6,10 +6,10 @@
 
 #include "base/assert.hpp"
 
-/// A law that every input must keep; libFuzzer stores the input that breaks it.
-#define LAW(condition) JOT_ASSERT(condition)
+/// Must be true for every input.  If it is not, libFuzzer saves the input.
+#define CHECK(condition) JOT_ASSERT(condition)
 
-/// `fuzz(std::string_view input)` states the laws of one door.
+/// Begins the function that libFuzzer calls with each input.
 #define FUZZ(input)                                                                     \
     static void fuzz(std::string_view input);                                           \
     extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) { \

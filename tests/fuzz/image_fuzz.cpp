@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// oisc/image and contract/call: an image has one spelling, and whatever it holds, a call with
-// little gas ends, twice alike, within what it paid for.  An input that is no image is assembled.
+// oisc/image and contract/call: an image has only one encoding.  A call of any image ends within
+// its gas, and gives the same result again.  An input that is not an image is assembled.
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -10,13 +10,14 @@
 #include "fuzz.hpp"
 #include "lang/assembler.hpp"
 #include "oisc/machine.hpp"
+#include "tests/oisc/plain_interpreter.hpp"
 
 namespace {
 
 using contract::Status;
 
 constexpr std::int64_t kGas = 20'000;
-constexpr std::int64_t kCells = 512;  // beyond the image's
+constexpr std::int64_t kCells = 512;  // in addition to those of the image
 
 struct Records : contract::RecordView {
     [[nodiscard]] std::optional<std::string_view> get(
@@ -26,7 +27,7 @@ struct Records : contract::RecordView {
     }
 };
 
-/// Ports of a world of numbers: reading gives the address, writing adds up.
+/// Simple ports: a port that is read gives its own address, and written values are combined.
 struct Numbers {
     std::int64_t sum = 0;
     oisc::PortAnswer in(std::int64_t port, std::int64_t& value, std::int64_t&) const {
@@ -41,66 +42,21 @@ struct Numbers {
     }
 };
 
-/// SPEC 7 by the letter, one step at a time, in 128 bits.
-struct NaiveMachine {
-    std::vector<std::int64_t> cells;
-    std::int64_t code;
-    std::int64_t gas;
-    Numbers ports{};
-
-    [[nodiscard]] bool inside(std::int64_t at) const { return at >= 0 && at < std::ssize(cells); }
-    std::int64_t& at(std::int64_t address) { return cells.at(static_cast<std::size_t>(address)); }
-
-    oisc::Run run(std::int64_t pc) {
-        for (;;) {
-            if (pc < 0 || pc > std::ssize(cells) - 3) return {oisc::Halt::trapped, pc, pc};
-            if (gas == 0) return {oisc::Halt::out_of_gas, pc, 0};
-            --gas;
-            const auto a = at(pc), b = at(pc + 1), c = at(pc + 2);
-            if (a >= 0 && !inside(a)) return {oisc::Halt::trapped, pc, a};
-            const auto value = a < 0 ? a : at(a);
-            bool jumps = false;
-            auto to = c;
-            if (b < 0) {
-                const auto answer = ports.out(b, value, gas);
-                if (answer == oisc::PortAnswer::refused) return {oisc::Halt::refused, pc, b};
-                jumps = answer == oisc::PortAnswer::jump;
-                to = value;
-            } else {
-                if (!inside(b) || b < code) return {oisc::Halt::trapped, pc, b};
-                __extension__ using Wide = __int128;
-                const Wide exact = a < 0 ? Wide{at(b)} + value : Wide{at(b)} - value;
-                at(b) = static_cast<std::int64_t>(exact);
-                jumps = at(b) <= 0;
-            }
-            if (!jumps) {
-                pc += 3;
-            } else if (to == -1) {
-                return {oisc::Halt::done, pc, 0};
-            } else if (to < 0 || to > std::ssize(cells) - 3) {
-                return {oisc::Halt::trapped, pc, to};
-            } else {
-                pc = to;
-            }
-        }
-    }
-};
-
-void run_twice(const oisc::Image& image) {
+void compare_interpreters(const oisc::Image& image) {
     oisc::Memory<std::int64_t> memory{image.cells, image.self_modifying ? 0 : image.code};
     memory.cells.resize(image.cells.size() + 16);
-    NaiveMachine naive{memory.cells, memory.code, kGas};
-    Numbers ports;
-    std::int64_t gas = kGas;
-    // Traces from the second visit on, whatever they cost.
-    const oisc::Pace hurried{-(std::int64_t{1} << 20), 2, 0};
-    const auto fast = oisc::run(memory, image.entry, gas, ports, hurried);
-    const auto slow = naive.run(image.entry);
-    LAW(fast.halt == slow.halt && fast.pc == slow.pc && fast.where == slow.where);
-    LAW(gas == naive.gas && memory.cells == naive.cells && ports.sum == naive.ports.sum);
+    auto plain_memory = memory;
+    Numbers ports, plain_ports;
+    std::int64_t gas = kGas, plain_gas = kGas;
+    // Builds traces at the second visit, regardless of their cost.
+    const oisc::TraceOptions options{-(std::int64_t{1} << 20), 2, 0};
+    const auto traced = oisc::run(memory, image.entry, gas, ports, options);
+    const auto plain = oisc::run_plain(plain_memory, image.entry, plain_gas, plain_ports);
+    CHECK(traced.halt == plain.halt && traced.pc == plain.pc && traced.where == plain.where);
+    CHECK(gas == plain_gas && memory.cells == plain_memory.cells && ports.sum == plain_ports.sum);
 }
 
-void call(const oisc::Image& image) {
+void check_call(const oisc::Image& image) {
     contract::Function function;
     function.image = image;
     function.cells = static_cast<std::int64_t>(image.cells.size()) + kCells;
@@ -108,27 +64,28 @@ void call(const oisc::Image& image) {
     const auto action =
         base::Json::object({{"action", "f"}, {"student", base::Json::object({{"id", "S001"}})}});
     const std::vector<std::string> roles{"admin"};
-    const contract::Call asked{&action, {}, roles, {3}, {1'700'000'000}, kGas};
+    const contract::Call arguments{&action, {}, roles, {3}, {1'700'000'000}, kGas};
     const Records before;
-    const auto outcome = contract::call(function, asked, before);
-    LAW(outcome.gas >= 0 && outcome.gas <= kGas);
-    LAW(outcome.status != Status::out_of_gas || outcome.gas == kGas);
-    LAW((outcome.status == Status::refused) || outcome.message.empty());
-    LAW(outcome.message.size() <= 256);
-    LAW(outcome.status == Status::applied || (outcome.diff.empty() && outcome.events.empty()));
-    LAW((outcome.status == Status::trapped) == !outcome.trap.empty());
-    LAW(outcome.events.size() <= 64);
+    const auto outcome = contract::call(function, arguments, before);
+    CHECK(outcome.gas >= 0 && outcome.gas <= kGas);
+    CHECK(outcome.status != Status::out_of_gas || outcome.gas == kGas);
+    CHECK((outcome.status == Status::refused) || outcome.message.empty());
+    CHECK(outcome.message.size() <= 256);
+    CHECK(outcome.status == Status::applied || (outcome.diff.empty() && outcome.events.empty()));
+    CHECK((outcome.status == Status::trapped) == !outcome.trap.empty());
+    CHECK(outcome.events.size() <= 64);
     for (const auto& [key, text] : outcome.diff) {
-        LAW(std::ranges::find(function.collections, key.collection) != function.collections.end());
-        LAW(!key.key.empty() && key.key.size() <= 128 && base::is_utf8(key.key));
+        CHECK(std::ranges::find(function.collections, key.collection) !=
+              function.collections.end());
+        CHECK(!key.key.empty() && key.key.size() <= 128 && base::is_utf8(key.key));
         if (!text) continue;
         const auto json = base::parse_json(*text);
-        LAW(json && base::write_json(*json) == *text);
+        CHECK(json && base::write_json(*json) == *text);
     }
-    const auto again = contract::call(function, asked, before);
-    LAW(again.status == outcome.status && again.gas == outcome.gas && again.pc == outcome.pc);
-    LAW(again.message == outcome.message && again.events == outcome.events);
-    LAW(again.diff == outcome.diff && again.trap == outcome.trap);
+    const auto again = contract::call(function, arguments, before);
+    CHECK(again.status == outcome.status && again.gas == outcome.gas && again.pc == outcome.pc);
+    CHECK(again.message == outcome.message && again.events == outcome.events);
+    CHECK(again.diff == outcome.diff && again.trap == outcome.trap);
 }
 
 }  // namespace
@@ -136,15 +93,15 @@ void call(const oisc::Image& image) {
 FUZZ(input) {
     auto image = oisc::decode(input);
     if (image) {
-        LAW(oisc::encode(*image) == input);
+        CHECK(oisc::encode(*image) == input);
     } else {
         const auto assembly = lang::assemble(input);
         if (!assembly) return;
         image = oisc::decode(oisc::encode(assembly->image));
         if (!image) return;
-        LAW(*image == assembly->image);
+        CHECK(*image == assembly->image);
     }
-    if (image->cells.size() > 8'192) return;  // as slow to set up as it is legal
-    call(*image);
-    run_twice(*image);
+    if (image->cells.size() > 8'192) return;  // valid, but too slow for many runs
+    check_call(*image);
+    compare_interpreters(*image);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// base/json judged by nlohmann: what ours takes means the same to it, and what ours refuses though
-// it is JSON is refused for a reason that stands in the text.
+// Compares base/json with nlohmann/json.  What base/json accepts must have the same value there.
+// If base/json refuses valid JSON, the text must break the rule that it reports.
 #include <nlohmann/json.hpp>
 
 #include <set>
@@ -14,35 +14,36 @@ namespace {
 
 using base::Fault;
 using base::Json;
-using Judge = nlohmann::json;
+using Reference = nlohmann::json;
 
-bool same(const Json& ours, const Judge& judge) {
-    if (ours.is_null()) return judge.is_null();
-    if (const auto* flag = ours.boolean()) return judge.is_boolean() && judge.get<bool>() == *flag;
-    if (const auto* number = ours.integer())
-        return judge.is_number_integer() && judge.get<std::int64_t>() == *number;
-    if (const auto* text = ours.string())
-        return judge.is_string() && judge.get_ref<const std::string&>() == *text;
-    if (const auto* items = ours.array()) {
-        if (!judge.is_array() || judge.size() != items->size()) return false;
+bool is_equal(const Json& json, const Reference& reference) {
+    if (json.is_null()) return reference.is_null();
+    if (const auto* flag = json.boolean())
+        return reference.is_boolean() && reference.get<bool>() == *flag;
+    if (const auto* number = json.integer())
+        return reference.is_number_integer() && reference.get<std::int64_t>() == *number;
+    if (const auto* text = json.string())
+        return reference.is_string() && reference.get_ref<const std::string&>() == *text;
+    if (const auto* items = json.array()) {
+        if (!reference.is_array() || reference.size() != items->size()) return false;
         for (std::size_t i = 0; i < items->size(); ++i)
-            if (!same((*items)[i], judge[i])) return false;
+            if (!is_equal((*items)[i], reference[i])) return false;
         return true;
     }
-    if (!judge.is_object() || judge.size() != ours.members()->size()) return false;
-    for (const auto& [name, value] : *ours.members())
-        if (!judge.contains(name) || !same(value, judge[name])) return false;
+    if (!reference.is_object() || reference.size() != json.members()->size()) return false;
+    for (const auto& [name, value] : *json.members())
+        if (!reference.contains(name) || !is_equal(value, reference[name])) return false;
     return true;
 }
 
-/// Gathers every reason for which a JSON text is none of ours.
+/// Collects all rules of base/json that a valid JSON text breaks.
 class Reasons {
   public:
     std::set<Fault> found;
 
     bool null() { return value(); }
     bool boolean(bool) { return value(); }
-    bool number_integer(std::int64_t number) {  // of numbers that begin with a minus
+    bool number_integer(std::int64_t number) {  // called only for numbers with a minus sign
         if (number == 0 || number < -base::kJsonIntegerMax) found.insert(Fault::json_number);
         return value();
     }
@@ -55,8 +56,8 @@ class Reasons {
         found.insert(Fault::json_number);
         return value();
     }
-    bool string(const std::string& text) { return characters(text), value(); }
-    bool binary(const Judge::binary_t&) { return false; }
+    bool string(const std::string& text) { return check_characters(text), value(); }
+    bool binary(const Reference::binary_t&) { return false; }
     bool start_object(std::size_t) {
         value();
         names_.emplace_back();
@@ -64,7 +65,7 @@ class Reasons {
         return true;
     }
     bool key(const std::string& name) {
-        characters(name);
+        check_characters(name);
         for (const char c : name)
             if (static_cast<signed char>(c) < 0) found.insert(Fault::json_member_name);
         if (!names_.back().insert(name).second) found.insert(Fault::json_duplicate_member);
@@ -93,7 +94,7 @@ class Reasons {
         if (depth_ > base::kJsonDepthMax) found.insert(Fault::json_depth);
         return true;
     }
-    void characters(const std::string& text) {
+    void check_characters(const std::string& text) {
         if (text.contains('\0')) found.insert(Fault::bad_utf8);
     }
     std::vector<std::set<std::string>> names_;
@@ -103,24 +104,24 @@ class Reasons {
 }  // namespace
 
 FUZZ(input) {
-    const auto ours = base::parse_json(input);
-    const auto judge = Judge::parse(input, nullptr, false);
-    if (ours) {
-        LAW(!judge.is_discarded());
-        LAW(same(*ours, judge));
-        const auto text = base::write_json(*ours);
+    const auto json = base::parse_json(input);
+    const auto reference = Reference::parse(input, nullptr, false);
+    if (json) {
+        CHECK(!reference.is_discarded());
+        CHECK(is_equal(*json, reference));
+        const auto text = base::write_json(*json);
         const auto again = base::parse_json(text);
-        LAW(again && *again == *ours);
-        LAW(base::write_json(*again) == text);
-        LAW(text == judge.dump());  // sorted members, the same escapes: RFC 8785 for our values
-    } else if (!judge.is_discarded() && !input.starts_with("\xEF\xBB\xBF") &&
-               !input.contains('\0')) {  // it skips a byte order mark and ends at a zero byte
+        CHECK(again && *again == *json);
+        CHECK(base::write_json(*again) == text);
+        CHECK(text == reference.dump());  // sorted members and the same escapes
+    } else if (!reference.is_discarded() && !input.starts_with("\xEF\xBB\xBF") &&
+               !input.contains('\0')) {  // nlohmann/json skips both
         Reasons reasons;
-        LAW(Judge::sax_parse(input, &reasons));
-        LAW(reasons.found.contains(ours.fault()));
+        CHECK(Reference::sax_parse(input, &reasons));
+        CHECK(reasons.found.contains(json.fault()));
     }
-    LAW(base::is_utf8(input) == !Judge(std::string{input})
-                                     .dump(-1, ' ', false, Judge::error_handler_t::replace)
-                                     .contains("\xEF\xBF\xBD") ||
-        input.contains("\xEF\xBF\xBD"));
+    CHECK(base::is_utf8(input) == !Reference(std::string{input})
+                                       .dump(-1, ' ', false, Reference::error_handler_t::replace)
+                                       .contains("\xEF\xBF\xBD") ||
+          input.contains("\xEF\xBF\xBD"));
 }

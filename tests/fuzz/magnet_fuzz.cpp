@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// wire/magnet: what is read says the same after it is written, and the C library agrees on which
-// hosts are addresses.
+// wire/magnet: a link that is read and written again has the same meaning.  The C library must
+// agree on which hosts are IP addresses.
 #include <arpa/inet.h>
 
 #include <algorithm>
@@ -19,8 +19,8 @@ bool is_address(int family, std::string_view host) {
     return !host.contains('\0') && ::inet_pton(family, text.c_str(), bytes.data()) == 1;
 }
 
-/// A line as HOST:PORT, judged without wire's own readers of addresses.
-void host_port(std::string_view text) {
+/// Checks `is_host_port` without the parsers of the module `wire`.
+void check_host_port(std::string_view text) {
     const auto colon = text.rfind(':');
     const auto host = text.substr(0, std::min(colon, text.size()));
     const auto port = colon == std::string_view::npos ? "" : text.substr(colon + 1);
@@ -30,31 +30,32 @@ void host_port(std::string_view text) {
     const bool good_port = !port.empty() && port[0] != '0' && number >= 1 && number <= 65'535;
     const bool good = wire::is_host_port(text);
     if (host.starts_with('[') && host.ends_with(']') && host.size() > 1)
-        LAW(good == (good_port && is_address(AF_INET6, host.substr(1, host.size() - 2))));
+        CHECK(good == (good_port && is_address(AF_INET6, host.substr(1, host.size() - 2))));
     else if (host.find_first_not_of("0123456789.") == std::string_view::npos)
-        LAW(good == (good_port && is_address(AF_INET, host)));
+        CHECK(good == (good_port && is_address(AF_INET, host)));
     else if (good)
-        LAW(good_port && host.size() <= 253 && std::ranges::all_of(host, [](char c) {
-                return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                       c == '-' || c == '.';
-            }));
+        CHECK(good_port && host.size() <= 253 && std::ranges::all_of(host, [](char c) {
+                  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
+                         (c >= 'A' && c <= 'Z') || c == '-' || c == '.';
+              }));
 }
 
 }  // namespace
 
 FUZZ(input) {
-    host_port(input);
+    check_host_port(input);
     const auto magnet = wire::parse_magnet(input);
     if (!magnet) return;
-    LAW(magnet->peers.size() <= wire::kMagnetPeersMax);
-    LAW(magnet->trackers.size() <= wire::kMagnetPeersMax);
-    LAW(base::is_utf8(magnet->name) && std::ranges::all_of(magnet->name, [](char c) {
-            return c == static_cast<char>(c & 0x7F) ? c >= 0x20 && c != 0x7F : true;
-        }));
-    LAW(std::ranges::all_of(magnet->peers, wire::is_host_port));
+    CHECK(magnet->peers.size() <= wire::kMagnetPeersMax);
+    CHECK(magnet->trackers.size() <= wire::kMagnetPeersMax);
+    CHECK(base::is_utf8(magnet->name) && std::ranges::all_of(magnet->name, [](char c) {
+              return c == static_cast<char>(c & 0x7F) ? c >= 0x20 && c != 0x7F : true;
+          }));
+    CHECK(std::ranges::all_of(magnet->peers, wire::is_host_port));
     const auto written = wire::write_magnet(*magnet);
-    if (written.size() > wire::kMagnetBytesMax) return;  // escapes may triple what was sent plain
+    if (written.size() > wire::kMagnetBytesMax) return;  // escapes can triple the length
     const auto again = wire::parse_magnet(written);
-    LAW(again && *again == *magnet);
-    LAW(!wire::parse_magnet(wire::write_v1_magnet({}, *magnet)));  // of the twin, no network
+    CHECK(again && *again == *magnet);
+    // The link of a v1 torrent does not name a network.
+    CHECK(!wire::parse_magnet(wire::write_v1_magnet({}, *magnet)));
 }

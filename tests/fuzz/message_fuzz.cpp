@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// wire/messages in both directions: what is read is written to the same bytes, and every message
-// within the bounds, made of the input, is read back as it was.
+// wire/messages: a message that is read is written with the same bytes.  Messages within the
+// limits, which are made from the input, are the same after writing and reading.
 #include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "base/blocks_file.hpp"
 #include "fuzz.hpp"
 #include "naive_bencode.hpp"
 #include "wire/messages.hpp"
@@ -14,23 +15,23 @@ namespace {
 
 using namespace wire;
 
-/// Draws values off the front of the input; zeros when it is used up.
-class Draw {
+/// Makes values from the bytes of the input, and zeros after its end.
+class InputReader {
   public:
-    explicit Draw(std::string_view rest) : rest_{rest} {}
+    explicit InputReader(std::string_view rest) : rest_{rest} {}
 
     std::uint64_t number(std::uint64_t max) {
         std::uint64_t value = 0;
         for (std::uint64_t span = max; span > 0; span >>= 8U) value = value << 8U | byte();
         return max == UINT64_MAX ? value : value % (max + 1);
     }
-    std::int64_t whole() { return static_cast<std::int64_t>(number(INT64_MAX)); }
+    std::int64_t non_negative() { return static_cast<std::int64_t>(number(INT64_MAX)); }
     std::string bytes(std::size_t size) {
         std::string out;
         while (out.size() < size) out += static_cast<char>(byte());
         return out;
     }
-    /// 1 to 300 bytes without line feed; now and then as long as may be.
+    /// Returns 1 to 300 bytes without a newline, and sometimes the largest line.
     std::string line() {
         if (number(31) == 31) return std::string(65'536, 'x');
         auto text = bytes(1 + number(299));
@@ -43,9 +44,11 @@ class Draw {
     }
     template <class AnyId>
     std::vector<AnyId> ids(std::size_t min, std::size_t max) {
-        // Often few, sometimes all that are allowed.
+        // Usually a few, sometimes as many as allowed.
         std::vector<AnyId> list(number(31) == 31 ? max : std::max(min, number(7)));
         for (auto& one : list) one = id<AnyId>();
+        std::ranges::sort(list);
+        list.erase(std::unique(list.begin(), list.end()), list.end());
         return list;
     }
     std::vector<std::string> lines() {
@@ -64,62 +67,78 @@ class Draw {
     std::string_view rest_;
 };
 
-FileOffer offer(Draw& draw) {
-    auto name = draw.bytes(1 + draw.number(254));
-    for (char& c : name)
-        if (c == '/' || c == '\\') c = '_';
-    if (name[0] == '.') name[0] = '_';
-    const std::pair ends = std::minmax({draw.whole(), draw.whole()});
-    return {name, draw.id<base::TorrentId>(), {ends.first}, {ends.second}};
+FileOffer make_offer(InputReader& reader) {
+    // Nodes offer only files with these names (SPEC 9).
+    const auto name =
+        reader.number(3) == 0 ? "blocks.txt" : base::segment_name(reader.non_negative());
+    const std::pair ends = std::minmax({reader.non_negative(), reader.non_negative()});
+    return {name, reader.id<base::TorrentId>(), {ends.first}, {ends.second}};
 }
 
-Message message(Draw& draw) {
-    switch (draw.number(8)) {
+Message make_message(InputReader& reader) {
+    switch (reader.number(8)) {
         case 0: {
             Hello hello;
-            hello.network = draw.id<base::NetworkId>();
-            hello.height = {draw.whole()};
-            hello.head = draw.id<base::BlockId>();
-            hello.work = static_cast<base::uint128>(draw.number(UINT64_MAX)) << 64U;
-            hello.work |= draw.number(UINT64_MAX);
-            hello.files.resize(draw.number(kFilesMax));
-            for (auto& file : hello.files) file = offer(draw);
+            hello.network = reader.id<base::NetworkId>();
+            hello.height = {reader.non_negative()};
+            hello.head = reader.id<base::BlockId>();
+            hello.work = static_cast<base::uint128>(reader.number(UINT64_MAX)) << 64U;
+            hello.work |= reader.number(UINT64_MAX);
+            hello.files.resize(reader.number(kFilesMax));
+            for (auto& file : hello.files) file = make_offer(reader);
             return hello;
         }
-        case 1: return Inv{draw.ids<base::EntryId>(0, kIdsMax)};
-        case 2: return Get{draw.ids<base::EntryId>(0, kIdsMax)};
-        case 3: return Entries{draw.lines()};
-        case 4: return Head{draw.line(), draw.ids<base::EntryId>(0, kIdsMax)};
-        case 5: return GetHeaders{draw.ids<base::BlockId>(0, kLocatorMax)};
-        case 6: return Headers{draw.lines(), draw.number(1) == 1};
-        case 7: return GetBlocks{draw.ids<base::BlockId>(1, kBlocksMax), draw.whole()};
-        default: return Blocks{draw.id<base::BlockId>(), draw.whole(), draw.lines()};
+        case 1: return Inv{reader.ids<base::EntryId>(0, kIdsMax)};
+        case 2: return Get{reader.ids<base::EntryId>(0, kIdsMax)};
+        case 3: return Entries{reader.lines()};
+        case 4: return Head{reader.line(), reader.ids<base::EntryId>(0, kIdsMax)};
+        case 5: return GetHeaders{reader.ids<base::BlockId>(0, kLocatorMax)};
+        case 6: return Headers{reader.lines(), reader.number(1) == 1};
+        case 7: return GetBlocks{reader.ids<base::BlockId>(1, kBlocksMax), reader.non_negative()};
+        default: return Blocks{reader.id<base::BlockId>(), reader.non_negative(), reader.lines()};
     }
 }
 
-/// SPEC 9 says of every message: tokens and lines have 1 to 65,536 bytes without newline.
-struct Bounds {
+/// The limits of SPEC 9 for each message.  Tokens and lines have 1 to 65,536 bytes and no newline.
+struct IsValid {
     static bool lines(const std::vector<std::string>& list) {
         return std::ranges::all_of(list, [](const std::string& line) {
             return !line.empty() && line.size() <= 65'536 && !line.contains('\n');
         });
     }
+    /// Returns whether the name is `blocks.txt` or `blocks-N.txt`, where N has at least six digits
+    /// and no unnecessary zeros.
+    static bool file_name(std::string_view name) {
+        if (name == "blocks.txt") return true;
+        if (!name.starts_with("blocks-") || !name.ends_with(".txt") || name.size() < 17)
+            return false;
+        const auto digits = name.substr(7, name.size() - 11);
+        return digits.find_first_not_of("0123456789") == std::string_view::npos &&
+               (digits.size() == 6 || digits[0] != '0');
+    }
+    template <class AnyId>
+    static bool distinct(std::vector<AnyId> ids) {
+        std::ranges::sort(ids);
+        return std::ranges::adjacent_find(ids) == ids.end();
+    }
     bool operator()(const Hello& m) const {
         return m.files.size() <= 16 && m.height.value >= 0 &&
                std::ranges::all_of(m.files, [](const FileOffer& file) {
-                   return !file.name.empty() && file.name.size() <= 255 && file.name[0] != '.' &&
-                          !file.name.contains('/') && !file.name.contains('\\') &&
-                          file.first <= file.last && file.first.value >= 0;
+                   return file_name(file.name) && file.first <= file.last && file.first.value >= 0;
                });
     }
-    bool operator()(const Inv& m) const { return m.ids.size() <= 4'096; }
-    bool operator()(const Get& m) const { return m.ids.size() <= 4'096; }
+    bool operator()(const Inv& m) const { return m.ids.size() <= 4'096 && distinct(m.ids); }
+    bool operator()(const Get& m) const { return m.ids.size() <= 4'096 && distinct(m.ids); }
     bool operator()(const Entries& m) const { return m.tokens.size() <= 4'096 && lines(m.tokens); }
-    bool operator()(const Head& m) const { return m.entries.size() <= 4'096 && lines({m.token}); }
-    bool operator()(const GetHeaders& m) const { return m.locator.size() <= 64; }
+    bool operator()(const Head& m) const {
+        return m.entries.size() <= 4'096 && distinct(m.entries) && lines({m.token});
+    }
+    bool operator()(const GetHeaders& m) const {
+        return m.locator.size() <= 64 && distinct(m.locator);
+    }
     bool operator()(const Headers& m) const { return m.tokens.size() <= 256 && lines(m.tokens); }
     bool operator()(const GetBlocks& m) const {
-        return !m.ids.empty() && m.ids.size() <= 32 && m.from >= 0;
+        return !m.ids.empty() && m.ids.size() <= 32 && distinct(m.ids) && m.from >= 0;
     }
     bool operator()(const Blocks& m) const { return m.from >= 0 && lines(m.lines); }
 };
@@ -128,14 +147,14 @@ struct Bounds {
 
 FUZZ(input) {
     if (const auto read = decode(input)) {
-        LAW(encode(*read) == input);
-        LAW(input.size() <= kMessageBytesMax && naive::Bencode{input}.good());
-        LAW(std::visit(Bounds{}, *read));
+        CHECK(encode(*read) == input);
+        CHECK(input.size() <= kMessageBytesMax && naive::Bencode{input}.is_canonical());
+        CHECK(std::visit(IsValid{}, *read));
     }
-    Draw draw{input};
-    const auto made = message(draw);
-    const auto bytes = encode(made);
+    InputReader reader{input};
+    const auto message = make_message(reader);
+    const auto bytes = encode(message);
     const auto back = decode(bytes);
-    LAW(bytes.size() <= kMessageBytesMax);
-    LAW(back && *back == made);
+    CHECK(bytes.size() <= kMessageBytesMax);
+    CHECK(back && *back == message);
 }

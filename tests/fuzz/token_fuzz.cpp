@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// jose/jws: one text per token.  An input with line feeds is header, payload and signature in
-// clear, and the header's six spellings are made anew from its values; any other is a token.
+// jose/jws: a token has only one valid text.  An input with newlines contains the header, the
+// payload and the signature, not yet encoded.  Any other input is a complete token.
 #include <algorithm>
 #include <array>
 #include <string>
@@ -15,7 +15,7 @@ namespace {
 constexpr std::array kTyps{"block+jwt", "transaction+jwt", "wallet+jwt", "function+jwt",
                            "vote+jwt",  "proof+jwt",       "login+jwt",  "at+jwt"};
 
-/// Reads the header as JSON and compares it with every spelling that its values allow.
+/// Parses the header as JSON and compares it with all texts that are valid for its values.
 bool naive_header(std::string_view header) {
     const auto json = base::parse_json(header);
     if (!json || !base::has_members(*json, {"alg", "kid", "typ"})) return false;
@@ -33,13 +33,14 @@ bool naive_header(std::string_view header) {
     return false;
 }
 
-/// Other texts of the same bytes, as lenient readers take them.
-void refuse_other_spellings(const std::string& token) {
+/// Checks that other texts with the same decoded bytes are refused, although lenient decoders
+/// accept them.
+void check_other_encodings(const std::string& token) {
     constexpr std::string_view kAlphabet =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     for (const char* blank : {" ", "\n", "\r\n", "\t", "=", "==", "."}) {
-        LAW(!jose::parse_jws(token + blank));
-        LAW(!jose::parse_jws(blank + token));
+        CHECK(!jose::parse_jws(token + blank));
+        CHECK(!jose::parse_jws(blank + token));
     }
     for (std::size_t at = 0; at < token.size(); ++at) {
         if (at + 1 < token.size() && token[at + 1] != '.') continue;
@@ -49,34 +50,35 @@ void refuse_other_spellings(const std::string& token) {
         for (unsigned bits = 1; bits <= spare; ++bits) {
             auto other = token;
             other[at] = kAlphabet[value | bits];
-            LAW(!jose::parse_jws(other));
+            CHECK(!jose::parse_jws(other));
         }
         auto padded = token;
-        LAW(!jose::parse_jws(padded.insert(at + 1, "=")));
+        CHECK(!jose::parse_jws(padded.insert(at + 1, "=")));
     }
 }
 
-void check(const std::string& token) {
+void check_token(const std::string& token) {
     const auto jws = jose::parse_jws(token);
     if (!jws) return;
-    LAW(jws->token == token);
-    LAW(jws->signing_input() == base::base64url(jws->header) + '.' + base::base64url(jws->payload));
-    LAW(std::string{jws->signing_input()} + '.' + base::base64url(jws->signature) == token);
-    LAW(naive_header(jws->header));
-    LAW(jws->header.contains("\"kid\":\"" + base::text(jws->kid) + '"'));
-    LAW(jws->header.contains("\"typ\":\"" + std::string{jose::name(jws->typ)} + '"'));
-    LAW(jose::parse_jws(token, jws->typ).has_value());
+    CHECK(jws->token == token);
+    CHECK(jws->signing_input() ==
+          base::base64url(jws->header) + '.' + base::base64url(jws->payload));
+    CHECK(std::string{jws->signing_input()} + '.' + base::base64url(jws->signature) == token);
+    CHECK(naive_header(jws->header));
+    CHECK(jws->header.contains("\"kid\":\"" + base::text(jws->kid) + '"'));
+    CHECK(jws->header.contains("\"typ\":\"" + std::string{jose::name(jws->typ)} + '"'));
+    CHECK(jose::parse_jws(token, jws->typ).has_value());
     const auto written = jose::signing_input(jws->typ, jws->kid, jws->payload) + '.' +
                          base::base64url(jws->signature);
-    LAW(jose::parse_jws(written).has_value());
-    refuse_other_spellings(token);
+    CHECK(jose::parse_jws(written).has_value());
+    check_other_encodings(token);
 }
 
 }  // namespace
 
 FUZZ(input) {
     const auto first = input.find('\n');
-    if (first == std::string_view::npos) return check(std::string{input});
+    if (first == std::string_view::npos) return check_token(std::string{input});
     const auto header = input.substr(0, first);
     const auto rest = input.substr(first + 1);
     const auto second = std::min(rest.find('\n'), rest.size());
@@ -86,6 +88,6 @@ FUZZ(input) {
         base::base64url(header) + '.' + base::base64url(payload) + '.' + base::base64url(signature);
     const bool fits = token.size() <= jose::kTokenBytesMax && !payload.empty() &&
                       !signature.empty() && naive_header(header);
-    LAW(jose::parse_jws(token).has_value() == fits);
-    check(token);
+    CHECK(jose::parse_jws(token).has_value() == fits);
+    check_token(token);
 }

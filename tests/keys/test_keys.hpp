@@ -11,11 +11,11 @@
 #include "base/base64url.hpp"
 #include "jose/jws.hpp"
 
-/// Fixed RSA-2048 keys, for tests only: alice, bob, carol, founder (heidi's has 3,072 bits).
-/// Everybody can read them, so nothing of value may ever be signed with one.
+/// Fixed RSA keys for tests.  They have 2048 bits, except `heidi`, which has 3072.  They are
+/// public, so never use them for anything else.
 namespace test_keys {
 
-/// PKCS#1 DER.
+/// Returns the private key as PKCS#1 DER.
 inline std::string private_der(std::string_view name) {
     std::ifstream file{JOT_SOURCE_DIR "/tests/keys/" + std::string{name} + ".pem"};
     std::string body;
@@ -30,9 +30,9 @@ inline std::string private_der(std::string_view name) {
 }
 
 inline std::unique_ptr<jose::Signer> signer(std::string_view name) {
-    auto made = jose::signer_from_der(private_der(name));
-    if (!made) throw std::runtime_error{"bad test key: " + std::string{name}};
-    return std::move(*made);
+    auto signer_or_fault = jose::signer_from_der(private_der(name));
+    if (!signer_or_fault) throw std::runtime_error{"bad test key: " + std::string{name}};
+    return std::move(*signer_or_fault);
 }
 
 }  // namespace test_keys

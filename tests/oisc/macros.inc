@@ -1,4 +1,4 @@
-; What every program here begins with.  Z is a cell that holds 0, and holds 0 again after each.
+; Macros for all programs in this directory.  The cell Z must be 0, and is 0 again after each macro.
 .macro jmp to
  Z Z to
 .endm

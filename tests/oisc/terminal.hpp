@@ -6,17 +6,18 @@
 
 namespace oisc {
 
-/// Port -1 of a classic program, on strings.
+/// Port -1 of a published program.  It reads from and writes to strings.
 struct Terminal {
     std::string input;
     std::string output;
-    std::size_t at = 0;
+    std::size_t next_input = 0;
 
     template <class Word>
     PortAnswer in(std::int64_t port, Word& value, std::int64_t&) {
         if (port != -1) return PortAnswer::trapped;
-        value = at == input.size() ? Word{-1}
-                                   : static_cast<Word>(static_cast<unsigned char>(input[at++]));
+        value = next_input == input.size()
+                    ? Word{-1}
+                    : static_cast<Word>(static_cast<unsigned char>(input[next_input++]));
         return PortAnswer::ok;
     }
     template <class Word>

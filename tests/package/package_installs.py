@@ -1,12 +1,13 @@
-"""The .deb installs on a bare Debian 12 with what apt resolves for it and nothing else, founds a
-network there, takes a transaction into a block, stops, and leaves no file behind but the wallet's.
+"""The .deb can be installed on a minimal Debian 12, with only the packages that apt adds.  The installed program
+creates a network and adds a transaction to a block.  After `apt purge`, only the data directory remains.
 
-Needs root, debootstrap and a Debian 12 mirror in this machine's own sources, else 77: skipped.
-The bare system is kept as build/package/bookworm.tar."""
+The test needs root, debootstrap, and a Debian 12 mirror in the package sources of this machine.  Otherwise it is
+skipped (exit code 77).  It keeps the minimal system as build/package/bookworm.tar."""
 import gzip
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
@@ -15,10 +16,10 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 WORK = ROOT / "build/package"
-BARE, CHROOT = WORK / "bookworm.tar", WORK / "root"
+MINIMAL, CHROOT = WORK / "bookworm.tar", WORK / "root"
 SUITES = ("bookworm", "bookworm-updates", "bookworm-security")
-# Mounts and processes of its own: both vanish with this process, however it ends.
-ALONE = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
+# The test has its own mounts and processes.  The kernel removes them when it ends.
+OWN_NAMESPACES = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
 STUDENT = '{"action":"register_student","student":{"id":"S001","name":"Zoë","department":"CS"}}'
 
 
@@ -27,15 +28,24 @@ def skip(why):
     sys.exit(77)
 
 
-def run(*command, code=0, **more):
-    done = subprocess.run([*map(str, command)], capture_output=True, text=True, timeout=600, **more)
-    assert done.returncode == code, f"{command}: exit {done.returncode}, not {code}\n" \
-                                    f"{done.stdout}{done.stderr}"
-    return done.stdout
+def run(*command, code=0, **options):
+    result = subprocess.run([*map(str, command)], capture_output=True, text=True, timeout=600, **options)
+    assert result.returncode == code, \
+        f"{command}: exit {result.returncode}, not {code}\n{result.stdout}{result.stderr}"
+    return result.stdout
+
+
+def wait_for(condition, log):
+    """Waits until the condition is true, and returns its value.  The limit is for a busy machine."""
+    until = time.monotonic() + 600
+    while not (value := condition()):
+        assert time.monotonic() < until, log.read_text()
+        time.sleep(0.1)
+    return value
 
 
 def sources():
-    """Debian 12's own archives among this machine's: (address, suite)."""
+    """Returns (address, suite) for each Debian 12 archive in the package sources of this machine."""
     targets = run("apt-get", "indextargets", "--format", "$(SITE) $(RELEASE) $(COMPONENT)",
                   "Created-By: Packages")
     lines = [line.split() for line in targets.splitlines()]
@@ -54,20 +64,20 @@ def jotchain(*arguments, code=0):
     return run(*inside("jotchain", *arguments), code=code).strip()
 
 
-def make_bare(archives):
-    if CHROOT.exists():  # of a run that was killed
+def create_minimal_system(archives):
+    if CHROOT.exists():  # from a run that was killed
         shutil.rmtree(CHROOT)
     WORK.mkdir(parents=True, exist_ok=True)
-    if not BARE.exists():
+    if not MINIMAL.exists():
         site = next(site for site, suite in archives if suite == "bookworm")
         trust = ["--include=ca-certificates"] if site.startswith("https") else []
         run("debootstrap", "--variant=minbase", *trust, "bookworm", CHROOT, site)
-        half = BARE.with_suffix(".half")
-        run("tar", "-C", CHROOT, "--exclude=./var/cache/apt/archives/*.deb", "-cf", half, ".")
-        half.rename(BARE)
+        unfinished = MINIMAL.with_suffix(".unfinished")
+        run("tar", "-C", CHROOT, "--exclude=./var/cache/apt/archives/*.deb", "-cf", unfinished, ".")
+        unfinished.rename(MINIMAL)
         shutil.rmtree(CHROOT)
     CHROOT.mkdir()
-    run("tar", "-C", CHROOT, "-xpf", BARE)
+    run("tar", "-C", CHROOT, "-xpf", MINIMAL)
     (CHROOT / "etc/apt/sources.list").write_text(
         "".join(f"deb {site} {suite} main\n" for site, suite in archives))
     for name in ("resolv.conf", "hosts"):
@@ -76,14 +86,14 @@ def make_bare(archives):
 
 
 def files():
-    """Every file of the system that is nobody's cache, log or ledger of packages."""
-    moving = ("proc/", "dev/", "root/", "tmp/", "var/cache/", "var/log/", "var/lib/apt/",
-              "var/lib/dpkg/", "etc/ld.so.cache")
+    """All files of the system, except caches, logs and the data of apt and dpkg."""
+    ignored = ("proc/", "dev/", "root/", "tmp/", "var/cache/", "var/log/", "var/lib/apt/",
+               "var/lib/dpkg/", "etc/ld.so.cache")
     found = set()
     for folder, folders, names in os.walk(CHROOT):
         at = os.path.relpath(folder, CHROOT)
         found |= {os.path.normpath(os.path.join(at, name)) for name in names + folders}
-    return {path for path in found if not path.startswith(moving)}
+    return {path for path in found if not path.startswith(ignored)}
 
 
 class Node:
@@ -92,16 +102,13 @@ class Node:
         with open(self.log, "w") as out:
             command = inside("jotchain", *arguments, "--port", -1, "--json")
             self.process = subprocess.Popen(command, stdout=out, stderr=out)
-        until = time.monotonic() + 60
-        while not (ready := self.event("ready")):
-            assert self.process.poll() is None, self.log.read_text()
-            assert time.monotonic() < until, f"not ready: {self.log.read_text()}"
-            time.sleep(0.05)
-        self.magnet = ready["magnet"]
+        self.magnet = wait_for(self.ready_event, self.log)["magnet"]
 
-    def event(self, name):
-        lines = (line for line in self.log.read_text().splitlines() if line.endswith("}"))
-        return next((e for e in map(json.loads, lines) if e["event"] == name), None)
+    def ready_event(self):
+        assert self.process.poll() is None, self.log.read_text()
+        lines = self.log.read_text().split("\n")[:-1]  # the last one may be incomplete
+        events = (json.loads(line) for line in lines if line.startswith("{"))
+        return next((event for event in events if event["event"] == "ready"), None)
 
     def stop(self):
         self.process.send_signal(signal.SIGTERM)
@@ -116,9 +123,8 @@ def check_documents():
     assert gzip.decompress((docs / "changelog.gz").read_bytes()) == (
         ROOT / "CHANGELOG.md").read_bytes()
     page = gzip.decompress((CHROOT / "usr/share/man/man1/jotchain.1.gz").read_bytes()).decode()
-    verbs = [line.split()[0] for line in jotchain("--help").split("ubcommands:")[1].splitlines()
-             if line.startswith("  ") and line[2] != " "]
-    assert len(verbs) > 9 and not [verb for verb in verbs if verb not in page], verbs
+    commands = re.findall(r"^  ([a-z]+) ", jotchain("--help"), re.M)
+    assert len(commands) > 9 and all(command in page for command in commands), commands
     check_unit()
     complete = ("source /usr/share/bash-completion/completions/jotchain;"
                 "COMP_WORDS=(jotchain network cr) COMP_CWORD=2; _jotchain; echo ${COMPREPLY[@]}")
@@ -126,30 +132,27 @@ def check_documents():
 
 
 def check_unit():
-    # A root without systemd's own units cannot be verified in, so the program's path is moved.
+    # The minimal system has no systemd, so this machine verifies the unit, with another path of the program.
     unit = (CHROOT / "usr/lib/systemd/system/jotchain.service").read_text()
     copy = WORK / "jotchain.service"
     copy.write_text(unit.replace("/usr/bin/", f"{CHROOT}/usr/bin/"))
-    done = subprocess.run(["systemd-analyze", "verify", "--man=no", copy], capture_output=True,
-                          text=True, timeout=60)
-    about = [line for line in done.stderr.splitlines() if "jotchain.service" in line]
-    assert done.returncode == 0 and not about, done.stderr  # an unknown key is but a line to it
+    result = subprocess.run(["systemd-analyze", "verify", "--man=no", copy], capture_output=True,
+                            text=True, timeout=60)
+    messages = [line for line in result.stderr.splitlines() if "jotchain.service" in line]
+    assert result.returncode == 0 and not messages, result.stderr  # an unknown key is only a warning
 
 
 def check_network():
     jotchain("wallet", "new")
-    jotchain("network", "create", "--name", "bare", "--difficulty", 256,
+    jotchain("network", "create", "--name", "minimal", "--difficulty", 256,
              "--single-admin")
     founder = Node("founder", "node", "--mine", "--alone")
-    sent = json.loads(jotchain("submit", STUDENT, "--json"))  # blocks for votes may stand before it
-    assert sent["receipt"]["events"][0]["text"] == "Registered student", sent
-    block = json.loads(jotchain("block", sent["height"], "--json"))
+    transaction = json.loads(jotchain("submit", STUDENT, "--json"))
+    assert transaction["receipt"]["events"][0]["text"] == "Registered student", transaction
+    block = json.loads(jotchain("block", transaction["height"]))
     assert json.loads(STUDENT) in block["entries"][-1]["payload"]["actions"], block
     reader = Node("reader", "join", founder.magnet, "--home", "/root/reader")
-    until = time.monotonic() + 60
-    while "S001" not in jotchain("state", "--home", "/root/reader"):
-        assert time.monotonic() < until, reader.log.read_text()
-        time.sleep(0.2)
+    wait_for(lambda: "S001" in jotchain("state", "--home", "/root/reader"), reader.log)
     shown = jotchain("status")
     assert "network" in shown and "mining" in shown, shown
     reader.stop()
@@ -166,23 +169,23 @@ def main(deb):
     check_documents()
     check_network()
     run(*inside("apt-get", "purge", "-y", "--auto-remove", "jotchain"))
-    left = files() - before
-    assert not left, sorted(left)
-    assert (CHROOT / "root/.jotchain/wallet.jwe").exists(), "the wallet must outlive the package"
+    remaining = files() - before
+    assert not remaining, sorted(remaining)
+    assert (CHROOT / "root/.jotchain/wallet.jwe").exists(), "apt must not delete the wallet"
 
 
 if os.geteuid() != 0 or not shutil.which("debootstrap"):
     skip("root and debootstrap are needed")
-if "alone" not in sys.argv:
-    if subprocess.run([*ALONE, "true"]).returncode:
-        skip("no mounts of its own on this machine")
-    os.execvp("unshare", [*ALONE, "/usr/bin/python3", __file__, "alone"])
+if "--in-namespaces" not in sys.argv:
+    if subprocess.run([*OWN_NAMESPACES, "true"]).returncode:
+        skip("this machine does not allow new namespaces")
+    os.execvp("unshare", [*OWN_NAMESPACES, "/usr/bin/python3", __file__, "--in-namespaces"])
 archives = sources()
 if "bookworm" not in [suite for _, suite in archives]:
-    skip("no Debian 12 among this machine's package sources")
+    skip("the package sources of this machine do not contain Debian 12")
 package = ROOT / run(ROOT / "scripts/package").splitlines()[-1]
 try:
-    make_bare(archives)
+    create_minimal_system(archives)
     main(package)
 finally:
     subprocess.run(["umount", CHROOT / "proc"], stderr=subprocess.DEVNULL)

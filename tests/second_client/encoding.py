@@ -1,5 +1,4 @@
-"""SPEC section 1: hex, base64url, JSON in its one spelling, lists' roots. `Broken` is a rule that
-does not hold."""
+"""SPEC section 1: hex, base64url and JSON. Also the list roots of section 3."""
 import base64
 import hashlib
 import re
@@ -8,17 +7,17 @@ NUMBER_MAX = 2**53 - 1
 DEPTH_MAX = 32
 
 
-class Broken(Exception):
-    """The number of SPEC's first broken rule, and where."""
+class RuleBroken(Exception):
+    """The number of the first broken rule, and the place at which it was broken."""
 
     def __init__(self, rule, place=""):
         super().__init__(f"{rule} {place}".strip())
         self.rule, self.place = rule, place
 
 
-def need(holds, rule, place=""):
-    if not holds:
-        raise Broken(rule, place)
+def require(condition, rule, place=""):
+    if not condition:
+        raise RuleBroken(rule, place)
 
 
 def sha256(octets):
@@ -44,17 +43,17 @@ BASE64URL = re.compile(r"[A-Za-z0-9_-]*\Z")
 
 
 def from_base64url(text):
-    """1.02: what an encoder writes and nothing else."""
-    need(BASE64URL.match(text) and len(text) % 4 != 1, "1.02")
+    """Rule 1.02."""
+    require(BASE64URL.match(text) and len(text) % 4 != 1, "1.02")
     octets = base64.urlsafe_b64decode(text + "=" * (-len(text) % 4))
-    need(base64url(octets) == text, "1.02")
+    require(base64url(octets) == text, "1.02")
     return octets
 
 
 # JSON
 
 PLAIN = re.compile(rb'[^"\\\x00-\x1f]*')
-BLANKS = re.compile(rb"[ \t\n\r]*")
+WHITESPACE = re.compile(rb"[ \t\n\r]*")
 NUMERAL = re.compile(rb"-?[0-9]+[.eE]?")
 INTEGER = re.compile(rb"-?(0|[1-9][0-9]*)\Z")
 LOW_SURROGATE = re.compile(rb"\\u([dD][c-fC-F][0-9A-Fa-f]{2})")
@@ -66,28 +65,28 @@ CLOSE_LIST, CLOSE_OBJECT, COMMA, COLON = b"]"[0], b"}"[0], b","[0], b":"[0]
 
 
 class Reader:
-    """Rules 1.03 to 1.08, the first from left to right; 1.08 at the end of its object."""
+    """A JSON parser that reports the first broken rule of 1.03 to 1.08."""
 
     def __init__(self, octets):
         self.octets, self.at = octets, 0
 
     def document(self):
         value = self.value(0)
-        self.blanks()
-        need(self.at == len(self.octets), "1.04")
+        self.skip_whitespace()
+        require(self.at == len(self.octets), "1.04")
         return value
 
-    def blanks(self):
-        self.at = BLANKS.match(self.octets, self.at).end()
+    def skip_whitespace(self):
+        self.at = WHITESPACE.match(self.octets, self.at).end()
 
     def peek(self):
-        need(self.at < len(self.octets), "1.04")
+        require(self.at < len(self.octets), "1.04")
         return self.octets[self.at]
 
     def value(self, depth):
-        self.blanks()
+        self.skip_whitespace()
         first = self.peek()
-        need(depth <= DEPTH_MAX, "1.06")
+        require(depth <= DEPTH_MAX, "1.06")
         if first == QUOTE:
             return self.string()
         if first == OPEN_OBJECT:
@@ -102,39 +101,39 @@ class Reader:
 
     def number(self):
         found = NUMERAL.match(self.octets, self.at)
-        need(found, "1.04")
-        need(INTEGER.match(found[0]) and found[0] != b"-0", "1.05")
-        need(len(found[0]) <= 17, "1.05")
+        require(found, "1.04")
+        require(INTEGER.match(found[0]) and found[0] != b"-0", "1.05")
+        require(len(found[0]) <= 17, "1.05")
         value = int(found[0])
-        need(abs(value) <= NUMBER_MAX, "1.05")
+        require(abs(value) <= NUMBER_MAX, "1.05")
         self.at = found.end()
         return value
 
     def object(self, depth):
-        members, twice = {}, False
+        members, has_duplicate = {}, False
         self.at += 1
-        self.blanks()
+        self.skip_whitespace()
         if self.peek() == CLOSE_OBJECT:
             self.at += 1
             return members
         while True:
-            self.blanks()
-            need(self.peek() == QUOTE, "1.04")
+            self.skip_whitespace()
+            require(self.peek() == QUOTE, "1.04")
             name = self.string()
-            need(name.isascii(), "1.07")
-            twice |= name in members
-            self.blanks()
-            need(self.peek() == COLON, "1.04")
+            require(name.isascii(), "1.07")
+            has_duplicate |= name in members
+            self.skip_whitespace()
+            require(self.peek() == COLON, "1.04")
             self.at += 1
             members[name] = self.value(depth + 1)
             if self.ended(CLOSE_OBJECT):
-                need(not twice, "1.08")
+                require(not has_duplicate, "1.08")
                 return members
 
     def list(self, depth):
         items = []
         self.at += 1
-        self.blanks()
+        self.skip_whitespace()
         if self.peek() == CLOSE_LIST:
             self.at += 1
             return items
@@ -144,9 +143,9 @@ class Reader:
                 return items
 
     def ended(self, close):
-        self.blanks()
+        self.skip_whitespace()
         mark = self.peek()
-        need(mark in (COMMA, close), "1.04")
+        require(mark in (COMMA, close), "1.04")
         self.at += 1
         return mark == close
 
@@ -159,12 +158,12 @@ class Reader:
             try:
                 parts.append(plain[0].decode("utf-8"))
             except UnicodeDecodeError:
-                raise Broken("1.03") from None
+                raise RuleBroken("1.03") from None
             mark = self.peek()
             self.at += 1
             if mark == QUOTE:
                 return "".join(parts)
-            need(mark == BACKSLASH, "1.04")
+            require(mark == BACKSLASH, "1.04")
             parts.append(self.escape())
 
     def escape(self):
@@ -172,19 +171,19 @@ class Reader:
         self.at += 1
         if mark in ESCAPES:
             return ESCAPES[mark]
-        need(mark == b"u"[0], "1.04")
+        require(mark == b"u"[0], "1.04")
         unit = self.unit()
         if 0xD800 <= unit < 0xDC00:
             low = LOW_SURROGATE.match(self.octets, self.at)
-            need(low, "1.03")
+            require(low, "1.03")
             self.at = low.end()
             return chr(0x10000 + ((unit - 0xD800) << 10) + (int(low[1], 16) - 0xDC00))
-        need(unit != 0 and not 0xDC00 <= unit < 0xE000, "1.03")
+        require(unit != 0 and not 0xDC00 <= unit < 0xE000, "1.03")
         return chr(unit)
 
     def unit(self):
         digits = self.octets[self.at:self.at + 4]
-        need(re.match(rb"[0-9A-Fa-f]{4}\Z", digits), "1.04")
+        require(re.match(rb"[0-9A-Fa-f]{4}\Z", digits), "1.04")
         self.at += 4
         return int(digits, 16)
 
@@ -202,7 +201,7 @@ def quoted(text):
 
 
 def canonical(value):
-    """RFC 8785 for integers and ASCII names."""
+    """Canonical JSON."""
     kind = type(value)
     if kind is str:
         return quoted(value)
@@ -230,8 +229,9 @@ def node_hash(left, right):
     return sha256(b"\1" + left + right)
 
 
-def grown(peaks, leaf):
-    """The perfect subtrees of a list, largest first, as (size, hash), after one more leaf hash."""
+def append_leaf(peaks, leaf):
+    """Adds a leaf hash to a list. `peaks` are its complete subtrees as (size, hash), the largest
+    first."""
     peaks, size = list(peaks), 1
     while peaks and peaks[-1][0] == size:
         leaf = node_hash(peaks.pop()[1], leaf)
@@ -251,7 +251,7 @@ def peaks_root(peaks):
 def list_root(leaves):
     peaks = ()
     for data in leaves:
-        peaks = grown(peaks, leaf_hash(data))
+        peaks = append_leaf(peaks, leaf_hash(data))
     return peaks_root(peaks)
 
 
@@ -259,7 +259,7 @@ EMPTY_LIST = peaks_root(()).hex()
 
 
 def bencode(value):
-    """1.09: keys ascending, numbers plain."""
+    """Canonical bencoding."""
     if isinstance(value, int):
         return b"i%de" % value
     if isinstance(value, bytes):

@@ -1,85 +1,90 @@
-"""SPEC section 4: transactions, and what executing an entry gives."""
+"""SPEC section 4: validation and execution of entries."""
 import functools
 
-from encoding import canonical, need
-from finality import apply_vote, wallet_of_key
+from actions import ACTIONS, gas_of, has_permission
+from approvals import check_approval
+from encoding import canonical, require
+from finality import apply_vote, find_wallet_by_key
 from image import image_of_text
-from members import ACTIONS, may
 from ports import call
 from schema import mismatch
 from tokens import key_of_modulus, open_entry
 
-LIFETIME_SECONDS_MAX, TRANSACTION_GAS = 86_400, 100
+LIFETIME_SECONDS_MAX, TRANSACTION_GAS, BYTE_GAS = 86_400, 100, 8
 image_of = functools.lru_cache(maxsize=256)(image_of_text)
 
 
-def apply_entry(text, parent, setting, interval):
-    """One entry on `setting.now`; its receipt."""
+def apply_entry(text, parent, context):
+    """Applies an entry to `context.now`. Returns its receipt."""
     token = open_entry(text)
     if token.typ == "vote+jwt":
-        apply_vote(token, parent, setting.now, setting.network, interval)
+        apply_vote(token, parent, context.now, context.network,
+                   context.params["checkpoint_interval"])
         return {"events": [], "gas": 0, "id": token.id, "status": 0}
-    return apply_transaction(token, setting)
+    return apply_transaction(token, context)
 
 
-def apply_transaction(token, setting):
-    caller, wallet = wallet_of_key(setting.before, token.kid)
-    need(wallet, "4.01")
-    need(key_of_modulus(wallet["jwk"]["n"]).signed(token), "2.09")
-    check_envelope(token.payload, caller, setting)
+def apply_transaction(token, context):
+    sender, wallet = find_wallet_by_key(context.before, token.kid)
+    require(wallet, "4.01")
+    require(key_of_modulus(wallet["jwk"]["n"]).signed(token), "2.09")
+    check_time_and_seq(token.payload, sender, context)
     actions = token.payload["actions"]
-    functions = [judge_action(setting, caller, wallet, action) for action in actions]
-    gas = TRANSACTION_GAS + sum(ACTIONS[action["action"]][0] for action, function in zip(
-        actions, functions) if function is None)
-    need(gas <= setting.params["tx_gas_max"], "5.04")
-    setting.now.set("seqs", caller, {"height": setting.height, "seq": token.payload["seq"]})
-    before, events = setting.now.copy(), []
+    functions = [check_action(context, sender, wallet, action) for action in actions]
+    gas = TRANSACTION_GAS + BYTE_GAS * len(token.text)
+    gas += sum(gas_of(action) for action, function in zip(actions, functions) if function is None)
+    require(gas <= context.params["tx_gas_max"], "5.04")
+    context.now.set("seqs", sender, {"height": context.height, "seq": token.payload["seq"]})
+    before, events = context.now.copy(), []
+    caller = {"caller": sender, "roles": wallet["roles"], "height": context.height,
+              "time": context.iat, "record_bytes_max": context.params["record_bytes_max"]}
+    context.begin_transaction(token, sender)
     for index, (action, function) in enumerate(zip(actions, functions)):
         if function is None:
-            ACTIONS[action["action"]][1](setting, caller, action)
+            check_approval(context, action)
+            ACTIONS[action["action"]].apply(context, action)
             continue
-        context = {"caller": caller, "roles": wallet["roles"], "height": setting.height,
-                   "time": setting.iat}
-        limit = min(function["gas_max"], setting.params["tx_gas_max"] - gas)
-        outcome = call(function, image_of(function["image"]), action, context, setting.now, limit)
-        gas += outcome.gas
-        if outcome.status:
-            setting.now.become(before)
-            return failed(token, index, gas, outcome)
-        events += [{"action": index, "data": data, "text": said} for said, data in outcome.events]
+        limit = min(function["gas_max"], context.params["tx_gas_max"] - gas)
+        result = call(function, image_of(function["image"]), action, caller, context.now, limit)
+        gas += result.gas
+        if result.status:
+            context.now.restore(before)
+            return receipt_of_failure(token, index, gas, result)
+        events += [{"action": index, "data": data, "text": text} for text, data in result.events]
     return {"events": events, "gas": gas, "id": token.id, "status": 0}
 
 
-def failed(token, index, gas, outcome):
-    receipt = {"action": index, "events": [], "gas": gas, "id": token.id, "pc": outcome.pc,
-               "status": outcome.status}
-    return {**receipt, "message": outcome.message} if outcome.status == 1 else receipt
+def receipt_of_failure(token, index, gas, result):
+    receipt = {"action": index, "events": [], "gas": gas, "id": token.id, "pc": result.pc,
+               "status": result.status}
+    return {**receipt, "message": result.message} if result.status == 1 else receipt
 
 
-def check_envelope(payload, caller, setting):
-    """4.02 to 4.07."""
-    need(payload["aud"] == setting.network, "4.02")
-    need(0 <= payload["exp"] - payload["iat"] <= LIFETIME_SECONDS_MAX, "4.03")
-    need(payload["iat"] <= setting.iat, "4.04")
-    need(payload["exp"] >= setting.iat, "4.05")
-    due = (setting.now.get("seqs", caller) or {"seq": 0})["seq"] + 1
-    need(payload["seq"] <= due, "4.06")
-    need(payload["seq"] >= due, "4.07")
+def check_time_and_seq(payload, sender, context):
+    """Rules 4.02 to 4.07."""
+    require(payload["aud"] == context.network, "4.02")
+    require(0 <= payload["exp"] - payload["iat"] <= LIFETIME_SECONDS_MAX, "4.03")
+    require(payload["iat"] <= context.iat, "4.04")
+    require(payload["exp"] >= context.iat, "4.05")
+    next_seq = (context.now.get("seqs", sender) or {"seq": 0})["seq"] + 1
+    require(payload["seq"] <= next_seq, "4.06")
+    require(payload["seq"] >= next_seq, "4.07")
 
 
-def judge_action(setting, caller, wallet, action):
-    """5.01 to 5.03; gives the function's record, None for an action of the law."""
+def check_action(context, sender, wallet, action):
+    """Rules 5.01 to 5.03. Returns the record of the function, or None for an action of the
+    protocol."""
     name = action["action"]
     if name in ACTIONS:
-        need(may(setting, caller, action), "5.02", name)
+        require(has_permission(context, sender, action), "5.02", name)
         return None
-    known = setting.before.get("functions", name) if "@" not in name else None
-    need(known is not None and "retired" not in known, "5.01", name)
-    function = setting.before.get("functions", f'{name}@{known["version"]}')
-    need(not function["roles"] or set(function["roles"]) & set(wallet["roles"]), "5.02", name)
+    current = context.before.get("functions", name) if "@" not in name else None
+    require(current is not None and "retired" not in current, "5.01", name)
+    function = context.before.get("functions", f'{name}@{current["version"]}')
+    require(not function["roles"] or set(function["roles"]) & set(wallet["roles"]), "5.02", name)
     arguments = {member: value for member, value in action.items() if member != "action"}
-    place = mismatch(function["params"], arguments)
-    need(place is None, "5.03", place)
+    pointer = mismatch(function["params"], arguments)
+    require(pointer is None, "5.03", pointer)
     return function
 
 

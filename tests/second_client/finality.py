@@ -1,14 +1,24 @@
-"""SPEC section 6: votes, what they make final, and the list of witnesses at the end of a block."""
-from encoding import from_base64url, need
+"""SPEC section 6: votes, their effect, and the list of witnesses. All lists contain thumbprints of
+keys."""
+import collections
+
+from encoding import canonical, from_base64url, require, sha256_hex
 from tokens import key_of_modulus
 
+FIRST_ROLE_HEIGHT = 2  # block 2 registers the wallets of the first witnesses
 
-def by_bytes(wallets):
-    return sorted(wallets, key=from_base64url)
+# `has_role`: whether it is the current key of a wallet with the role `witness`.
+VotingKey = collections.namedtuple("VotingKey", ("key", "wallet_id", "has_role"))
 
 
-def wallet_of_key(state, kid):
-    """The id and record of the wallet whose key this is; nobody's when given up or revoked."""
+def sort_ids(ids):
+    """Sorts ids of wallets or thumbprints of keys by their 32 bytes."""
+    return sorted(ids, key=from_base64url)
+
+
+def find_wallet_by_key(state, kid):
+    """The id and the record of the wallet with this key. (None, None) if there is none, if the
+    wallet has replaced the key, or if the wallet is revoked."""
     key = state.get("keys", kid)
     if key is None or "jwk" in key:
         return None, None
@@ -16,79 +26,126 @@ def wallet_of_key(state, kid):
     return (None, None) if "revoked" in wallet else (key["wallet"], wallet)
 
 
+def find_voting_key(state, kid):
+    """None if the key was never registered, or if its wallet is revoked. The wallet can have
+    replaced the key."""
+    record = state.get("keys", kid)
+    if record is None:
+        return None
+    wallet = state.get("wallets", record["wallet"])
+    if "revoked" in wallet:
+        return None
+    jwk = record.get("jwk", wallet["jwk"])
+    return VotingKey(key_of_modulus(jwk["n"]), record["wallet"],
+                     "jwk" not in record and "witness" in wallet["roles"])
+
+
+def has_witness_role(state, kid):
+    voting_key = find_voting_key(state, kid)
+    return voting_key is not None and voting_key.has_role
+
+
 def has_role(state, wallet_id, role):
     wallet = state.get("wallets", wallet_id)
     return wallet is not None and "revoked" not in wallet and role in wallet["roles"]
 
 
-def voters_for(target):
-    """The voters of the checkpoint that a link is."""
-    now = target.state.get("finality", "now")
-    patience = target.state.get("params", "now")["params"]["finality_patience"]
-    return now["witnesses"] if target.height > now["final"] + patience else now["voters"]
+def voters_of(checkpoint):
+    return checkpoint.finality()["voters"]
 
 
-def judge_vote(vote, parent, state, network, interval):
-    """6.01 to 6.04 in the order of section 6; gives wallet, target and source as links."""
+def source_of(checkpoint):
+    """The checkpoint that a vote for this one must name as its source."""
+    return checkpoint.ancestor(checkpoint.finality()["justified"])
+
+
+def finality_hash(checkpoint):
+    """The hash that a vote for this checkpoint must name."""
+    return sha256_hex(canonical(checkpoint.finality()))
+
+
+def vote_payload(checkpoint):
+    """The payload of the only valid vote for this checkpoint."""
+    source = source_of(checkpoint)
+    return {"aud": checkpoint.network, "source": {"height": source.height, "id": source.id},
+            "target": {"finality": finality_hash(checkpoint), "height": checkpoint.height,
+                       "id": checkpoint.id}}
+
+
+def is_two_thirds(votes, voters):
+    return votes > 0 and 3 * votes >= 2 * voters
+
+
+def validate_vote(vote, parent, state, network, interval):
+    """Rules 6.01 to 6.04 and 6.06 in the order of section 6. Returns the target."""
     payload = vote.payload
-    target_height = payload["target"]["height"]
-    now = state.get("finality", "now")
-    target = parent.ancestor(target_height)
-    need(target is not None and target.id == payload["target"]["id"]
-         and target_height > now["final"], "6.01")
-    need(payload["aud"] == network, "4.02")
-    need(target_height % interval == 0 and target_height > 0, "6.01")
-    there = target.state.get("finality", "now")
-    source = target.ancestor(there["justified"])
-    need(payload["source"] == {"height": source.height, "id": source.id}, "6.02")
-    wallet_id, wallet = wallet_of_key(target.state, vote.kid)
-    need(wallet and (wallet_id in voters_for(target) or "witness" in wallet["roles"]), "6.03")
-    need(key_of_modulus(wallet["jwk"]["n"]).signed(vote), "2.09")
-    votes = state.get("finality", str(target_height)) or {"votes": []}
-    need(wallet_id not in votes["votes"], "6.04")
-    return wallet_id, target, source
+    height = payload["target"]["height"]
+    target = parent.ancestor(height)
+    require(target is not None and target.id == payload["target"]["id"]
+            and height > state.get("finality", "now")["final"], "6.01")
+    require(payload["aud"] == network, "4.02")
+    require(height % interval == 0 and height > 0, "6.01")
+    expected = vote_payload(target)
+    require(payload["source"] == expected["source"], "6.02")
+    require(payload["target"] == expected["target"], "6.06")
+    voting_key = find_voting_key(target.state, vote.kid)
+    require(voting_key and (voting_key.has_role or vote.kid in voters_of(target)), "6.03")
+    require(voting_key.key.signed(vote), "2.09")
+    require(vote.kid not in votes_in_chain(state, height), "6.04")
+    return target
+
+
+def votes_in_chain(state, height):
+    record = state.get("finality", str(height))
+    return record["votes"] if record else []
 
 
 def apply_vote(vote, parent, state, network, interval):
-    wallet_id, target, source = judge_vote(vote, parent, state, network, interval)
+    target = validate_vote(vote, parent, state, network, interval)
+    votes = sort_ids([*votes_in_chain(state, target.height), vote.kid])
+    state.set("finality", str(target.height), {"votes": votes})
     now = dict(state.get("finality", "now"))
-    place = str(target.height)
-    votes = (state.get("finality", place) or {"votes": []})["votes"]
-    votes = by_bytes([*votes, wallet_id])
-    state.set("finality", place, {"votes": votes})
-    if wallet_id not in now["witnesses"] and wallet_id not in now["heard"]:
-        now["heard"] = by_bytes([*now["heard"], wallet_id])
-    voters = voters_for(target)
-    counted = len(set(votes) & set(voters))
-    if voters and 3 * counted >= 2 * len(voters):
+    voters = voters_of(target)
+    if is_two_thirds(len(set(votes) & set(voters)), len(voters)):
         now["justified"] = max(now["justified"], target.height)
+        source = source_of(target)
         if target.height == source.height + interval and source.height > now["final"]:
             for height in range(now["final"] // interval * interval, source.height + 1, interval):
                 state.delete("finality", str(height))
             now["final"] = source.height
-            now["voters"] = source.state.get("finality", "now")["witnesses"]
+            now["voters"] = source.finality()["witnesses"]
+    if vote.kid not in now["witnesses"] and vote.kid not in now["candidates"]:
+        now["candidates"] = sort_ids([*now["candidates"], vote.kid])
     state.set("finality", "now", now)
 
 
-def end_of_block(state, height, patience):
-    """The list of witnesses follows the role, one change at a time."""
+def update_witnesses(state, height, timeout):
+    """The changes of the list of witnesses after the last entry of a block."""
+    if height < FIRST_ROLE_HEIGHT:
+        return
     before = state.get("finality", "now")
     now = dict(before)
-    now["heard"] = [w for w in now["heard"] if has_role(state, w, "witness")]
-    late = height > now["final"] + patience
-    while (now["changed"] <= now["final"] or late) and one_change(state, now):
-        now["changed"] = height
+    now["candidates"] = [kid for kid in now["candidates"] if has_witness_role(state, kid)]
+    is_stalled = height > now["final"] + timeout
+    may_change = is_stalled or now["witnesses_changed"] <= now["final"]
+    while may_change and change_one_witness(state, now):
+        now["witnesses_changed"] = height
+        may_change = is_stalled
+    if is_stalled and now["voters"] != now["witnesses"]:
+        now["voters"] = now["witnesses"]
+        now["restarts"] += 1
     if now != before:
         state.set("finality", "now", now)
 
 
-def one_change(state, now):
-    leaving = [w for w in now["witnesses"] if not has_role(state, w, "witness")]
-    if leaving and len(now["witnesses"]) > 1:
-        now["witnesses"] = [w for w in now["witnesses"] if w != leaving[0]]
+def change_one_witness(state, now):
+    """Removes a key from the list or adds one. Returns False if nothing has to change."""
+    without_role = [kid for kid in now["witnesses"] if not has_witness_role(state, kid)]
+    if without_role and len(now["witnesses"]) > 1:
+        now["witnesses"] = [kid for kid in now["witnesses"] if kid != without_role[0]]
         return True
-    if now["heard"]:
-        now["witnesses"] = by_bytes([*now["witnesses"], now["heard"][0]])
-        now["heard"] = now["heard"][1:]
+    if now["candidates"]:
+        now["witnesses"] = sort_ids([*now["witnesses"], now["candidates"][0]])
+        now["candidates"] = now["candidates"][1:]
         return True
     return False

@@ -1,5 +1,5 @@
-"""SPEC section 7, Image: a program as it travels."""
-from encoding import Broken, base64url, canonical, from_base64url, need, parse_json
+"""SPEC section 7, Image."""
+from encoding import RuleBroken, base64url, canonical, from_base64url, parse_json, require
 
 MAGIC = b"OISC\x01"
 IMAGE_MAX, CELLS_MAX, CONSTANTS_MAX = 48 * 1024, 65_536, 4_096
@@ -33,40 +33,40 @@ def read_varints(octets, at, count):
     for _ in range(count):
         number = shift = 0
         while True:
-            need(at < len(octets) and shift < 70, "5.12")
+            require(at < len(octets) and shift < 70, "5.12")
             byte = octets[at]
             at += 1
             number |= (byte & 0x7F) << shift
             shift += 7
             if byte < 0x80:
                 break
-        need(number < 2**64, "5.12")
+        require(number < 2**64, "5.12")
         values.append((number >> 1) ^ -(number & 1))
     return values, at
 
 
 def decode_image(octets):
-    """5.12: decode, encode again, compare."""
-    need(len(octets) <= IMAGE_MAX and octets.startswith(MAGIC), "5.12")
+    """Rule 5.12."""
+    require(len(octets) <= IMAGE_MAX and octets.startswith(MAGIC), "5.12")
     (ports, entry, code, flag, count), at = read_varints(octets, len(MAGIC), 5)
-    need(ports == 1 and flag in (0, 1) and 0 <= count <= CELLS_MAX, "5.12")
-    need(0 <= entry < count and 0 <= code <= count, "5.12")
+    require(ports == 1 and flag in (0, 1) and 0 <= count <= CELLS_MAX, "5.12")
+    require(0 <= entry < count and 0 <= code <= count, "5.12")
     cells, at = read_varints(octets, at, count)
     try:
         constants = parse_json(octets[at:])
-    except Broken:
-        raise Broken("5.12") from None
-    need(isinstance(constants, list) and len(constants) <= CONSTANTS_MAX, "5.12")
+    except RuleBroken:
+        raise RuleBroken("5.12") from None
+    require(isinstance(constants, list) and len(constants) <= CONSTANTS_MAX, "5.12")
     image = Image(entry, code, bool(flag), cells, constants)
-    need(image.encode() == octets, "5.12")
+    require(image.encode() == octets, "5.12")
     return image
 
 
 def image_of_text(text):
     try:
         return decode_image(from_base64url(text))
-    except Broken as broken:
-        raise Broken("5.12", broken.place) from None
+    except RuleBroken as broken:
+        raise RuleBroken("5.12", broken.place) from None
 
 
 def image_text(image):

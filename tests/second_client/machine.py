@@ -5,7 +5,7 @@ WRAP = 1 << 64
 
 
 class Halt(Exception):
-    """A port ends the run."""
+    """Raised by a port that ends the run."""
 
     def __init__(self, status, message=None):
         super().__init__(status)
@@ -13,7 +13,7 @@ class Halt(Exception):
 
 
 class Gas:
-    """What a run may still use; ports charge it too."""
+    """The gas that is left. The machine and the ports charge it."""
 
     def __init__(self, limit):
         self.left = limit
@@ -25,13 +25,14 @@ class Gas:
 
 
 def signed(value):
-    """Modulo 2^64, as two's complement."""
+    """Returns the value modulo 2^64 as a signed word."""
     return (value + TOP) % WRAP - TOP
 
 
 def run(memory, code, entry, gas, ports):
-    """Status, `pc` of the instruction that halted (None when well), message. `ports` maps an
-    address to (read, write); a write that gives a number jumps there."""
+    """Runs a program. Returns the status, the `pc` at which it stopped (None if it is done) and the
+    reason for a refusal. `ports` maps addresses to (read, write). If `write` returns a number, the
+    program jumps to it."""
     pc, last, size = entry, len(memory) - 3, len(memory)
     left = gas.left
     try:

@@ -1,4 +1,4 @@
-"""SPEC section 7, Handles and Ports, list 1: what one call of a function sees of the world."""
+"""SPEC section 7, Handles and Ports."""
 import hashlib
 
 from encoding import NUMBER_MAX, canonical
@@ -10,14 +10,14 @@ NUMBER, STRING, OBJECT, LIST, BOOLEAN = int, str, dict, list, bool
 
 
 def size(value):
-    """The size of a value, for the memory of a call and for prices."""
+    """The size of a value as defined for prices."""
     kind = type(value)
     if kind is str:
         return 8 + len(value.encode())
     if kind is list:
         return 32 + sum(map(size, value))
     if kind is dict:
-        return 32 + sum(16 + len(name) + size(below) for name, below in value.items())
+        return 32 + sum(16 + len(name) + size(inner) for name, inner in value.items())
     return 8
 
 
@@ -30,7 +30,7 @@ def written(value):
 
 
 def depth(value):
-    """Of the deepest value in it, as in rule 1.06."""
+    """The depth of the deepest value, counted as in rule 1.06."""
     if type(value) is dict:
         value = list(value.values())
     return 1 + max(map(depth, value)) if type(value) is list and value else 0
@@ -42,13 +42,13 @@ def trap_unless(holds):
 
 
 def is_key(text):
-    """Of a record: 1 to 128 bytes without control characters."""
+    """Returns whether the text can be the key of a record."""
     return (1 <= len(text.encode()) <= KEY_MAX
             and not any(ord(c) < 0x20 or 0x7F <= ord(c) < 0xA0 for c in text))
 
 
 class Call:
-    """One run; `records` is a state that it may change."""
+    """A call of a function. It writes its changes to `records`, which is a State."""
 
     def __init__(self, context, records, collections, constants, action, memory, code, gas):
         self.context, self.records, self.collections = context, records, collections
@@ -69,20 +69,20 @@ class Call:
         trap_unless(kind is None or type(found) is kind)
         return found
 
-    def keep(self, value):
+    def add_handle(self, value):
         trap_unless(len(self.handles) <= self.handles_end)
         self.handles.append(value)
         return len(self.handles) - 1
 
-    def make(self, value):
+    def add_value(self, value):
         self.made += size(value)
         trap_unless(self.made <= MADE_MAX)
-        return self.keep(value)
+        return self.add_handle(value)
 
-    def bytes_of(self, measure, *handles):
+    def total_size(self, measure, *handles):
         return sum(measure(self.handles[h]) for h in handles if 0 < h < len(self.handles))
 
-    def pay(self, price, per_eight=0, octets=0):
+    def charge(self, price, per_eight=0, octets=0):
         self.gas.charge(price + per_eight * -(-octets // 8))
 
     def table(self):
@@ -96,10 +96,10 @@ class Call:
             -12: (lambda: self.new({}), None), -13: (None, lambda v: v),
             -14: (self.pop, self.push_word), -45: (lambda: self.new([]), None)}
         for address, effect in {
-                -16: self.field, -17: self.int, -18: self.mkint, -19: self.same, -20: self.get,
+                -16: self.field, -17: self.int, -18: self.mkint, -19: self.are_equal, -20: self.get,
                 -22: self.has, -23: self.set, -25: self.cat, -33: self.role, -34: self.delete,
                 -43: self.item, -44: self.len, -46: self.push, -47: self.text, -48: self.sha256,
-                -49: self.bool, -50: self.mkbool, -51: self.slice}.items():
+                -49: self.bool, -50: self.mkbool, -51: self.slice, -52: self.wallet}.items():
             found[address] = (None, self.trigger(effect))
         for address, (price, effect) in ARITHMETIC.items():
             found[address] = (None, self.arithmetic(price, effect))
@@ -120,7 +120,7 @@ class Call:
             self.r = effect(self.x, value)
         return write
 
-    # the machine's memory
+    # memory
 
     def load(self):
         trap_unless(0 <= self.address < len(self.memory))
@@ -141,130 +141,139 @@ class Call:
     # values
 
     def new(self, value):
-        self.pay(15)
-        return self.make(value)
+        """Reading NEW or LIST also sets R."""
+        self.charge(15)
+        self.r = self.add_value(value)
+        return self.r
 
     def field(self, v):
-        self.pay(40, 1, self.bytes_of(text_size, v))
+        self.charge(40, 1, self.total_size(text_size, v))
         found, name = self.value(self.x, OBJECT), self.value(v, STRING)
-        return self.keep(found[name]) if name in found else 0
+        return self.add_handle(found[name]) if name in found else 0
 
     def item(self, v):
-        self.pay(10)
+        self.charge(10)
         items = self.value(self.x, LIST)
-        return self.keep(items[v]) if 0 <= v < len(items) else 0
+        return self.add_handle(items[v]) if 0 <= v < len(items) else 0
 
     def int(self, v):
-        self.pay(5)
+        self.charge(5)
         return self.value(v, NUMBER)
 
     def mkint(self, v):
-        self.pay(15)
+        self.charge(15)
         trap_unless(abs(v) <= NUMBER_MAX)
-        return self.make(v)
+        return self.add_value(v)
 
     def bool(self, v):
-        self.pay(5)
+        self.charge(5)
         return int(self.value(v, BOOLEAN))
 
     def mkbool(self, v):
-        self.pay(15)
-        return self.make(v > 0)
+        self.charge(15)
+        return self.add_value(v > 0)
 
-    def same(self, v):
-        self.pay(10, 2, self.bytes_of(size, self.x, v))
+    def are_equal(self, v):
+        self.charge(10, 2, self.total_size(size, self.x, v))
         return int(canonical(self.value(self.x)) == canonical(self.value(v)))
 
     def set(self, v):
-        self.pay(40, 6, self.bytes_of(size, self.x, v) + self.bytes_of(text_size, self.y))
+        self.charge(40, 6, self.total_size(size, self.x, v) + self.total_size(text_size, self.y))
         found, name, value = self.value(self.x, OBJECT), self.value(self.y, STRING), self.value(v)
         made = {**found, name: value}
         trap_unless(name.isascii() and depth(made) <= DEPTH_MAX)
-        return self.make(made)
+        return self.add_value(made)
 
     def push(self, v):
-        self.pay(40, 6, self.bytes_of(size, self.x, v))
+        self.charge(40, 6, self.total_size(size, self.x, v))
         made = [*self.value(self.x, LIST), self.value(v)]
         trap_unless(depth(made) <= DEPTH_MAX)
-        return self.make(made)
+        return self.add_value(made)
 
     def len(self, v):
-        self.pay(10, 2, self.bytes_of(text_size, v))
+        self.charge(10, 2, self.total_size(text_size, v))
         found = self.value(v)
         trap_unless(type(found) in (STRING, LIST, OBJECT))
         return len(found)
 
     def cat(self, v):
-        self.pay(30, 2, self.bytes_of(size, self.x, v))
-        return self.make(self.value(self.x, STRING) + self.value(v, STRING))
+        self.charge(30, 2, self.total_size(size, self.x, v))
+        return self.add_value(self.value(self.x, STRING) + self.value(v, STRING))
 
     def text(self, v):
-        self.pay(30, 8, self.bytes_of(written, v))
-        return self.make(canonical(self.value(v)))
+        self.charge(30, 8, self.total_size(written, v))
+        return self.add_value(canonical(self.value(v)))
 
     def sha256(self, v):
-        self.pay(150, 4, self.bytes_of(text_size, v))
-        return self.make(hashlib.sha256(self.value(v, STRING).encode()).hexdigest())
+        self.charge(150, 4, self.total_size(text_size, v))
+        return self.add_value(hashlib.sha256(self.value(v, STRING).encode()).hexdigest())
 
     def slice(self, v):
-        self.pay(30, 4, self.bytes_of(text_size, self.x))
+        self.charge(30, 4, self.total_size(text_size, self.x))
         found = self.value(self.x, STRING)
         trap_unless(0 <= self.y <= len(found) and 0 <= v <= len(found) - self.y)
-        return self.make(found[self.y:self.y + v])
+        return self.add_value(found[self.y:self.y + v])
 
     def role(self, v):
-        self.pay(20, 1, self.bytes_of(text_size, v))
+        self.charge(20, 1, self.total_size(text_size, v))
         return int(self.value(v, STRING) in self.context["roles"])
+
+    def wallet(self, v):
+        self.charge(300)
+        found = self.value(v, STRING)
+        is_registered = len(found.encode()) == 43 and self.records.has("wallets", found)
+        return int(is_registered and "revoked" not in self.records.get("wallets", found))
 
     # records
 
-    def place(self, key):
+    def record_key(self, key):
         collection, key = self.value(self.x, STRING), self.value(key, STRING)
         trap_unless(collection in self.collections and is_key(key))
         return collection, key
 
     def get(self, v):
-        self.pay(200)
-        place = self.place(v)
-        if not self.records.has(*place):
+        self.charge(200)
+        record_key = self.record_key(v)
+        if not self.records.has(*record_key):
             return 0
-        found = self.records.get(*place)
-        self.pay(0, 8, written(found))
-        return self.make(found)
+        found = self.records.get(*record_key)
+        self.charge(0, 8, written(found))
+        return self.add_value(found)
 
     def has(self, v):
-        self.pay(150)
-        return int(self.records.has(*self.place(v)))
+        self.charge(150)
+        return int(self.records.has(*self.record_key(v)))
 
     def delete(self, v):
-        self.pay(4000)
-        place = self.place(v)
-        was = self.records.has(*place)
-        self.records.delete(*place)
+        self.charge(4000)
+        record_key = self.record_key(v)
+        was = self.records.has(*record_key)
+        self.records.delete(*record_key)
         return int(was)
 
     def put(self, v):
-        self.pay(4000, 12, self.bytes_of(written, v))
-        place, value = self.place(self.y), self.value(v)
-        trap_unless(depth(value) <= DEPTH_MAX)
-        self.records.set(*place, value)
+        self.charge(4000, 64, self.total_size(written, v))
+        record_key, value = self.record_key(self.y), self.value(v)
+        trap_unless(depth(value) <= DEPTH_MAX
+                    and len(canonical(value).encode()) <= self.context["record_bytes_max"])
+        self.records.set(*record_key, value)
 
-    # what others see
+    # events and refusals
 
     def emit(self, v):
-        self.pay(60, 8, self.bytes_of(written, v) + self.bytes_of(text_size, self.x))
+        self.charge(60, 64, self.total_size(written, v) + self.total_size(text_size, self.x))
         text, data = self.value(self.x, STRING), self.value(v)
         trap_unless(len(self.events) < EVENTS_MAX and depth(data) <= DEPTH_MAX)
         self.events.append((text, data))
 
     def fail(self, v):
-        self.pay(10, 1, self.bytes_of(text_size, v))
-        words = self.value(v, STRING)
-        trap_unless(len(words.encode()) <= MESSAGE_MAX)
-        raise Halt(REFUSED, words)
+        self.charge(10, 1, self.total_size(text_size, v))
+        reason = self.value(v, STRING)
+        trap_unless(len(reason.encode()) <= MESSAGE_MAX)
+        raise Halt(REFUSED, reason)
 
 
-def exact(value):
+def require_64_bits(value):
     trap_unless(-TOP <= value < TOP)
     return value
 
@@ -272,7 +281,7 @@ def exact(value):
 def divide(x, v):
     trap_unless(v != 0)
     whole = abs(x) // abs(v)
-    return exact(whole if (x < 0) == (v < 0) else -whole)
+    return require_64_bits(whole if (x < 0) == (v < 0) else -whole)
 
 
 def shift(effect):
@@ -283,29 +292,31 @@ def shift(effect):
 
 
 ARITHMETIC = {
-    -29: (2, lambda x, v: exact(x * v)), -30: (5, divide),
+    -29: (2, lambda x, v: require_64_bits(x * v)), -30: (5, divide),
     -31: (5, lambda x, v: x - divide(x, v) * v), -32: (2, lambda x, v: int(x < v)),
-    -35: (2, lambda x, v: exact(x + v)), -36: (2, lambda x, v: exact(x - v)),
+    -35: (2, lambda x, v: require_64_bits(x + v)), -36: (2, lambda x, v: require_64_bits(x - v)),
     -37: (2, lambda x, v: int(x == v)), -38: (2, lambda x, v: x & v),
     -39: (2, lambda x, v: x | v), -40: (2, lambda x, v: x ^ v),
     -41: (2, shift(lambda x, v: x << v)), -42: (2, shift(lambda x, v: (x % 2**64) >> v))}
 
 
-class Outcome:
+class CallResult:
+    """`gas` is what was charged. `pc` and `message` are None unless the receipt has them."""
+
     def __init__(self, status, gas, pc, message, events):
         self.status, self.gas, self.pc, self.message, self.events = status, gas, pc, message, events
 
 
-def call(function, image, action, context, records, gas):
-    """Runs a function with `gas`, the smaller of its `gas_max` and what the transaction has."""
+def call(function, image, action, caller, records, gas):
+    """Calls a function with this gas limit."""
     meter = Gas(gas)
     loading = 20 + -(-(function["cells"] + len(image.constants)) // 8)
     if gas < loading:
-        return Outcome(OUT_OF_GAS, gas, image.entry, None, [])
+        return CallResult(OUT_OF_GAS, gas, image.entry, None, [])
     meter.charge(loading)
     memory = image.cells + [0] * (function["cells"] - len(image.cells))
-    made = Call(context, records, set(function["collections"]), image.constants, action, memory,
-                image.read_only, meter)
-    status, pc, message = run(memory, image.read_only, image.entry, meter, made.ports)
+    state = Call(caller, records, set(function["collections"]), image.constants, action, memory,
+                 image.read_only, meter)
+    status, pc, message = run(memory, image.read_only, image.entry, meter, state.ports)
     charged = gas if status == OUT_OF_GAS else gas - meter.left
-    return Outcome(status, charged, pc, message, made.events if status == 0 else [])
+    return CallResult(status, charged, pc, message, state.events if status == 0 else [])

@@ -1,4 +1,4 @@
-"""SPEC section 3, Segments: where the blocks of a chain are cut, and BEP 52's info-hash."""
+"""SPEC section 3, Segments."""
 from encoding import bencode, sha256
 
 BLOCK = 16_384
@@ -6,7 +6,7 @@ BIG_FILE, BIG_PIECE = 4 << 20, 262_144
 
 
 def pieces_root(octets):
-    """BEP 52: a binary tree over blocks of 16 KiB, filled up with hashes of zeros."""
+    """The root of the hash tree over blocks of 16 KiB (BEP 52)."""
     row = [sha256(octets[at:at + BLOCK]) for at in range(0, len(octets), BLOCK)]
     while len(row) & (len(row) - 1):
         row.append(bytes(32))
@@ -27,20 +27,24 @@ def info_hash(name, octets):
     return sha256(bencode(info)).hex()
 
 
-class Cut:
-    """After a block: the segments that are not named yet as (number, first, last), and what the
-    open one holds."""
+class SegmentPosition:
+    """The segments of a chain after one of its blocks. `unnamed` are the complete ones that the
+    chain has not named yet, as (number, first height, last height). The others describe the
+    incomplete one."""
 
-    def __init__(self, unnamed=(), number=0, first=0, octets=0):
-        self.unnamed, self.number, self.first, self.octets = unnamed, number, first, octets
+    def __init__(self, unnamed=(), number=0, first=0, size=0):
+        self.unnamed, self.number, self.first, self.size = unnamed, number, first, size
 
     def due(self, final):
-        """3.21: what the next block must name, by the `final` of the state before it."""
+        """The segment that the next block must name, or None. `final` is that of the parent's
+        state."""
         return self.unnamed[0] if self.unnamed and self.unnamed[0][2] <= final else None
 
-    def after(self, named, height, octets, params):
-        unnamed = self.unnamed[1:] if named else self.unnamed
-        held, blocks = self.octets + octets, height - self.first + 1
-        if held < params["segment_bytes_max"] and blocks < params["segment_blocks_max"]:
-            return Cut(unnamed, self.number, self.first, held)
-        return Cut((*unnamed, (self.number, self.first, height)), self.number + 1, height + 1)
+    def after(self, names_segment, height, size, params):
+        """The position after the block at `height`."""
+        unnamed = self.unnamed[1:] if names_segment else self.unnamed
+        size, blocks = self.size + size, height - self.first + 1
+        if size < params["segment_bytes_max"] and blocks < params["segment_blocks_max"]:
+            return SegmentPosition(unnamed, self.number, self.first, size)
+        complete = (self.number, self.first, height)
+        return SegmentPosition((*unnamed, complete), self.number + 1, height + 1)

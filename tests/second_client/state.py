@@ -1,29 +1,30 @@
-"""SPEC section 3, State roots: records in two compact sparse Merkle trees that are never changed,
-only made anew along one way, so that every block keeps its state."""
+"""SPEC section 3, State roots. The trees are immutable: a change creates new nodes on one path, so
+each block can keep its state."""
 from encoding import canonical, node_hash, sha256
 
-LAW = frozenset("epochs finality functions keys params roles seqs wallets".split())
+PROTOCOL_COLLECTIONS = frozenset(
+    "changes epochs finality functions keys open_changes params roles seqs wallets".split())
 EMPTY = bytes(32)
 
 
-def place_of(collection, key):
+def key_hash(collection, key):
     return sha256(collection.encode() + b"\0" + key.encode())
 
 
-def bit(place, depth):
-    return place[depth >> 3] >> (7 - (depth & 7)) & 1
+def bit(position, depth):
+    return position[depth >> 3] >> (7 - (depth & 7)) & 1
 
 
-def leaf_of(place, value_hash):
-    return sha256(b"\0" + place + value_hash)
+def record_leaf_hash(position, value_hash):
+    return sha256(b"\0" + position + value_hash)
 
 
 class Leaf:
-    __slots__ = ("place", "hash", "collection", "key", "value")
+    __slots__ = ("position", "hash", "collection", "key", "value")
 
     def __init__(self, collection, key, value):
-        self.place = place_of(collection, key)
-        self.hash = leaf_of(self.place, sha256(canonical(value).encode()))
+        self.position = key_hash(collection, key)
+        self.hash = record_leaf_hash(self.position, sha256(canonical(value).encode()))
         self.collection, self.key, self.value = collection, key, value
 
 
@@ -40,8 +41,8 @@ class Branch:
         return self.known
 
 
-def joined(left, right):
-    """A subtree with one leaf is that leaf."""
+def join(left, right):
+    """Returns the parent of two subtrees, or the only leaf in them."""
     if left is None and (right is None or type(right) is Leaf):
         return right
     if right is None and type(left) is Leaf:
@@ -53,38 +54,39 @@ def put(node, leaf, depth=0):
     if node is None:
         return leaf
     if type(node) is Leaf:
-        if node.place == leaf.place:
+        if node.position == leaf.position:
             return leaf
-        return split(node, leaf, depth)
+        return separate(node, leaf, depth)
     left, right = node.sides
-    if bit(leaf.place, depth):
+    if bit(leaf.position, depth):
         return Branch(left, put(right, leaf, depth + 1))
     return Branch(put(left, leaf, depth + 1), right)
 
 
-def split(one, other, depth):
-    side = bit(one.place, depth)
-    if side == bit(other.place, depth):
-        below = split(one, other, depth + 1)
-        return Branch(None, below) if side else Branch(below, None)
+def separate(one, other, depth):
+    """Returns the smallest subtree that contains both leaves."""
+    side = bit(one.position, depth)
+    if side == bit(other.position, depth):
+        inner = separate(one, other, depth + 1)
+        return Branch(None, inner) if side else Branch(inner, None)
     return Branch(other, one) if side else Branch(one, other)
 
 
-def without(node, place, depth=0):
+def remove(node, position, depth=0):
     if node is None or type(node) is Leaf:
-        return None if node is not None and node.place == place else node
+        return None if node is not None and node.position == position else node
     left, right = node.sides
-    if bit(place, depth):
-        return joined(left, without(right, place, depth + 1))
-    return joined(without(left, place, depth + 1), right)
+    if bit(position, depth):
+        return join(left, remove(right, position, depth + 1))
+    return join(remove(left, position, depth + 1), right)
 
 
-def found(node, place):
+def find_leaf(node, position):
     depth = 0
     while type(node) is Branch:
-        node = node.sides[bit(place, depth)]
+        node = node.sides[bit(position, depth)]
         depth += 1
-    return node if node is not None and node.place == place else None
+    return node if node is not None and node.position == position else None
 
 
 def leaves(node):
@@ -96,47 +98,49 @@ def leaves(node):
 
 
 class State:
-    """Records; copies share all that does not change."""
+    """The records of a network. Copies share everything that does not change."""
 
-    def __init__(self, law=None, others=None):
-        self.law, self.others = law, others
+    def __init__(self, protocol=None, contracts=None):
+        self.protocol, self.contracts = protocol, contracts
 
     def copy(self):
-        return State(self.law, self.others)
+        return State(self.protocol, self.contracts)
 
-    def become(self, other):
-        self.law, self.others = other.law, other.others
+    def restore(self, other):
+        self.protocol, self.contracts = other.protocol, other.contracts
 
     def leaf(self, collection, key):
-        return found(self.law if collection in LAW else self.others, place_of(collection, key))
+        tree = self.protocol if collection in PROTOCOL_COLLECTIONS else self.contracts
+        return find_leaf(tree, key_hash(collection, key))
 
     def has(self, collection, key):
         return self.leaf(collection, key) is not None
 
     def get(self, collection, key):
-        """None where there is no record; a contract's record may also be null."""
+        """Returns None if there is no record, and also if the record is null."""
         leaf = self.leaf(collection, key)
         return leaf.value if leaf else None
 
     def set(self, collection, key, value):
         leaf = Leaf(collection, key, value)
-        if collection in LAW:
-            self.law = put(self.law, leaf)
+        if collection in PROTOCOL_COLLECTIONS:
+            self.protocol = put(self.protocol, leaf)
         else:
-            self.others = put(self.others, leaf)
+            self.contracts = put(self.contracts, leaf)
 
     def delete(self, collection, key):
-        place = place_of(collection, key)
-        if collection in LAW:
-            self.law = without(self.law, place)
+        position = key_hash(collection, key)
+        if collection in PROTOCOL_COLLECTIONS:
+            self.protocol = remove(self.protocol, position)
         else:
-            self.others = without(self.others, place)
+            self.contracts = remove(self.contracts, position)
 
     def as_object(self):
         """{"collection/key": value}"""
         return {f"{leaf.collection}/{leaf.key}": leaf.value
-                for tree in (self.law, self.others) for leaf in leaves(tree)}
+                for tree in (self.protocol, self.contracts) for leaf in leaves(tree)}
 
     def roots(self):
-        """state_root and ledger_root, hex."""
-        return tuple((tree.hash if tree else EMPTY).hex() for tree in (self.others, self.law))
+        """Returns state_root and ledger_root in hex."""
+        return tuple((tree.hash if tree else EMPTY).hex()
+                     for tree in (self.contracts, self.protocol))

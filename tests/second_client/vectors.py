@@ -1,32 +1,34 @@
-"""The vectors that tests/vectors/README.md defines: what each must give, and what it gives here."""
+"""Checks the vectors that tests/vectors/README.md describes."""
 import json
 import sys
 
 from blocks import Lines, open_block_token, read_block
 from chain import Chain
-from encoding import (Broken, canonical, from_base64url, list_root, need, parse_json, peaks_root,
-                      sha256_hex)
-from forks import choose
+from encoding import (RuleBroken, canonical, from_base64url, list_root, parse_json, peaks_root,
+                      require, sha256_hex)
+from forks import choose_head
 from image import image_of_text
 from params import factor_of, next_difficulty
 from ports import call
-from proofs import check_shape, judge_proof
+from proofs import check_payload, check_proof_vector
 from schema import check_schema, mismatch
 from state import State
 from tokens import (check_function, check_transaction, check_vote, open_token, open_wallet_token,
                     read_key)
 
-SHAPES = {"transaction+jwt": check_transaction, "vote+jwt": check_vote,
-          "function+jwt": lambda payload: check_function(payload, set())}
+SHAPES = {"transaction+jwt": lambda token: check_transaction(token.payload),
+          "vote+jwt": check_vote,
+          "function+jwt": lambda token: check_function(token.payload, set())}
+RECORD_BYTES_MAX = 16_384  # in calls.json
 
 
-def of_encoding(vector, folder):
+def check_encoding(vector, folder):
     if "json" in vector:
         return {"canonical": canonical(parse_json(bytes.fromhex(vector["json"])))}
     return {"bytes": from_base64url(vector["base64url"]).hex()}
 
 
-def of_token(vector, folder):
+def check_token(vector, folder):
     typ, text, bits = vector["typ"], vector["token"], vector.get("key_bits_max", 2_048)
     if typ == "wallet+jwt":
         token, _ = open_wallet_token(text, bits)
@@ -37,12 +39,12 @@ def of_token(vector, folder):
         token = open_token(text, (typ,))
     key = read_key(vector["jwk"], bits) if "jwk" in vector else None
     if typ == "function+jwt":  # its signature comes before its members
-        need(key is None or key.signed(token), "2.09")
+        require(key is None or key.signed(token), "2.09")
     if typ in SHAPES:
-        SHAPES[typ](token.payload)
+        SHAPES[typ](token)
     elif typ == "proof+jwt":
-        check_shape(token)
-    need(key is None or key.signed(token), "3.11" if typ == "block+jwt" else "2.09")
+        check_payload(token)
+    require(key is None or key.signed(token), "3.11" if typ == "block+jwt" else "2.09")
     return token_facts(token)
 
 
@@ -50,40 +52,40 @@ def token_facts(token):
     return {"id": token.id, "signing_hash": sha256_hex(token.signing_input)}
 
 
-def of_schema(vector, folder):
+def check_schema_vector(vector, folder):
     check_schema(vector["schema"])
     return {"values": [{"value": one["value"], "pointer": mismatch(vector["schema"], one["value"])}
                        for one in vector["values"]]}
 
 
-def of_image(vector, folder):
+def check_image(vector, folder):
     image = image_of_text(vector["image"])
     return {"ports": 1, "entry": image.entry, "code": image.code, "cells": image.cells,
             "self_modifying": image.self_modifying, "constants": image.constants}
 
 
-def of_call(vector, folder):
+def check_call(vector, folder):
     records, function = State(), vector["function"]
     for place, value in vector["records"].items():
         records.set(*place.split("/", 1), value)
     before, roles = records.copy(), vector["roles"]
-    need(not function["roles"] or set(function["roles"]) & set(roles), "5.02")
+    require(not function["roles"] or set(function["roles"]) & set(roles), "5.02")
     arguments = {name: value for name, value in vector["action"].items() if name != "action"}
-    need(mismatch(function["params"], arguments) is None, "5.03")
+    require(mismatch(function["params"], arguments) is None, "5.03")
     context = {"caller": vector["caller"], "roles": roles, "height": vector["height"],
-               "time": vector["time"]}
-    outcome = call(function, image_of_text(function["image"]), vector["action"], context, records,
+               "time": vector["time"], "record_bytes_max": RECORD_BYTES_MAX}
+    result = call(function, image_of_text(function["image"]), vector["action"], context, records,
                    min(function["gas_max"], vector["gas"]))
-    if outcome.status:
-        records.become(before)
-    found = {"status": outcome.status, "gas": outcome.gas, "pc": outcome.pc,
-             "message": outcome.message, "records": records.as_object(),
+    if result.status:
+        records.restore(before)
+    found = {"status": result.status, "gas": result.gas, "pc": result.pc,
+             "message": result.message, "records": records.as_object(),
              "events": [{"action": 0, "data": data, "text": text}
-                        for text, data in outcome.events]}
+                        for text, data in result.events]}
     return {"outcome": {name: value for name, value in found.items() if value is not None}}
 
 
-def of_tree(vector, folder):
+def check_tree(vector, folder):
     if "leaves" in vector:
         return {"root": list_root(map(bytes.fromhex, vector["leaves"])).hex()}
     state = State()
@@ -93,7 +95,7 @@ def of_tree(vector, folder):
 
 
 def read_chain(vector, folder, branches=False):
-    """Judges a file of blocks; a broken rule says of which block and entry."""
+    """Validates the blocks of a vector. A RuleBroken contains the height of the block."""
     chain, height = Chain(branches), 0
     text = (folder / "chains" / vector["file"]).read_bytes().decode("latin-1")
     lines = Lines(text + vector.get("lines", ""))
@@ -101,14 +103,14 @@ def read_chain(vector, folder, branches=False):
         while lines.more():
             height = chain.last.height + 1 if chain.last else 0
             chain.add(read_block(lines), vector.get("now"))
-            need(chain.last.network == vector["network"], "3.04")
-    except Broken as broken:
+            require(chain.last.network == vector["network"], "3.04")
+    except RuleBroken as broken:
         broken.height = height
         raise
     return chain
 
 
-def of_chain(vector, folder):
+def check_chain(vector, folder):
     tip = read_chain(vector, folder).last
     now, (state_root, ledger_root) = tip.finality(), tip.state.roots()
     return {"network": tip.network, "head": tip.id, "height": tip.height,
@@ -117,82 +119,80 @@ def of_chain(vector, folder):
             "justified": now["justified"]}
 
 
-def of_fork(vector, folder):
+def check_fork(vector, folder):
     chain = read_chain(vector, folder, branches=True)
-    head, final = choose(chain, vector.get("votes", ()))
+    head, final = choose_head(chain, vector.get("votes", ()))
     return {"network": head.network, "head": head.id, "final": final.height}
 
 
-def of_proof(vector, folder):
-    keys = [read_key(jwk, 4_096) for jwk in vector["witnesses"]]
-    iss, miner = (read_key(vector[name], 4_096) if name in vector else None
-                  for name in ("jwk", "miner"))
-    _, final = judge_proof(vector["token"], keys, vector["checkpoint_interval"], iss, miner)
-    return {"final": final}
+CHECKS = {
+    "encodings.json": check_encoding, "tokens.json": check_token, "schemas.json": check_schema_vector,
+    "images.json": check_image, "calls.json": check_call, "trees.json": check_tree,
+    "chains.json": check_chain, "forks.json": check_fork, "proofs.json": check_proof_vector}
+PLACES = ("height", "entry", "place")  # optional members that say where a rule was broken
 
 
-JUDGES = {"encodings.json": of_encoding, "tokens.json": of_token, "schemas.json": of_schema,
-          "images.json": of_image, "calls.json": of_call, "trees.json": of_tree,
-          "chains.json": of_chain, "forks.json": of_fork, "proofs.json": of_proof}
-PLACES = ("height", "entry", "place")  # where the rule was broken, as far as a vector says
-
-
-def disagreement(judge, vector, folder):
-    """What differs, in words, or None."""
+def find_difference(check, vector, folder):
+    """Describes how the result differs from the vector. Returns None if it does not."""
     try:
-        found, rule = judge(vector, folder), None
-    except Broken as broken:
+        found, rule = check(vector, folder), None
+    except RuleBroken as broken:
         found, rule = {name: getattr(broken, name, None) for name in PLACES}, broken.rule
     if rule != vector["rule"]:
         return f"expected {vector['rule']}, found {rule}"
     for name in (PLACES if rule else found):
-        if name in vector and not same(vector[name], found[name]):
-            return f"{name}: expected {vector[name]!r}, found {found[name]!r}"[:400]
+        if rule and name not in vector:
+            continue
+        if not are_equal(vector.get(name), found[name]):
+            return f"{name}: expected {vector.get(name)!r}, found {found[name]!r}"[:400]
     return None
 
 
-def same(one, other):
+def are_equal(one, other):
     return canonical(one) == canonical(other)
 
 
-def judge_difficulty(path):
-    """Count and what differs in difficulty.txt."""
+def check_difficulty(path):
+    """Returns the number of lines in difficulty.txt, and descriptions of those that differ."""
     count, wrong = 0, []
     for line in path.read_text().splitlines():
         if line.startswith("#") or not line:
             continue
         count += 1
-        said, due = line.split(" -> ")
-        if said == "factors":
+        case, expected = line.split(" -> ")
+        if case == "factors":
             found = sum(map(factor_of, range(65_536)))
         else:
-            difficulty, gap, *rest = map(int, said.split())
+            height, difficulty, gap, *rest = map(int, case.split())
             names = ("interval_seconds", "half_life_seconds", "gap_max", "difficulty_min")
-            found = next_difficulty(difficulty, gap, dict(zip(names, rest)))
-        if found != int(due):
-            wrong.append(f"{said}: expected {due}, found {found}")
+            found = next_difficulty(height, difficulty, gap, dict(zip(names, rest)))
+        if found != int(expected):
+            wrong.append(f"{case}: expected {expected}, found {found}")
     return count, wrong
 
 
-def judge_folder(folder):
-    """Prints a line per file; the exit code."""
+def check_folder(folder):
+    """Prints the results for each file. Returns the exit code."""
     files = wrong_files = 0
-    for name, judge in [("difficulty.txt", None), *JUDGES.items()]:
+    for name, check in [("difficulty.txt", None), *CHECKS.items()]:
         path = folder / name
         if not path.is_file():
             continue
         files += 1
-        if judge is None:
-            count, wrong = judge_difficulty(path)
+        if check is None:
+            count, wrong = check_difficulty(path)
         else:
             vectors = json.loads(path.read_text())
-            found = [(v["name"], disagreement(judge, v, folder)) for v in vectors]
+            found = [(v["name"], find_difference(check, v, folder)) for v in vectors]
             count, wrong = len(vectors), [f"{n}: {what}" for n, what in found if what]
         wrong_files += bool(wrong)
         print(f"{name}: {count - len(wrong)} of {count} agree")
         for what in wrong:
             print(f"    {what}")
     if not files:
-        print(f"{folder} holds no vectors", file=sys.stderr)
+        print(f"{folder} contains no vectors", file=sys.stderr)
         return 2
-    return 1 if wrong_files else 0
+    unknown = sorted({path.name for path in folder.glob("*.json")} - set(CHECKS))
+    for name in unknown:
+        print(f"{name}: this client does not check such vectors yet")
+    return 1 if wrong_files or unknown else 0

@@ -5,14 +5,16 @@
 
 namespace vectors {
 
-/// A function named f around this image; `cells` 0: as many as it has.
+/// Returns the payload of a function `f` with this image.  `cells` is 0 for as many as the image
+/// has.
 Json payload_of(const oisc::Image& image, std::int64_t cells = 0);
-/// Runs the function and adds what came of it, unless that is not what is `expected`: the data of
-/// its last event as text ("-": none), "refused: …", "trap" or "out of gas".
-/// `records`: with those of the fixture before it.
-contract::Outcome add_call(Book& book, const std::string& name, const Json& payload,
-                           const std::string& expected, std::int64_t gas = 1'000'000,
-                           bool records = true);
-void add_ports(Book& book);
+/// Calls the function and adds a vector with the result.  `expected` is the data of its last event
+/// as JSON
+/// ("-" if there is none), "refused: …", "trap" or "out of gas".  `records`: whether the records of
+/// the fixture exist before the call.
+contract::CallResult add_call(VectorFiles& out, const std::string& name, const Json& payload,
+                              const std::string& expected, std::int64_t gas = 1'000'000,
+                              bool records = true);
+void add_ports(VectorFiles& out);
 
 }  // namespace vectors

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Small functions, made by hand.
+// Small functions for the vectors.
 #pragma once
 #include "network.hpp"
 
@@ -9,16 +9,18 @@ struct Image;
 
 namespace vectors {
 
-/// A payload around an image: no arguments, no roles, collections notes and things.
+/// Returns the payload of a function without arguments and roles, with the collections notes and
+/// things.
 Json function_of(const char* name, const oisc::Image& image, std::int64_t gas_max = 100'000);
-/// `burn`: turns round and round until its gas is gone.
-Json burner(std::int64_t gas_max);
-/// `trap`: reads a port that there is not.
-Json trapper();
+/// The function `burn` runs until its gas is used up.
+Json endless_function(std::int64_t gas_max);
+/// The function `trap` reads an unknown port.
+Json trapping_function();
 
-/// With new parameters in force, a witness that is lost for good, and law 2 behind its end.
+/// Returns a chain with new parameters and a witness that is lost.  The block after its end needs
+/// protocol version 2.
 Network long_chain();
 
-void add_edges(Book& book);
+void add_chains_at_limits(VectorFiles& out);
 
 }  // namespace vectors

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Every port of list 1: what it gives, and what it traps on.
+// Calls that test each port of list 1: its results and its traps.
 #include <algorithm>
 #include <set>
 #include <stdexcept>
@@ -13,41 +13,50 @@ using namespace contract;
 
 namespace {
 
-/// Repeats a move until something runs out.
+/// Returns the same move several times.
 Moves times(int n, const Move& move) { return Moves(static_cast<std::size_t>(n), move); }
 
 PortCases at_limits() {
-    // X holds a value 24 deep: lists within each other.
+    // Afterwards PTR is the handle of lists that are nested to depth 24.
     Moves deep{{LIST, PTR}};
     for (int i = 0; i < 24; ++i) deep = deep + Moves{{LIST, X}, {PTR, PUSH}, {R, PTR}};
     return {
         {"the longest key",
-         put_at("notes", Json{kLongestKey}) + Moves{{Json{kLongestKey}, HAS}} + kShowNumber, "1"},
-        {"the longest words", {{Json{kLongestMessage}, FAIL}}, "refused: " + kLongestMessage},
+         put_at("notes", Json{kLongestKey}) + Moves{{Json{kLongestKey}, HAS}} + kEmitNumber, "1"},
+        {"the longest reason for a refusal",
+         {{Json{kLongestMessage}, FAIL}},
+         "refused: " + kLongestMessage},
         {"a key beyond ASCII",
-         put_at("notes", "Zo\xC3\xAB/1") + Moves{{"Zo\xC3\xAB/1", HAS}} + kShowNumber, "1"},
+         put_at("notes", "Zo\xC3\xAB/1") + Moves{{"Zo\xC3\xAB/1", HAS}} + kEmitNumber, "1"},
         {"depth 24", deep + Moves{{"notes", X}, {"k", Y}, {R, PUT}, {"t", X}, {1, EMIT}},
          "\"notes\""},
         {"depth 25", deep + Moves{{LIST, X}, {PTR, PUSH}}, "trap"},
         {"64 events", Moves{{"t", X}} + times(64, {"d", EMIT}), "\"d\""},
         {"65 events", Moves{{"t", X}} + times(65, {"d", EMIT}), "trap"},
-        {"an event of the last of writes wins",
-         put_at("notes", "k") + Moves{{2, STK}, {"w", PUT}, {"k", GET}} + kShow, "\"w\""},
-        {"pushes words for ever", {{1, STK}, {0, JMP}}, "trap"},
-        {"makes numbers for ever", {{7, MKINT}, {0, JMP}}, "trap"},
-        {"doubles a string for ever",
+        // The text of the record has two quotes.
+        {"a record of 16,384 bytes",
+         Moves{{"notes", X}, {"k", Y}, {Json{std::string(16'382, 'v')}, PUT}}, "-"},
+        {"a record of 16,385 bytes",
+         Moves{{"notes", X}, {"k", Y}, {Json{std::string(16'383, 'v')}, PUT}}, "trap"},
+        {"the last write to a record counts",
+         put_at("notes", "k") + Moves{{2, STK}, {"w", PUT}, {"k", GET}} + kEmitResult, "\"w\""},
+        {"pushes words endlessly", {{1, STK}, {0, JMP}}, "trap"},
+        {"makes numbers endlessly", {{7, MKINT}, {0, JMP}}, "trap"},
+        {"doubles a string endlessly",
          {{"0123456789abcdef", PTR}, {PTR, X}, {PTR, CAT}, {R, PTR}, {3, JMP}},
          "trap"},
-        {"writes for ever", {{"notes", X}, {"k", Y}, {"v", PUT}, {6, JMP}}, "out of gas"},
-        {"a refusal drops what was done",
+        {"writes endlessly", {{"notes", X}, {"k", Y}, {"v", PUT}, {6, JMP}}, "out of gas"},
+        {"a refusal drops records and events",
          put_at("notes", "k") + Moves{{"t", X}, {"d", EMIT}, {"no", FAIL}}, "refused: no"},
-        {"a trap drops what was done",
+        {"a trap drops records and events",
          put_at("notes", "k") + Moves{{"t", X}, {"d", EMIT}, {0, EMIT}}, "trap"},
-        {"MEM reads what it stands for", {{4, PTR}, {MEM, MKINT}, {"t", X}, {R, EMIT}}, "-18"},
+        {"reading NEW sets R", {{NEW, PTR}, {"t", X}, {R, EMIT}}, "{}"},
+        {"reading LIST sets R", {{LIST, PTR}, {"t", X}, {R, EMIT}}, "[]"},
+        {"MEM reads the cell at PTR", {{4, PTR}, {MEM, MKINT}, {"t", X}, {R, EMIT}}, "-18"},
     };
 }
 
-void require_all_ports(const PortCases& cases, Book& book) {
+void require_all_ports(const PortCases& cases, VectorFiles& out) {
     std::set<std::int64_t> used;
     for (const auto& c : cases)
         for (const auto& [from, to] : c.moves) {
@@ -55,31 +64,35 @@ void require_all_ports(const PortCases& cases, Book& book) {
             if (const auto* port = std::get_if<Port>(&from))
                 used.insert(static_cast<std::int64_t>(*port));
         }
-    for (const auto& row : port_table())
+    for (const auto& row : latest_port_list().rows())
         if (!used.contains(static_cast<std::int64_t>(row.port)))
-            book.complain("no call uses port " + std::string{row.name});
+            out.report_error("no call uses port " + std::string{row.name});
 }
 
 }  // namespace
 
-void add_ports(Book& book) {
+void add_ports(VectorFiles& out) {
     PortCases all;
     const auto add = [&all](const PortCases& cases, bool trap = false) {
-        for (const auto& c : cases) all.push_back({c.story, c.moves, trap ? "trap" : c.expected});
+        for (const auto& c : cases) all.push_back({c.name, c.moves, trap ? "trap" : c.expected});
     };
-    add(ports_give(base::text(key("alice").id())));
-    for (const auto& cases : {numbers_give(), values_give(), records_give()}) add(cases);
-    for (const auto& cases : {ports_trap(), numbers_trap(), values_trap(), records_trap()})
+    add(context_port_cases(base::text(key("alice").id())));
+    for (const auto& cases : {number_port_cases(), value_port_cases(), record_port_cases()})
+        add(cases);
+    for (const auto& cases :
+         {context_port_traps(), number_port_traps(), value_port_traps(), record_port_traps()})
         add(cases, true);
     add(at_limits());
     for (const auto& [name, moves, expected] : all) {
-        const auto function = program(moves);
+        const auto function = make_function(moves);
         const auto& constants = function.image.constants;
-        const bool reads = std::ranges::any_of(
-            constants, [](const Json& c) { return c == Json{"things"} || c == Json{"secret"}; });
-        add_call(book, name, payload_of(function.image), expected, 1'000'000, reads);
+        const bool reads = std::ranges::any_of(constants, [](const Json& c) {
+            return c == Json{"things"} || c == Json{"secret"} || c == Json{kRegisteredWallet} ||
+                   c == Json{kRevokedWallet};
+        });
+        add_call(out, name, payload_of(function.image), expected, 1'000'000, reads);
     }
-    require_all_ports(all, book);
+    require_all_ports(all, out);
 }
 
 }  // namespace vectors

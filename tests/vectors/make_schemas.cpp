@@ -2,6 +2,7 @@
 #include <limits>
 
 #include "base/base64url.hpp"
+#include "contract/ports.hpp"
 #include "contract/schema.hpp"
 #include "oisc/image.hpp"
 #include "vectors.hpp"
@@ -12,15 +13,15 @@ namespace {
 
 struct Value {
     const char* text;
-    const char* pointer;  // null: it matches
+    const char* pointer;  // null if the value matches
 };
-struct Good {
+struct ValidSchema {
     const char* name;
     const char* schema;
     std::vector<Value> values;
 };
 
-std::vector<Good> good_schemas() {
+std::vector<ValidSchema> valid_schemas() {
     return {
         {"string",
          R"({"type":"string"})",
@@ -77,7 +78,7 @@ std::vector<Good> good_schemas() {
          R"({"type":"object","additionalProperties":false,"required":["b"],"properties":)"
          R"({"a":{"type":"integer"},"b":{"type":"integer"}}})",
          {{R"({"b":1})", nullptr}, {R"({"a":1,"b":2})", nullptr}, {R"({"a":1})", "/b"}}},
-        {"within",
+        {"nested objects",
          R"({"type":"object","additionalProperties":false,"properties":{"inner":)"
          R"({"type":"object","additionalProperties":false,"required":["x"],"properties":)"
          R"({"x":{"type":"boolean"}}}}})",
@@ -95,21 +96,21 @@ std::vector<Good> good_schemas() {
     };
 }
 
-struct Bad {
+struct InvalidSchema {
     const char* name;
     std::string schema;
 };
 
-/// An enum of `n` integers.
+/// Returns a schema with an enum of `n` integers.
 std::string enum_of(int n) {
     std::string text = R"({"type":"integer","enum":[0)";
     for (int i = 1; i < n; ++i) text += ',' + std::to_string(i);
     return text + "]}";
 }
 
-std::vector<Bad> bad_schemas() {
+std::vector<InvalidSchema> invalid_schemas() {
     return {
-        {"no object", "true"},
+        {"not an object", "true"},
         {"a schema in a list", R"([{"type":"string"}])"},
         {"no type", "{}"},
         {"type number", R"({"type":"number"})"},
@@ -128,18 +129,18 @@ std::vector<Bad> bad_schemas() {
         {"title a number", R"({"type":"string","title":5})"},
         {"description a list", R"({"type":"string","description":[]})"},
         {"enum a string", R"({"type":"string","enum":"a"})"},
-        {"enum of nothing", R"({"type":"string","enum":[]})"},
+        {"empty enum", R"({"type":"string","enum":[]})"},
         {"enum of 65", enum_of(65)},
         {"no additionalProperties", R"({"type":"object"})"},
         {"additionalProperties true", R"({"type":"object","additionalProperties":true})"},
         {"additionalProperties a schema", R"({"type":"object","additionalProperties":{}})"},
         {"properties a list", R"({"type":"object","additionalProperties":false,"properties":[]})"},
         {"required a string", R"({"type":"object","additionalProperties":false,"required":"a"})"},
-        {"required of no property",
+        {"required names no property",
          R"({"type":"object","additionalProperties":false,"required":["a"]})"},
         {"required a number",
          R"({"type":"object","additionalProperties":false,"required":[1],"properties":{}})"},
-        {"required twice over",
+        {"required names a property twice",
          R"({"type":"object","additionalProperties":false,"required":["a","a"],"properties":)"
          R"({"a":{"type":"integer"}}})"},
         {"no items", R"({"type":"array"})"},
@@ -154,46 +155,46 @@ std::vector<Bad> bad_schemas() {
         {"properties with array", R"({"type":"array","items":{"type":"string"},"properties":{}})"},
         {"required with integer", R"({"type":"integer","required":[]})"},
         {"additionalProperties with string", R"({"type":"string","additionalProperties":false})"},
-        {"a bad property",
+        {"an invalid property",
          R"({"type":"object","additionalProperties":false,"properties":{"a":{}}})"},
-        {"bad items", R"({"type":"array","items":{"type":"object"}})"},
+        {"invalid items", R"({"type":"array","items":{"type":"object"}})"},
     };
 }
 
-/// The place, as RFC 6901 writes it: "" is the whole value, which the code's words call "/".
+/// Returns the JSON pointer (RFC 6901).  "" is the whole value, for which the detail contains "/".
 std::string pointer_of(const std::string& detail) {
     auto place = detail.substr(0, detail.find(": "));
     return place == "/" ? "" : place;
 }
 
-void add_good_schema(Book& book, const Good& good) {
-    const auto schema = contract::Schema::parse(json(good.schema));
-    book.expect(good.name, kGood, verdict(schema));
+void add_valid_schema(VectorFiles& out, const ValidSchema& valid) {
+    const auto schema = contract::Schema::parse(json(valid.schema));
+    out.expect(valid.name, kValid, rule_of(schema));
     if (!schema) return;
     Json::Array values;
-    for (const auto& [text, pointer] : good.values) {
-        const auto judged = schema->check(json(text));
+    for (const auto& [text, pointer] : valid.values) {
+        const auto result = schema->check(json(text));
         const bool matches = pointer == nullptr;
-        if (judged.has_value() != matches ||
-            (!matches && pointer_of(judged.error().detail) != pointer))
-            book.complain(std::string{good.name} + ": " + text + " is judged otherwise");
+        if (result.has_value() != matches ||
+            (!matches && pointer_of(result.error().detail) != pointer))
+            out.report_error(std::string{valid.name} + ": " + text + " has another result");
         values.push_back(
             Json::object({{"pointer", matches ? Json{} : Json{pointer}}, {"value", json(text)}}));
     }
-    book.add("schemas.json", good.name, kGood,
-             Json::object({{"schema", json(good.schema)}, {"values", Json(std::move(values))}}));
+    out.add("schemas.json", valid.name, kValid,
+            Json::object({{"schema", json(valid.schema)}, {"values", Json(std::move(values))}}));
 }
 
 }  // namespace
 
-void add_schemas(Book& book) {
-    for (const auto& good : good_schemas()) add_good_schema(book, good);
+void add_schemas(VectorFiles& out) {
+    for (const auto& valid : valid_schemas()) add_valid_schema(out, valid);
     const auto most = enum_of(64);
-    add_good_schema(book,
-                    {"enum of 64", most.c_str(), {{"0", nullptr}, {"63", nullptr}, {"64", ""}}});
-    for (const auto& [name, text] : bad_schemas()) {
-        book.expect(name, "5.11", verdict(contract::Schema::parse(json(text))));
-        book.add("schemas.json", name, "5.11", Json::object({{"schema", json(text)}}));
+    add_valid_schema(out,
+                     {"enum of 64", most.c_str(), {{"0", nullptr}, {"63", nullptr}, {"64", ""}}});
+    for (const auto& [name, text] : invalid_schemas()) {
+        out.expect(name, "5.11", rule_of(contract::Schema::parse(json(text))));
+        out.add("schemas.json", name, "5.11", Json::object({{"schema", json(text)}}));
     }
 }
 
@@ -214,7 +215,7 @@ std::string bytes(std::initializer_list<int> values) {
     return text;
 }
 
-void add_good_images(Book& book) {
+void add_valid_images(VectorFiles& out) {
     struct Case {
         const char* name;
         oisc::Image image;
@@ -236,59 +237,61 @@ void add_good_images(Book& book) {
     for (const auto& [name, image] : cases) {
         const auto text = oisc::encode(image);
         const auto read = oisc::decode(text);
-        book.expect(name, kGood, verdict(read));
+        out.expect(name, kValid, rule_of(read));
         if (!read || !(*read == image)) continue;
         Json::Array cells(image.cells.begin(), image.cells.end());
-        book.add("images.json", name, kGood,
-                 Json::object({{"cells", Json(std::move(cells))},
-                               {"code", image.code},
-                               {"constants", Json(Json::Array(image.constants))},
-                               {"entry", image.entry},
-                               {"image", base::base64url(text)},
-                               {"ports", image.ports},
-                               {"self_modifying", image.self_modifying}}));
+        out.add("images.json", name, kValid,
+                Json::object({{"cells", Json(std::move(cells))},
+                              {"code", image.code},
+                              {"constants", Json(Json::Array(image.constants))},
+                              {"entry", image.entry},
+                              {"image", base::base64url(text)},
+                              {"ports", image.ports},
+                              {"self_modifying", image.self_modifying}}));
     }
 }
 
 }  // namespace
 
-void add_images(Book& book) {
-    add_good_images(book);
+void add_images(VectorFiles& out) {
+    add_valid_images(out);
     const auto whole = oisc::encode(small());
     struct Case {
         const char* name;
         std::string bytes;
     };
     for (const auto& [name, text] : std::vector<Case>{
-             {"nothing", ""},
+             {"empty text", ""},
              {"another magic", "oisc\x01" + whole.substr(5)},
              {"another version", "OISC\x02" + whole.substr(5)},
-             {"magic alone", "OISC\x01"},
+             {"magic only", "OISC\x01"},
              {"ports 0", bytes({0, 0, 0, 0, 2, 0}) + "[]"},
              {"ports 2", bytes({4, 0, 0, 0, 2, 0}) + "[]"},
              {"entry below 0", bytes({2, 1, 0, 0, 2, 0}) + "[]"},
-             {"entry behind the cells", bytes({2, 2, 0, 0, 2, 0}) + "[]"},
+             {"entry after the cells", bytes({2, 2, 0, 0, 2, 0}) + "[]"},
              {"no cells", bytes({2, 0, 0, 0, 0}) + "[]"},
              {"code below 0", bytes({2, 0, 1, 0, 2, 0}) + "[]"},
-             {"code behind the cells", bytes({2, 0, 4, 0, 2, 0}) + "[]"},
+             {"code after the cells", bytes({2, 0, 4, 0, 2, 0}) + "[]"},
              {"flag 2", bytes({2, 0, 0, 4, 2, 0}) + "[]"},
              {"flag -1", bytes({2, 0, 0, 1, 2, 0}) + "[]"},
              {"cells below 0", bytes({2, 0, 0, 0, 1}) + "[]"},
              {"65,537 cells", bytes({2, 0, 0, 0, 0x82, 0x80, 0x08}) + std::string(9, '\0')},
              {"a cell is missing", bytes({2, 0, 0, 0, 4, 0}) + "[]"},
-             {"a varint without end", bytes({2, 0, 0, 0, 2, 0x80})},
+             {"an unfinished varint", bytes({2, 0, 0, 0, 2, 0x80})},
              {"a varint that could be shorter", bytes({2, 0x80, 0, 0, 0, 2, 0}) + "[]"},
              {"a varint of 65 bits", bytes({2, 0, 0, 0, 2}) + std::string(9, '\xFF') + "\x03[]"},
              {"a varint of eleven bytes",
               bytes({2, 0, 0, 0, 2}) + std::string(10, '\x80') + '\x01' + "[]"},
              {"no constants", whole.substr(0, whole.size() - 2)},
-             {"constants with a blank", whole.substr(0, whole.size() - 2) + "[ ]"},
+             {"constants with a space", whole.substr(0, whole.size() - 2) + "[ ]"},
              {"constants not canonical", whole.substr(0, whole.size() - 2) + R"([{"b":1,"a":2}])"},
              {"constants an object", whole.substr(0, whole.size() - 2) + "{}"},
              {"a fraction among the constants", whole.substr(0, whole.size() - 2) + "[1.5]"},
-             {"something behind", whole + "x"}}) {
-        book.expect(name, "5.12", verdict(oisc::decode(text)));
-        book.add("images.json", name, "5.12", Json::object({{"image", base::base64url(text)}}));
+             {"additional text", whole + "x"}}) {
+        const auto image = oisc::decode(text);
+        const bool known = !image || contract::port_list(image->ports) != nullptr;
+        out.expect(name, "5.12", known ? rule_of(image) : "5.12");
+        out.add("images.json", name, "5.12", Json::object({{"image", base::base64url(text)}}));
     }
 }
 

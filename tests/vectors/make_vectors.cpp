@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// jotchain_vectors DIR           writes every file of vectors but difficulty.txt below DIR
-// jotchain_vectors --check DIR   exit 1 and a line for each file there that differs from it
+// jotchain_vectors DIR           writes all files of vectors except difficulty.txt to DIR
+// jotchain_vectors --check DIR   lists the files in DIR that differ; the exit code is 1 if there
+// are any
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -17,32 +18,32 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct Uncovered {
-    const char* rules;  // apart by blanks
-    const char* why;
+struct RulesWithoutVector {
+    const char* rules;  // separated by spaces
+    const char* reason;
 };
 /// Rules that no vector breaks.
-constexpr Uncovered kUncovered[]{
-    {"1.01", "hex within a token is judged by the rule of its member (2.06, 3.02)"},
-    {"1.09 1.10 1.11 1.12", "torrents, links and messages: none of them is a token or a block"},
-    {"2.11 2.12", "key files, whose encryption draws chance"},
-    {"5.16", "takes 65 wallets with a key each; members_test.cpp shows it"},
-    {"4.08 4.09 6.05", "policy of a node: no block and no token breaks them"},
+constexpr RulesWithoutVector kRulesWithoutVector[]{
+    {"1.01", "invalid hex in a token breaks the rule of its member (2.06, 3.02)"},
+    {"1.09 1.10 1.11 1.12", "torrents, links and messages are neither tokens nor blocks"},
+    {"2.11 2.12", "the encryption of key files uses random numbers"},
+    {"4.08 4.09 6.05", "policy of a node"},
 };
 
-void check_rules(Book& book) {
-    std::set<std::string> excused;
-    for (const auto& [rules, why] : kUncovered)
+void check_rules(VectorFiles& out) {
+    std::set<std::string> without_vector;
+    for (const auto& [rules, reason] : kRulesWithoutVector)
         for (std::string_view rest = rules; !rest.empty();
              rest.remove_prefix(std::min(rest.size(), std::size_t{5})))
-            excused.emplace(rest.substr(0, 4));
-    for (const auto& rule : base::rule_book()) {
+            without_vector.emplace(rest.substr(0, 4));
+    for (const auto& rule : base::all_rules()) {
         const std::string number{rule.number};
-        const bool shown = book.rules().contains(number);
-        if (!shown && !excused.contains(number))
-            book.complain("no vector breaks " + number + " " + std::string{rule.name});
-        if (shown && excused.contains(number))
-            book.complain("a vector breaks " + number + ", which is said to have none");
+        const bool has_vector = out.rules().contains(number);
+        if (!has_vector && !without_vector.contains(number))
+            out.report_error("no vector breaks " + number + " " + std::string{rule.name});
+        if (has_vector && without_vector.contains(number))
+            out.report_error("a vector breaks " + number +
+                             ", but the table says that there is none");
     }
 }
 
@@ -55,13 +56,13 @@ void write(const fs::path& folder, const std::map<std::string, std::string>& fil
     }
 }
 
-/// How many files differ.
+/// Returns the number of files that differ.
 int compare(const fs::path& folder, const std::map<std::string, std::string>& files) {
     int differ = 0;
     for (const auto& [path, text] : files) {
         std::ifstream file{folder / path, std::ios::binary};
-        const std::string there{std::istreambuf_iterator<char>{file}, {}};
-        if (file.is_open() && there == text) continue;
+        const std::string found{std::istreambuf_iterator<char>{file}, {}};
+        if (file.is_open() && found == text) continue;
         std::cerr << path << (file.is_open() ? " differs" : " is missing") << '\n';
         ++differ;
     }
@@ -73,45 +74,46 @@ int compare(const fs::path& folder, const std::map<std::string, std::string>& fi
     return differ;
 }
 
-int run(const std::vector<std::string>& words) {
-    const bool check = words.size() == 2 && words[0] == "--check";
-    if (!check && words.size() != 1) {
+int run(const std::vector<std::string>& arguments) {
+    const bool check = arguments.size() == 2 && arguments[0] == "--check";
+    if (!check && arguments.size() != 1) {
         std::cerr << "usage: jotchain_vectors [--check] DIR\n";
         return 2;
     }
-    Book book;
-    for (auto* add :
-         {add_encodings, add_trees, add_tokens, add_block_tokens, add_registrations, add_schemas,
-          add_images, add_calls, add_chains, add_refused_blocks, add_refused_entries,
-          add_refused_actions, add_refused_votes, add_forks, add_proofs})
-        add(book);
-    check_rules(book);
-    for (const auto& complaint : book.complaints()) std::cerr << complaint << '\n';
-    if (!book.complaints().empty()) return 1;
-    const auto files = book.files();
-    if (check) return compare(words[1], files) == 0 ? 0 : 1;
-    write(words[0], files);
+    VectorFiles out;
+    for (auto* add : {add_encodings, add_trees, add_tokens, add_block_tokens, add_registrations,
+                      add_schemas, add_images, add_calls, add_chains, add_miners, add_witnesses,
+                      add_changes, add_full_roles, add_refused_blocks, add_refused_entries,
+                      add_refused_actions, add_refused_votes, add_forks, add_proofs})
+        add(out);
+    check_rules(out);
+    for (const auto& error : out.errors()) std::cerr << error << '\n';
+    if (!out.errors().empty()) return 1;
+    const auto files = out.files();
+    if (check) return compare(arguments[1], files) == 0 ? 0 : 1;
+    write(arguments[0], files);
     return 0;
 }
 
 }  // namespace
 
-void Book::add(const std::string& file, const std::string& name, Rule rule, Json members) {
-    if (!names_.insert(file + ": " + name).second) complain(file + " has two vectors " + name);
+void VectorFiles::add(const std::string& file, const std::string& name, Rule rule, Json members) {
+    if (!names_.insert(file + ": " + name).second)
+        report_error(file + " has two vectors with the name " + name);
     members.set("name", name);
     members.set("rule", rule == nullptr ? Json{} : Json{rule});
     if (rule != nullptr) rules_.insert(rule);
     vectors_[file].push_back(base::write_json(members));
 }
 
-std::string Book::chain_file(const std::string& name, const std::string& text) {
+std::string VectorFiles::chain_file(const std::string& name, const std::string& text) {
     std::string file;
     for (const char c : name) file += (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ? c : '_';
     return chain_files_.emplace(text, file + ".txt").first->second;
 }
 
-std::pair<std::string, std::size_t> Book::chain_front(const std::string& name,
-                                                      const std::string& text) {
+std::pair<std::string, std::size_t> VectorFiles::chain_prefix(const std::string& name,
+                                                              const std::string& text) {
     std::pair<std::string, std::size_t> best{"", text.size() / 2};
     for (const auto& [front, file] : chain_files_)
         if (front.size() > best.second && text.starts_with(front)) best = {file, front.size()};
@@ -119,14 +121,14 @@ std::pair<std::string, std::size_t> Book::chain_front(const std::string& name,
     return best;
 }
 
-void Book::expect(const std::string& name, Rule rule, const std::string& verdict) {
+void VectorFiles::expect(const std::string& name, Rule rule, const std::string& found) {
     const std::string expected = rule == nullptr ? "" : rule;
-    if (verdict == expected) return;
-    complain(name + ": expected " + (expected.empty() ? "good" : expected) + ", the code says " +
-             (verdict.empty() ? "good" : verdict));
+    if (found == expected) return;
+    report_error(name + ": expected " + (expected.empty() ? "valid" : expected) +
+                 ", the code says " + (found.empty() ? "valid" : found));
 }
 
-std::map<std::string, std::string> Book::files() const {
+std::map<std::string, std::string> VectorFiles::files() const {
     std::map<std::string, std::string> files;
     for (const auto& [text, name] : chain_files_) files["chains/" + name] = text;
     for (const auto& [file, lines] : vectors_) {
@@ -139,22 +141,25 @@ std::map<std::string, std::string> Book::files() const {
 
 jose::Signer& signer(const std::string& name) {
     static std::map<std::string, std::unique_ptr<jose::Signer>> signers;
+    constexpr std::string_view kMember = "member ";
     auto& known = signers[name];
-    if (known == nullptr) known = test_keys::signer(name);
+    if (known == nullptr)
+        known = name.starts_with(kMember) ? member_signer(std::stoul(name.substr(kMember.size())))
+                                          : test_keys::signer(name);
     return *known;
 }
 
 Json json(std::string_view text) {
     auto parsed = base::parse_json(text);
-    if (!parsed) throw std::runtime_error{"no JSON: " + std::string{text}};
+    if (!parsed) throw std::runtime_error{"invalid JSON: " + std::string{text}};
     return std::move(*parsed);
 }
 
 }  // namespace vectors
 
-int main(int count, char** words) {
+int main(int count, char** arguments) {
     try {
-        return vectors::run({words + 1, words + count});
+        return vectors::run({arguments + 1, arguments + count});
     } catch (const std::exception& error) {
         std::cerr << "jotchain_vectors: " << error.what() << '\n';
         return 3;

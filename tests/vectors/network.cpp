@@ -4,38 +4,33 @@
 #include <charconv>
 #include <stdexcept>
 
-#include "ledger/genesis.hpp"
-#include "ledger/ledger_fixture.hpp"
-#include "ledger/work.hpp"
+#include "chain/genesis.hpp"
+#include "chain/test_network.hpp"
+#include "testnet/testnet.hpp"
 
 namespace vectors {
 
-using ledger::Header;
-using ledger::Intent;
-using ledger::Link;
+using chain::Header;
+using chain::ValidBlock;
+using ledger::TxFields;
 
 namespace {
 
-constexpr std::int64_t kNever = base::kJsonIntegerMax;  // a clock that no block is ahead of
-constexpr std::int64_t kTxSeconds = 600;
+constexpr std::int64_t kLatest = base::kJsonIntegerMax;  // no block is later than this
 
-/// The block token with a nonce that has the work, or (`work` false) has it not.
-std::string seal(const Header& header, const std::string& who, const std::string& by, bool work) {
-    const ledger::Draft draft{{}, key(who).id(), header, {}};
-    for (int n = 0;; ++n) {
-        const auto nonce = "AAAA" + base::base64url(std::to_string(100'000'000 + n));
-        const auto input = ledger::draft_signing_input(draft, nonce);
-        if (ledger::meets(base::sha256(input), header.difficulty) == work)
-            return jose::sign_input(signer(by), input);
-    }
+std::string make_token(const Header& header, const Network::BlockOptions& options) {
+    const auto& signed_by = options.signed_by.empty() ? options.miner : options.signed_by;
+    return testnet::make_block_token(header, key(options.miner).id(), signer(signed_by),
+                                     options.work);
 }
 
-ledger::Block block_of(std::string_view text) {
-    auto block = ledger::take_block(text);
+chain::Block parse_block(std::string_view text) {
+    auto block = chain::read_next_block(text);
     if (!block || !text.empty()) throw std::runtime_error{"not one block"};
     return std::move(*block);
 }
 
+/// Returns the index of the entry that the detail of a refusal names.
 std::optional<std::int64_t> entry_in(const std::string& detail) {
     constexpr std::string_view kWord = "entry ";
     const auto at = detail.rfind(kWord);
@@ -47,70 +42,71 @@ std::optional<std::int64_t> entry_in(const std::string& detail) {
 
 }  // namespace
 
-ledger::Cache& cache() {
-    static ledger::Cache shared;
+ledger::ValidationCache& cache() {
+    static ledger::ValidationCache shared;
     return shared;
 }
 
 namespace {
 
-Header founding(const ledger::Params& params, std::int64_t start) {
-    return ledger::found({"vectors", "founder", key("founder"), params, 256, {start}});
+chain::GenesisOptions genesis_options(const ledger::Params& params, std::int64_t start,
+                                      const std::vector<base::KeyId>& witnesses = {}) {
+    return {"vectors", "founder", key("founder"), params, 256, {start}, witnesses};
 }
 
 }  // namespace
 
-Network::Network(const ledger::Params& params, std::int64_t start) {
-    text_ = seal(founding(params, start), "founder", "founder", true) + '\n';
-    auto genesis = ledger::judge_genesis(block_of(text_), cache());
-    if (!genesis) throw std::runtime_error{"no genesis: " + genesis.error().detail};
-    tip_ = *genesis;
+Network::Network(const ledger::Params& params, std::int64_t start,
+                 const std::vector<base::KeyId>& witnesses) {
+    tip_ = testnet::make_genesis(genesis_options(params, start, witnesses), signer("founder"),
+                                 cache());
+    text_ = chain::block_text(tip_->content);
 }
 
 Network Network::back_to(std::int64_t height) const {
     auto copy = *this;
     while (copy.height() > height) {
-        const auto lines = ledger::lines(copy.tip_->block);
+        const auto lines = chain::block_text(copy.tip_->content);
         copy.text_.resize(copy.text_.size() - lines.size());
         copy.tip_ = copy.tip_->parent;
     }
     return copy;
 }
 
-std::string Network::block(const std::vector<std::string>& entries, const Bend& bend) const {
-    const base::Time time{tip_->header().iat.seconds + bend.after};
-    auto done = ledger::execute(tip_, time, entries, false, cache());
-    if (!done) done = ledger::execute(tip_, time, {}, false, cache());
+std::string Network::block(const std::vector<std::string>& entries,
+                           const BlockOptions& options) const {
+    const base::Time time{tip_->header().iat.seconds + options.after};
+    auto done = chain::execute(tip_, time, entries, chain::OnFault::stop, cache());
+    if (!done) done = chain::execute(tip_, time, {}, chain::OnFault::stop, cache());
     std::vector<std::string> receipts;
-    for (const auto& receipt : done->receipts) receipts.push_back(ledger::line(receipt));
+    for (const auto& receipt : done->receipts) receipts.push_back(ledger::receipt_line(receipt));
     Header header;
     header.height = tip_->height().next();
     header.prev = tip_->id();
     header.iat = time;
-    header.difficulty = ledger::next_difficulty(ledger::header_parent(*tip_), tip_->params());
+    header.difficulty = chain::next_difficulty(chain::header_parent(*tip_), tip_->params());
+    header.work = tip_->work() + static_cast<std::uint64_t>(header.difficulty);
     header.entries_count = static_cast<std::int64_t>(entries.size());
-    header.entries_root = ledger::merkle_root(entries);
-    header.receipts_root = ledger::merkle_root(receipts);
+    header.entries_root = chain::merkle_root(entries);
+    header.receipts_root = chain::merkle_root(receipts);
     header.state_root = done->state.state_root();
     header.ledger_root = done->state.ledger_root();
     header.history_root = tip_->history.root();
-    if (const auto due = ledger::due_segment(*tip_)) header.segment = due->id;
-    if (bend.change) bend.change(header);
-    auto text =
-        seal(header, bend.who, bend.signed_by.empty() ? bend.who : bend.signed_by, bend.work) +
-        '\n';
+    if (const auto due = chain::due_segment(*tip_)) header.segment = due->id;
+    if (options.change) options.change(header);
+    auto text = make_token(header, options) + '\n';
     for (const auto& entry : entries) text += entry + '\n';
     return text;
 }
 
-void Network::mine(const std::vector<std::string>& entries, const std::string& who,
+void Network::mine(const std::vector<std::string>& entries, const std::string& miner,
                    std::int64_t after) {
-    const auto text = block(entries, {.who = who, .after = after});
-    auto link = ledger::judge_block(tip_, block_of(text), {kNever}, cache());
-    if (!link)
-        throw std::runtime_error{std::string{base::rule(link.fault()).number} + ' ' +
-                                 link.error().detail};
-    tip_ = *link;
+    const auto text = block(entries, {.miner = miner, .after = after});
+    auto block = chain::validate_block(tip_, parse_block(text), {kLatest}, cache());
+    if (!block)
+        throw std::runtime_error{std::string{base::rule(block.fault()).number} + ' ' +
+                                 block.error().detail};
+    tip_ = *block;
     text_ += text;
 }
 
@@ -118,32 +114,31 @@ void Network::mine_to(std::int64_t wanted) {
     while (height() < wanted) mine();
 }
 
-Intent Network::intent(const std::string& who, std::vector<Json> actions) const {
+TxFields Network::next_fields(const std::string& who, std::vector<Json> actions) const {
     const auto last = seqs_.find(who);
     const auto iat = tip_->header().iat;
     return {id(),
             last == seqs_.end() ? 1 : last->second + 1,
             iat,
-            {iat.seconds + kTxSeconds},
+            {iat.seconds + testnet::kTxSeconds},
             std::move(actions)};
 }
 
 std::string Network::tx(const std::string& who, std::vector<Json> actions) {
-    const auto next = intent(who, std::move(actions));
+    const auto next = next_fields(who, std::move(actions));
     ++seqs_[who];
     return tx(who, next);
 }
 
-std::string Network::tx(const std::string& who, const Intent& intent) const {
-    return jose::sign_token(signer(who), jose::Typ::transaction, ledger::tx_payload(intent));
+std::string Network::tx(const std::string& who, const TxFields& fields) const {
+    return testnet::sign_tx(signer(who), fields);
 }
 
-std::string Network::wallet_token(const std::string& who, bool named) const {
+std::string Network::wallet_token(const std::string& who, bool has_aud) const {
     const auto network = id();
     const auto start = at(0).header().iat;
-    return jose::sign_token(signer(who), jose::Typ::wallet,
-                            ledger::wallet_payload(who, key(who), named ? &network : nullptr, start,
-                                                   {start.seconds + 30 * kDay}));
+    return testnet::sign_wallet(signer(who), who, has_aud ? &network : nullptr, start,
+                                {start.seconds + 30 * kDay});
 }
 
 Json Network::admit(const std::string& who, const std::set<std::string>& roles) const {
@@ -155,13 +150,15 @@ ledger::Checkpoint Network::checkpoint(std::int64_t height) const {
 }
 
 std::string Network::vote(const std::string& who, std::int64_t target) const {
-    return vote(who, ledger::source_of(at(target)), checkpoint(target));
+    return testnet::sign_vote(signer(who), at(target));
 }
 
 std::string Network::vote(const std::string& who, const ledger::Checkpoint& source,
                           const ledger::Checkpoint& target) const {
-    return jose::sign_token(signer(who), jose::Typ::vote,
-                            ledger::vote_payload(id(), source, target));
+    const auto* block = tip_->ancestor(target.height);
+    const bool is_known = block != nullptr && block->id() == target.id;
+    return testnet::sign_vote(signer(who), id(), source, target,
+                              is_known ? ledger::finality_hash(block->state) : base::Hash{});
 }
 
 void Network::vote_on(const std::vector<std::string>& voters) {
@@ -175,60 +172,78 @@ void Network::vote_on(const std::vector<std::string>& voters) {
 
 std::string wallet_id(const std::string& who) { return base::text(key(who).id()); }
 
-Json on_wallet(const char* action, const std::string& who, Json more) {
+Json wallet_action(const char* action, const std::string& who, Json more) {
     more.set("action", action);
     more.set("wallet", wallet_id(who));
     return more;
 }
 
-Json set_roles(const std::string& who, Json::Array roles) {
-    return on_wallet("set_roles", who, Json::object({{"roles", Json(std::move(roles))}}));
+Json set_roles(const std::string& who, Json::Array give, Json::Array take) {
+    return wallet_action(
+        "set_roles", who,
+        Json::object({{"give", Json(std::move(give))}, {"take", Json(std::move(take))}}));
+}
+
+Json set_key(const Network& net, const std::string& who, const std::string& new_key) {
+    return wallet_action("set_key", who, Json::object({{"token", net.wallet_token(new_key)}}));
 }
 
 Json register_function(const Json& payload, const std::string& author) {
-    return ledger::register_function_action(
-        jose::sign_token(signer(author), jose::Typ::function, base::write_json(payload)));
+    return testnet::register_function(signer(author), payload);
 }
 
-Json note(const std::string& text) { return ledger::note(text); }
+Json note(const std::string& text) { return chain::note(text); }
 
 Json note_payload(std::int64_t version, bool denies) {
-    return ledger::TestNetwork::note_payload(version, denies);
+    return chain::TestNetwork::note_payload(version, denies);
 }
 
-Json set_params(std::int64_t from, const Json& params, std::int64_t law) {
+Json set_params(Json changes, std::int64_t after) {
     return Json::object(
-        {{"action", "set_params"}, {"from", from}, {"law", law}, {"params", params}});
+        {{"action", "set_params"}, {"after", after}, {"changes", std::move(changes)}});
 }
 
-Seen judge_file(std::string_view text, std::optional<std::int64_t> now) {
-    ledger::Cache fresh;
-    Seen seen;
+Json propose(Json::Array actions) {
+    return Json::object({{"action", "propose_change"}, {"actions", Json(std::move(actions))}});
+}
+
+Json on_change(const char* action, const std::string& proposal) {
+    return Json::object({{"action", action}, {"change", base::hex(base::sha256(proposal))}});
+}
+
+Json evidence(const std::string& vote, const std::string& other) {
+    return Json::object({{"action", "evidence"}, {"votes", Json::Array{vote, other}}});
+}
+
+FileResult validate_file(std::string_view text, std::optional<std::int64_t> now) {
+    ledger::ValidationCache cache;
+    FileResult result;
     const auto refuse = [&](const base::Refusal& why, bool entries) {
-        seen.rule = base::rule(why.fault).number;
-        seen.detail = why.detail;
-        if (entries) seen.entry = entry_in(why.detail);
+        result.rule = base::rule(why.fault).number;
+        result.detail = why.detail;
+        if (entries) result.entry = entry_in(why.detail);
     };
-    for (; !text.empty(); ++seen.height) {
-        auto block = ledger::take_block(text);
-        if (!block) return refuse(block.error(), false), seen;
-        auto link = seen.tip == nullptr ? ledger::judge_genesis(*block, fresh)
-                                        : ledger::judge_block(seen.tip, std::move(*block),
-                                                              {now.value_or(kNever)}, fresh);
-        if (!link) return refuse(link.error(), true), seen;
-        seen.tip = *link;
+    for (; !text.empty(); ++result.height) {
+        auto block = chain::read_next_block(text);
+        if (!block) return refuse(block.error(), false), result;
+        auto added = result.tip == nullptr ? chain::validate_genesis(*block, cache)
+                                           : chain::validate_block(result.tip, std::move(*block),
+                                                                   {now.value_or(kLatest)}, cache);
+        if (!added) return refuse(added.error(), true), result;
+        result.tip = *added;
     }
-    --seen.height;
-    return seen;
+    --result.height;
+    return result;
 }
 
-void add_good(Book& book, const std::string& name, const Network& net,
-              std::optional<std::int64_t> now) {
-    const auto seen = judge_file(net.text(), now);
-    book.expect(name, kGood, seen.rule);
-    if (!seen.rule.empty()) return;
-    const Link& tip = *seen.tip;
-    auto vector = Json::object({{"file", book.chain_file(name, net.text())},
+void add_valid_chain(VectorFiles& out, const std::string& name, const Network& net,
+                     std::optional<std::int64_t> now) {
+    const auto result = validate_file(net.text(), now);
+    out.expect(name, kValid, result.rule);
+    if (!result.rule.empty()) return;
+    const chain::ValidBlock& tip = *result.tip;
+    const auto [file, size] = out.chain_prefix(name, net.text());
+    auto vector = Json::object({{"file", file},
                                 {"final", tip.finality.final.value},
                                 {"head", tip.id().hex()},
                                 {"height", tip.height().value},
@@ -237,45 +252,46 @@ void add_good(Book& book, const std::string& name, const Network& net,
                                 {"ledger_root", base::hex(tip.state.ledger_root())},
                                 {"network", tip.network.hex()},
                                 {"state_root", base::hex(tip.state.state_root())}});
+    if (size < net.text().size()) vector.set("lines", net.text().substr(size));
     if (now) vector.set("now", *now);
-    book.add("chains.json", name, kGood, std::move(vector));
+    out.add("chains.json", name, kValid, std::move(vector));
 }
 
-void add_refused(Book& book, const std::string& name, Rule rule, const Network& net,
-                 const std::string& block, const Where& where) {
+void add_refused_block(VectorFiles& out, const std::string& name, Rule rule, const Network& net,
+                       const std::string& block, const Position& position) {
     const auto text = net.text() + block;
-    const auto seen = judge_file(text, where.now);
-    book.expect(name, rule, seen.rule);
-    if (seen.height != where.height || seen.entry != where.entry)
-        book.complain(name + ": refused elsewhere, " + std::to_string(seen.height) + ' ' +
-                      seen.detail);
-    const auto [file, size] = book.chain_front("before " + name, net.text());
+    const auto result = validate_file(text, position.now);
+    out.expect(name, rule, result.rule);
+    if (result.height != position.height || result.entry != position.entry)
+        out.report_error(name + ": refused at another position, " + std::to_string(result.height) +
+                         ' ' + result.detail);
+    const auto [file, size] = out.chain_prefix("before " + name, net.text());
     auto vector = Json::object({{"file", file},
-                                {"height", where.height},
+                                {"height", position.height},
                                 {"lines", text.substr(size)},
                                 {"network", net.id().hex()}});
-    if (where.entry) vector.set("entry", *where.entry);
-    if (where.now) vector.set("now", *where.now);
-    book.add("chains.json", name, rule, std::move(vector));
+    if (position.entry) vector.set("entry", *position.entry);
+    if (position.now) vector.set("now", *position.now);
+    out.add("chains.json", name, rule, std::move(vector));
 }
 
-void add_refused_genesis(Book& book, const std::string& name, Rule rule,
-                         const std::function<void(Header&)>& change, const Network::Bend& bend) {
-    auto header = founding({}, kStart);
+void add_refused_genesis(VectorFiles& out, const std::string& name, Rule rule,
+                         const std::function<void(Header&)>& change,
+                         const Network::BlockOptions& options) {
+    auto header = chain::genesis_header(genesis_options({}, kStart));
     change(header);
-    const auto token =
-        seal(header, bend.who, bend.signed_by.empty() ? bend.who : bend.signed_by, bend.work);
+    const auto token = make_token(header, options);
     const auto text = token + '\n';
-    book.expect(name, rule, judge_file(text).rule);
-    book.add("chains.json", name, rule,
-             Json::object({{"file", book.chain_file(name, text)},
-                           {"height", 0},
-                           {"network", base::hex(base::sha256(token))}}));
+    out.expect(name, rule, validate_file(text).rule);
+    out.add("chains.json", name, rule,
+            Json::object({{"file", out.chain_file(name, text)},
+                          {"height", 0},
+                          {"network", base::hex(base::sha256(token))}}));
 }
 
-void add_refused_entry(Book& book, const std::string& name, Rule rule, const Network& net,
+void add_refused_entry(VectorFiles& out, const std::string& name, Rule rule, const Network& net,
                        const std::string& entry) {
-    add_refused(book, name, rule, net, net.block({entry}), {net.height() + 1, 0});
+    add_refused_block(out, name, rule, net, net.block({entry}), {net.height() + 1, 0});
 }
 
 }  // namespace vectors

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the parts of the generator share.  Nothing here looks at a clock or draws chance: two runs
-// write the same bytes.
+// What the parts of the generator share.  The generator uses neither a clock nor random numbers, so
+// it always writes the same files.
 #pragma once
+#include <cstddef>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/fault.hpp"
@@ -17,68 +20,76 @@ namespace vectors {
 
 using base::Json;
 
-/// The number of a rule of SPEC; null: all is well.  Written by hand beside each vector: it is the
-/// expectation, and the project's own code must say the same.
+/// The number of the rule that a vector breaks, or null for a valid one.  It is written by hand
+/// next to each vector, and the generator fails if the code finds another rule.
 using Rule = const char*;
-inline constexpr Rule kGood = nullptr;
+inline constexpr Rule kValid = nullptr;
 
-/// The number of the fault, or nothing.
-template <class Judged>
-std::string verdict(const Judged& judged) {
-    return judged ? std::string{} : std::string{base::rule(judged.fault()).number};
+/// Returns the number of the broken rule, or an empty string.
+template <class RuleResult>
+std::string rule_of(const RuleResult& result) {
+    return result ? std::string{} : std::string{base::rule(result.fault()).number};
 }
 
-/// Every file that is written, and what speaks against writing it.
-class Book {
+/// Collects the content of all files, and the errors of the generator.
+class VectorFiles {
   public:
-    /// One vector of a file; `name` and `rule` are added to the members.
+    /// Adds a vector to a file.  `members` does not contain `name` and `rule`.
     void add(const std::string& file, const std::string& name, Rule rule, Json members);
-    /// The file of `chains/` with this text: one that is there, else a new one by this name.
+    /// Returns the name of the file in `chains/` that has this text.  If there is none, adds one
+    /// that is named after `name`.
     std::string chain_file(const std::string& name, const std::string& text);
-    /// The longest file of `chains/` that the text begins with, if that is most of it; else a new
-    /// one.  With its size.
-    std::pair<std::string, std::size_t> chain_front(const std::string& name,
-                                                    const std::string& text);
-    /// Notes a complaint unless the code's verdict is the expected one.
-    void expect(const std::string& name, Rule rule, const std::string& verdict);
-    void complain(const std::string& what) { complaints_.push_back(what); }
-    void require(bool holds, const char* what) {
-        if (!holds) complain(what);
+    /// Returns the name and the size of the longest file in `chains/` with which the text begins.
+    /// If no file covers more than half of the text, adds one.
+    std::pair<std::string, std::size_t> chain_prefix(const std::string& name,
+                                                     const std::string& text);
+    /// Reports an error unless the code has found the expected rule.
+    void expect(const std::string& name, Rule rule, const std::string& found);
+    void report_error(const std::string& what) { errors_.push_back(what); }
+    void require(bool condition, const char* what) {
+        if (!condition) report_error(std::string{"not true: "} + what);
     }
 
+    /// The text of each file by its path.
     [[nodiscard]] std::map<std::string, std::string> files() const;
     [[nodiscard]] const std::set<std::string>& rules() const { return rules_; }
-    [[nodiscard]] const std::vector<std::string>& complaints() const { return complaints_; }
+    [[nodiscard]] const std::vector<std::string>& errors() const { return errors_; }
 
   private:
     std::map<std::string, std::vector<std::string>> vectors_;  // lines, by file
     std::map<std::string, std::string> chain_files_;           // names, by text
     std::set<std::string> names_;                              // FILE: NAME
     std::set<std::string> rules_;
-    std::vector<std::string> complaints_;
+    std::vector<std::string> errors_;
 };
 
-/// A key of tests/keys; "heidi" has 3,072 bits, the others 2,048.
+/// Returns the signer with a key of tests/keys.  The key of heidi has 3,072 bits, all others 2,048.
+/// `member 0` to `member 111` are names of further keys.
 jose::Signer& signer(const std::string& name);
+std::unique_ptr<jose::Signer> member_signer(std::size_t number);
 inline const jose::PublicKey& key(const std::string& name) { return signer(name).key(); }
 
-/// The text as JSON; it must be.
+/// Parses JSON.  Throws if it is invalid.
 Json json(std::string_view text);
 
-void add_encodings(Book& book);
-void add_trees(Book& book);
-void add_tokens(Book& book);
-void add_block_tokens(Book& book);
-void add_registrations(Book& book);
-void add_schemas(Book& book);
-void add_images(Book& book);
-void add_calls(Book& book);
-void add_chains(Book& book);
-void add_refused_blocks(Book& book);
-void add_refused_entries(Book& book);
-void add_refused_actions(Book& book);
-void add_refused_votes(Book& book);
-void add_forks(Book& book);
-void add_proofs(Book& book);
+void add_encodings(VectorFiles& out);
+void add_trees(VectorFiles& out);
+void add_tokens(VectorFiles& out);
+void add_block_tokens(VectorFiles& out);
+void add_registrations(VectorFiles& out);
+void add_schemas(VectorFiles& out);
+void add_images(VectorFiles& out);
+void add_calls(VectorFiles& out);
+void add_chains(VectorFiles& out);
+void add_miners(VectorFiles& out);
+void add_witnesses(VectorFiles& out);
+void add_changes(VectorFiles& out);
+void add_full_roles(VectorFiles& out);
+void add_refused_blocks(VectorFiles& out);
+void add_refused_entries(VectorFiles& out);
+void add_refused_actions(VectorFiles& out);
+void add_refused_votes(VectorFiles& out);
+void add_forks(VectorFiles& out);
+void add_proofs(VectorFiles& out);
 
 }  // namespace vectors

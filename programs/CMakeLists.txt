@@ -1,0 +1,39 @@
+# jotc compiles and tests contracts/*.jot during the build.  The result is linked into the programs as data.
+add_executable(jotc jotc/main.cpp)
+target_link_libraries(jotc PRIVATE workbench)
+file(GLOB contract_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/contracts/*.jot)
+set(generated ${CMAKE_BINARY_DIR}/generated)
+file(MAKE_DIRECTORY ${generated})
+add_custom_command(OUTPUT ${generated}/contracts.cpp COMMAND jotc ${generated}/contracts.cpp ${contract_sources}
+    DEPENDS jotc ${contract_sources} VERBATIM)
+add_library(jot_contracts STATIC ${generated}/contracts.cpp)
+target_include_directories(jot_contracts PUBLIC jotc)
+
+file(GLOB sources CONFIGURE_DEPENDS jotchain/*.cpp jotchain/commands/*.cpp demo/*.cpp dev/*.cpp)
+add_executable(jotchain ${sources})
+target_include_directories(jotchain PRIVATE ${PROJECT_SOURCE_DIR})
+target_link_libraries(jotchain PRIVATE workbench node wallet miner jot_contracts fmt::fmt Threads::Threads)
+target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")
+
+# The simulator contains the keys of the tests, so that it needs no files.
+set(sim_keys "")
+foreach(name founder alice bob carol dave erin frank grace)
+    file(READ ${PROJECT_SOURCE_DIR}/tests/keys/${name}.pem pem)
+    string(APPEND sim_keys "    R\"(${pem})\",\n")
+endforeach()
+file(CONFIGURE OUTPUT ${generated}/sim_keys.hpp CONTENT
+"#pragma once
+#include <array>
+/// PEM texts of public test keys.
+inline constexpr std::array<const char*, 8> kSimKeys{
+@sim_keys@};
+" @ONLY)
+add_executable(jotchain-sim sim/main.cpp)
+target_include_directories(jotchain-sim PRIVATE ${generated})
+target_link_libraries(jotchain-sim PRIVATE sim wallet jot_contracts fmt::fmt)
+
+if(JOT_PCH)
+    foreach(program jotc jotchain jotchain-sim)
+        target_precompile_headers(${program} REUSE_FROM jot_pch)
+    endforeach()
+endif()

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/demo/actions.hpp"
+
+#include <utility>
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+Json make_action(const char* action, const char* member, Json argument) {
+    return Json::object({{"action", action}, {member, std::move(argument)}});
+}
+
+}  // namespace
+
+Json student_action() {
+    return make_action(
+        "register_student", "student",
+        Json::object({{"department", "Computer Science"}, {"id", "S001"}, {"name", "John Doe"}}));
+}
+
+Json course_action() {
+    return make_action("add_course", "course",
+                       Json::object({{"department", "Computer Science"},
+                                     {"id", "C001"},
+                                     {"name", "Blockchain Technology"}}));
+}
+
+Json vote_action() {
+    return make_action(
+        "vote_proposal", "proposal",
+        Json::object({{"description", "Increase Research Funding"}, {"id", "P001"}}));
+}
+
+Json nft_action() {
+    auto metadata = Json::object({{"artist", "Alice"},
+                                  {"creation_date", "2024-11-23"},
+                                  {"description", "A rare piece of digital art."}});
+    return make_action(
+        "generate_nft", "nft",
+        Json::object({{"id", "NFT001"}, {"metadata", std::move(metadata)}, {"name", "RareArt"}}));
+}
+
+}  // namespace programs

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include "base/json.hpp"
+
+namespace programs {
+
+// The actions that the peers of the demo submit.  The data is that of the prototype.
+
+base::Json student_action();
+base::Json course_action();
+base::Json vote_action();
+base::Json nft_action();
+
+}  // namespace programs

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+
+namespace programs {
+
+struct DemoOptions {
+    std::string folder = "jotchain-demo";
+    bool keep = false;  // let the nodes continue to run
+    bool json = false;
+};
+
+/// Runs the demo network and prints each step.  Throws if a step does not have the expected result.
+void run_demo(const DemoOptions& options);
+
+}  // namespace programs

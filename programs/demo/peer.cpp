@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/demo/peer.hpp"
+
+#include "node/http_client.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/key_file.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+using base::Json;
+
+DemoPeer::DemoPeer(int n, const std::string& folder)
+    : number{n},
+      name{"peer " + std::to_string(n)},
+      home{folder + "/peer" + std::to_string(n)},
+      token_file{home + "/wallet.token"} {}
+
+void DemoPeer::create_wallet() {
+    store::create_data_dir(home);
+    const auto passphrase = base::hex(wallet::random_bytes(16));
+    store::write_file(home + "/passphrase", passphrase + '\n', 0600);
+    run({"wallet", "new", "--home", home, "--passphrase-file", home + "/passphrase", "--token",
+         token_file, "--name", name});
+    auto opened = wallet::open_key_file(home + "/wallet.jwe", passphrase);
+    if (!opened) throw RefusedError{base::Refusal{opened.fault()}};
+    signer = std::move(*opened);
+}
+
+void DemoPeer::start(const std::string& link, bool outlives,
+                     const std::function<void(const Json&)>& on_line) {
+    std::vector<std::string> arguments{link.empty() ? "node" : "join"};
+    if (!link.empty()) arguments.push_back(link);
+    arguments.insert(arguments.end(), {"--home", home, "--passphrase-file", home + "/passphrase",
+                                       "--mine", "--json"});
+    process = std::make_unique<Process>(std::move(arguments), outlives);
+    const auto ready = process->wait_for("ready", std::chrono::seconds{60}, on_line);
+    api = "http://127.0.0.1:" + std::to_string(number_of(ready, "api"));
+    magnet = text_of(ready, "magnet");
+    swarm_port = number_of(ready, "swarm");
+}
+
+Json DemoPeer::get(const std::string& path) const { return programs::get(api, path); }
+
+std::string DemoPeer::sign_transaction(std::vector<Json> actions) const {
+    return programs::sign_transaction(*signer, api, std::move(actions));
+}
+
+DemoPeer::Answer DemoPeer::post(const std::string& token) const {
+    const auto reply = node::http_request("POST", api + "/v1/tokens", {"application/jwt", token});
+    auto json = base::parse_json(reply.body);
+    return {reply.status, json ? std::move(*json) : Json::object()};
+}
+
+std::int64_t DemoPeer::next_seq() const {
+    return number_of(get("/v1/wallets/" + wallet_id()), "next_seq");
+}
+
+std::string DemoPeer::wallet_id() const { return base::text(signer->key().id()); }
+
+std::int64_t DemoPeer::votes() const { return number_of(get("/v1/state/proposals/P001"), "votes"); }
+
+std::string DemoPeer::records() const {
+    const auto state = get("/v1/state");
+    std::string text;
+    for (const char* collection : {"students", "courses", "proposals", "nfts"}) {
+        text += text.empty() ? "{" : ", ";
+        text += collection;
+        text += ": " + base::write_json(member_of(member_of(state, "state"), collection));
+    }
+    return text + "}";
+}
+
+std::string DemoPeer::info_hash_of(const std::string& file) const {
+    const auto status = get("/v1/status");
+    for (const Json& shared : list_of(status, "files"))
+        if (text_of(shared, "name") == file) return text_of(shared, "id");
+    return {};
+}
+
+Json DemoPeer::document() const {
+    const auto state = get("/v1/state");
+    return Json::object({{"head", member_of(state, "head")},
+                         {"height", member_of(state, "height")},
+                         {"name", name},
+                         {"public_key", jose::to_pem(signer->key())},
+                         {"state", member_of(state, "state")},
+                         {"state_root", member_of(state, "state_root")},
+                         {"wallet", wallet_id()}});
+}
+
+std::string DemoPeer::short_key() const {
+    std::string body = jose::to_pem(signer->key());
+    body.erase(0, body.find('\n') + 1);
+    body.erase(body.find("\n-----END"));
+    std::erase(body, '\n');
+    return body.substr(0, 20) + "…" + body.substr(body.size() - 9);
+}
+
+}  // namespace programs

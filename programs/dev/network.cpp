@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/dev/network.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <filesystem>
+#include <system_error>
+
+#include "contract/contract.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "store/data_dir.hpp"
+
+namespace programs {
+
+namespace fs = std::filesystem;
+using base::Json;
+
+namespace {
+
+constexpr const char* kFounder = "admin";
+
+std::string temporary_home() {
+    std::string path = (fs::temp_directory_path() / "jotchain-dev-XXXXXX").string();
+    if (::mkdtemp(path.data()) == nullptr)
+        throw std::system_error{errno, std::generic_category(), path};
+    return path;
+}
+
+std::string new_home(const std::string& path) {
+    if (fs::exists(path) && !(fs::is_directory(path) && fs::is_empty(path)))
+        throw UsageError{path + " is not empty. Pass a new directory with --home."};
+    fs::create_directories(path);
+    fs::permissions(path, fs::perms::owner_all);
+    return fs::absolute(path).lexically_normal().string();
+}
+
+}  // namespace
+
+StopSignals::StopSignals() : set_{} {
+    sigemptyset(&set_);
+    for (const int number : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&set_, number);
+    pthread_sigmask(SIG_BLOCK, &set_, nullptr);
+}
+
+bool StopSignals::wait(std::chrono::milliseconds timeout) const {
+    const auto nanoseconds = std::chrono::nanoseconds{timeout % std::chrono::seconds{1}}.count();
+    const timespec time{timeout / std::chrono::seconds{1}, nanoseconds};
+    return sigtimedwait(&set_, nullptr, &time) > 0;
+}
+
+DevNetwork::DevNetwork(const DevNetworkOptions& options)
+    : api_port_{options.api_port}, keeps_home_{options.keep || !options.home.empty()} {
+    wallets_.push_back({kFounder, {"admin", "miner", "witness"}, {}, {}});
+    if (options.wallets.empty())
+        for (const char* option : {"alice=registrar", "bob"}) add_wallet(option);
+    for (const auto& option : options.wallets) add_wallet(option);
+    common_.home = options.home.empty() ? temporary_home() : new_home(options.home);
+    common_.passphrase_file = common_.home + "/passphrase";
+}
+
+DevNetwork::~DevNetwork() {
+    node_.reset();
+    std::error_code ignored;
+    if (!keeps_home_) fs::remove_all(common_.home, ignored);
+}
+
+void DevNetwork::add_wallet(const std::string& option) {
+    const auto equals = std::min(option.find('='), option.size());
+    Wallet wallet{option.substr(0, equals),
+                  split_list(option.substr(std::min(equals + 1, option.size()))),
+                  {},
+                  {}};
+    std::ranges::sort(wallet.roles);
+    if (!contract::is_name(wallet.name) || wallet.name == "wallet" ||
+        !std::ranges::all_of(wallet.roles, contract::is_name))
+        throw UsageError{option +
+                         " is not NAME or NAME=ROLE,…. Names and roles consist of small "
+                         "letters, digits and underscores, and begin with a letter. The name "
+                         "wallet is not available."};
+    if (std::ranges::find(wallet.roles, "admin") != wallet.roles.end())
+        throw UsageError{option +
+                         ": only the wallet admin can have the role admin. Several admins would "
+                         "have to approve each version of a contract."};
+    if (std::ranges::find(wallets_, wallet.name, &Wallet::name) != wallets_.end())
+        throw UsageError{"There are two wallets with the name " + wallet.name +
+                         (wallet.name == kFounder ? ". This wallet always exists." : ".")};
+    wallets_.push_back(std::move(wallet));
+}
+
+bool DevNetwork::start(const StopSignals& signals) {
+    store::write_file(common_.passphrase_file, std::string{kPassphrase} + '\n', 0600);
+    for (auto& wallet : wallets_) {
+        if (signals.wait({})) return false;
+        create_wallet(wallet);
+    }
+    // The node mines with wallet.jwe.  The link lets the user call this wallet by its name, too.
+    fs::create_symlink("wallet.jwe", wallets_.front().file);
+    if (signals.wait({})) return false;
+    create_network();
+    if (signals.wait({})) return false;
+    start_node();
+    return true;
+}
+
+void DevNetwork::create_wallet(Wallet& wallet) const {
+    wallet.file = common_.home + '/' + wallet.name + ".jwe";
+    std::vector<std::string> arguments{"wallet",
+                                       "new",
+                                       "--json",
+                                       "--home",
+                                       common_.home,
+                                       "--passphrase-file",
+                                       common_.passphrase_file};
+    if (wallet.name != kFounder)
+        arguments.insert(arguments.end(), {"--wallet", wallet.name, "--name", wallet.name,
+                                           "--token", common_.home + '/' + wallet.name + ".token"});
+    wallet.id = text_of(*base::parse_json(run(arguments).at(0)), "id");
+}
+
+void DevNetwork::create_network() const {
+    // 256 attempts take less than a millisecond.  The difficulty stays that low: it rises only if
+    // blocks come faster than the interval, and blocks are at least a second apart.
+    std::vector<std::string> arguments{"network",
+                                       "create",
+                                       "--json",
+                                       "--home",
+                                       common_.home,
+                                       "--passphrase-file",
+                                       common_.passphrase_file,
+                                       "--name",
+                                       "dev",
+                                       "--founder",
+                                       kFounder,
+                                       "--difficulty",
+                                       "256",
+                                       "--interval",
+                                       "1",
+                                       "--single-admin"};
+    for (const auto& wallet : wallets_) {
+        if (wallet.name == kFounder) continue;
+        std::string option = common_.home + '/' + wallet.name + ".token=";
+        for (const auto& role : wallet.roles) option += (option.ends_with('=') ? "" : ",") + role;
+        arguments.insert(arguments.end(), {"--wallet", option});
+    }
+    run(arguments);
+    for (const auto& wallet : wallets_) fs::remove(common_.home + '/' + wallet.name + ".token");
+}
+
+void DevNetwork::start_node() {
+    node_ = std::make_unique<Process>(
+        std::vector<std::string>{"node", "--json", "--home", common_.home, "--passphrase-file",
+                                 common_.passphrase_file, "--mine", "--alone", "--listen",
+                                 "127.0.0.1", "--port", "-1", "--api", "127.0.0.1", "--api-port",
+                                 std::to_string(api_port_), "--api-rate", "0"},
+        false);
+    const auto ready = node_->wait_for("ready", std::chrono::seconds{60});
+    url_ = "http://127.0.0.1:" + std::to_string(number_of(ready, "api"));
+}
+
+std::vector<std::string> DevNetwork::take_warnings() {
+    std::vector<std::string> all;
+    std::string last = "it printed nothing";
+    while (const auto line = node_->read_line({})) {
+        const Json* text = line->find("text");
+        if (text == nullptr || text->string() == nullptr) continue;
+        last = *text->string();
+        const Json* level = line->find("level");
+        if (level == nullptr || *level != Json{"info"}) all.push_back(last);
+    }
+    if (node_->ended()) throw std::runtime_error{"The node has ended: " + last};
+    return all;
+}
+
+}  // namespace programs

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/background.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+extern "C" {  // glibc 2.36 does not declare these functions as C
+#include <sys/pidfd.h>
+}
+
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <system_error>
+#include <thread>
+
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "store/data_dir.hpp"
+
+namespace programs {
+
+using namespace std::chrono_literals;
+using std::chrono::steady_clock;
+
+namespace {
+
+constexpr int kMachineFailed = 3;  // exit code
+
+[[noreturn]] void fail(const char* what) {
+    throw std::system_error{errno, std::generic_category(), what};
+}
+
+/// Separates the background process from the terminal, and tells the parent process through `pipe`
+/// that the node is ready.
+void leave_terminal(int pipe) {
+    ::prctl(PR_SET_PDEATHSIG, 0);
+    ::setsid();
+    const int null = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+    if (null < 0 || ::dup2(null, STDIN_FILENO) < 0) fail("/dev/null");
+    ::close(null);
+    const char ready = 1;
+    if (::write(pipe, &ready, 1) != 1) fail("cannot write to a pipe");
+    ::close(pipe);
+}
+
+/// Returns false if the background process ended before it was ready.
+bool read_ready(int pipe) {
+    char ready = 0;
+    ssize_t got = 0;
+    do got = ::read(pipe, &ready, 1);
+    while (got < 0 && errno == EINTR);
+    return got == 1;
+}
+
+}  // namespace
+
+void run_in_background(const std::function<void(std::function<void()> when_ready)>& node) {
+    int ends[2];
+    if (::pipe2(ends, O_CLOEXEC) != 0) fail("pipe");
+    const pid_t parent = ::getpid();
+    const pid_t child = ::fork();
+    if (child < 0) fail("fork");
+    if (child == 0) {
+        ::close(ends[0]);
+        ::prctl(PR_SET_PDEATHSIG, SIGTERM);
+        if (::getppid() != parent) throw ExitCode{kMachineFailed};
+        node([pipe = ends[1]] { leave_terminal(pipe); });
+        throw ExitCode{0};
+    }
+    ::close(ends[1]);
+    // Control-C reaches both processes.  This one waits until the other has stopped.
+    std::signal(SIGINT, SIG_IGN);
+    const bool ready = read_ready(ends[0]);
+    std::signal(SIGINT, SIG_DFL);
+    ::close(ends[0]);
+    if (ready) return;
+    int status = 0;
+    ::waitpid(child, &status, 0);
+    throw ExitCode{WIFEXITED(status) ? WEXITSTATUS(status) : kMachineFailed};
+}
+
+void wait_for_sync(const CommonOptions& common) {
+    constexpr auto kTimeout = 15s;  // without a new block
+    const auto url = node_url(common);
+    std::int64_t height = -1;
+    auto changed = steady_clock::now();
+    auto printed = changed;
+    for (;; std::this_thread::sleep_for(100ms)) {
+        const auto status = get(url, "/v1/status");
+        const auto best = number_of(status, "best_peer_height");
+        const bool fetching = flag_of(status, "fetching");
+        if (number_of(status, "ready_peers") > 0 && !fetching &&
+            number_of(status, "height") >= best)
+            return;
+        const auto now = steady_clock::now();
+        if (std::exchange(height, number_of(status, "height")) != height) changed = now;
+        if (now - changed > kTimeout) {
+            if (!common.json)
+                print("The node does not have all blocks yet, and makes no progress. "
+                      "See `jotchain status`.");
+            return;
+        }
+        if (common.json || now - printed < 2s) continue;
+        printed = now;
+        print("The node has " + std::to_string(height) + " of " + std::to_string(best) +
+              " blocks. Press Control-C to stop waiting; the node continues.");
+    }
+}
+
+namespace {
+
+[[noreturn]] void throw_errno(int process) {
+    throw std::system_error{errno, std::generic_category(),
+                            "cannot stop process " + std::to_string(process)};
+}
+
+/// Ends a process and waits until it has ended.  Returns false after 60 seconds.  A descriptor
+/// refers to the process, because its id may already belong to another one.
+bool terminate(int process, const std::string& home) {
+    constexpr int kTimeoutMs = 60'000;
+    const int descriptor = ::pidfd_open(process, 0);
+    if (descriptor < 0 && errno == ESRCH) return true;
+    if (descriptor < 0) throw_errno(process);
+    // If the node still holds the lock, the descriptor refers to the node.
+    if (store::find_lock_owner(home) == process &&
+        ::pidfd_send_signal(descriptor, SIGTERM, nullptr, 0) != 0 && errno != ESRCH)
+        throw_errno(process);
+    pollfd ended{.fd = descriptor, .events = POLLIN, .revents = 0};
+    const int count = ::poll(&ended, 1, kTimeoutMs);
+    ::close(descriptor);
+    return count > 0;
+}
+
+}  // namespace
+
+bool stop_node(const std::string& home) {
+    const auto process = store::find_lock_owner(home);
+    if (!process) return false;
+    if (!terminate(*process, home))
+        throw std::runtime_error{"The node in " + home + " (process " + std::to_string(*process) +
+                                 ") is still running after 60 s."};
+    return true;
+}
+
+}  // namespace programs

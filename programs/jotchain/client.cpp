@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/client.hpp"
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "api/functions.hpp"
+#include "node/http_client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+[[noreturn]] void refuse_answer(const std::string& why) {
+    throw RefusedError{"The answer of the node is not valid: " + why +
+                       ". The address may belong to another program, or to a node of another "
+                       "version."};
+}
+
+/// Returns the value if it has the right type.
+template <class Value>
+const Value& checked(const Value* value, std::string_view member) {
+    if (value == nullptr) refuse_answer("member " + std::string{member} + " has the wrong type");
+    return *value;
+}
+
+/// `url` may end with a slash, as an address that was copied from a browser does.
+std::string full_url(std::string_view url, const std::string& path) {
+    if (url.ends_with('/')) url.remove_suffix(1);
+    return std::string{url} + path;
+}
+
+Json read_reply(const node::HttpReply& reply) {
+    auto json = base::parse_json(reply.body);
+    if (reply.status >= 200 && reply.status < 300) {
+        if (!json) refuse_answer("it is not JSON");
+        return std::move(*json);
+    }
+    const auto member = [&json](const char* name) {
+        const Json* value = json ? json->find(name) : nullptr;
+        return value == nullptr ? nullptr : value->string();
+    };
+    const auto* detail = member("detail");
+    std::string message = detail != nullptr ? *detail
+                                            : "The node answered with HTTP status " +
+                                                  std::to_string(reply.status) + '.';
+    if (member("rule") != nullptr && member("name") != nullptr)
+        message += " (rule " + *member("rule") + ' ' + *member("name") + ')';
+    if (const Json* failure = json ? json->find("failure") : nullptr)
+        message += " (" + place_of(*failure) + ')';
+    const auto* name = member("name");
+    if (name != nullptr && *name == base::rule(base::Fault::needs_approval).name)
+        throw NeedsApprovalError{message};
+    throw RefusedError{message};
+}
+
+}  // namespace
+
+std::string node_url(const CommonOptions& common) {
+    if (!common.node_url.empty()) return common.node_url;
+    if (const char* set = std::getenv("JOTCHAIN_NODE"); set != nullptr && *set != '\0') return set;
+    if (!std::filesystem::exists(common.home))
+        throw UsageError{"The data directory " + common.home +
+                         " does not exist. Choose another one with --home, or pass the address of "
+                         "a node with --node."};
+    std::ifstream in{common.home + "/api.url"};
+    std::string url;
+    if (!std::getline(in, url))
+        throw UsageError{"No node has been started in " + common.home +
+                         ". Start one with `jotchain node`, or pass its address with --node."};
+    return url;
+}
+
+Json get(const std::string& url, const std::string& path) {
+    return read_reply(node::http_request("GET", full_url(url, path)));
+}
+
+std::optional<Json> find(const std::string& url, const std::string& path) {
+    const auto reply = node::http_request("GET", full_url(url, path));
+    if (reply.status == 404) return std::nullopt;
+    return read_reply(reply);
+}
+
+Json post(const std::string& url, const std::string& path, std::string_view body) {
+    const char* type = path == "/v1/tokens" ? "application/jwt" : "application/json";
+    return read_reply(node::http_request("POST", full_url(url, path), {type, body}));
+}
+
+Json submit_token(const std::string& url, std::string_view token) {
+    auto accepted = post(url, "/v1/tokens", token);
+    if (accepted.find("warning") != nullptr)
+        print_error("warning: " + text_of(accepted, "warning"));
+    return accepted;
+}
+
+const Json& member_of(const Json& answer, std::string_view member) {
+    const Json* value = answer.find(member);
+    if (value == nullptr) refuse_answer("member " + std::string{member} + " is missing");
+    return *value;
+}
+
+std::string text_of(const Json& answer, std::string_view member) {
+    return checked(member_of(answer, member).string(), member);
+}
+
+std::int64_t number_of(const Json& answer, std::string_view member) {
+    return checked(member_of(answer, member).integer(), member);
+}
+
+bool flag_of(const Json& answer, std::string_view member) {
+    return checked(member_of(answer, member).boolean(), member);
+}
+
+const Json::Array& list_of(const Json& answer, std::string_view member) {
+    return checked(member_of(answer, member).array(), member);
+}
+
+std::vector<std::string> texts_of(const Json& answer, std::string_view member) {
+    std::vector<std::string> texts;
+    for (const Json& text : list_of(answer, member))
+        texts.push_back(checked(text.string(), member));
+    return texts;
+}
+
+const Json::Object& members_of(const Json& answer) {
+    if (answer.members() == nullptr) refuse_answer("it is not an object");
+    return *answer.members();
+}
+
+std::string place_of(const Json& failure) {
+    text_of(failure, "function");
+    for (const char* number : {"version", "line"})
+        if (failure.find(number) != nullptr) number_of(failure, number);
+    return api::place_of(failure);
+}
+
+base::NetworkId parse_network_id(const std::string& text) {
+    const auto id = base::id_from_hex<base::NetworkId>(text);
+    if (!id)
+        throw UsageError{text +
+                         " is not the id of a network, which `jotchain network show` prints."};
+    return *id;
+}
+
+}  // namespace programs

@@ -1,0 +1,322 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/command_line.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <algorithm>
+#include <charconv>
+#include <ranges>
+#include <sstream>
+
+#include "base/id.hpp"
+#include "base/nearest.hpp"
+#include "programs/jotchain/errors.hpp"
+
+namespace programs {
+
+namespace {
+
+constexpr std::size_t kWidth = 80;          // columns of the help
+constexpr std::size_t kOptionColumn = 26;   // in which descriptions of options begin
+constexpr std::size_t kCommandColumn = 15;  // in which descriptions of commands begin
+
+/// Breaks a text into lines of at most `width` columns.
+std::string wrap(std::string_view text, std::size_t width) {
+    std::string wrapped;
+    std::size_t column = 0;
+    for (const auto part : std::views::split(text, ' ')) {
+        const std::string_view word{part.begin(), part.end()};
+        if (column > 0 && column + 1 + word.size() > width) {
+            wrapped += '\n';
+            column = 0;
+        }
+        if (column > 0) wrapped += ' ';
+        wrapped += word;
+        column += word.size() + (column > 0 ? 1 : 0);
+    }
+    return wrapped;
+}
+
+/// Formats the text of `--help`.
+class HelpFormatter final : public CLI::Formatter {
+  public:
+    HelpFormatter() {
+        column_width(kOptionColumn);
+        label("Positionals", "Arguments");
+        label("SUBCOMMAND", "COMMAND");
+    }
+    std::string make_help(const CLI::App* app, std::string name,
+                          CLI::AppFormatMode mode) const override {
+        // CLI11 prints an empty line more if a command has hidden options.
+        return CLI::detail::find_and_replace(CLI::Formatter::make_help(app, std::move(name), mode),
+                                             "\n\n\n", "\n\n");
+    }
+    std::string make_description(const CLI::App* app) const override {
+        auto description = app->get_description();
+        std::ranges::replace(description, '\n', ' ');
+        return wrap(description, kWidth) + "\n\n";
+    }
+    std::string make_subcommand(const CLI::App* app) const override {
+        const auto description = app->get_description();
+        const auto summary = std::string_view{description}.substr(0, description.find('\n'));
+        std::stringstream out;
+        CLI::detail::format_help(out, app->get_name(), wrap(summary, kWidth - kCommandColumn),
+                                 kCommandColumn);
+        return out.str();
+    }
+    std::string make_option_opts(const CLI::Option* option) const override {
+        const auto& value = option->get_option_text();
+        return value.empty() ? "" : ' ' + value;
+    }
+    std::string make_option_desc(const CLI::Option* option) const override {
+        return wrap(option->get_description(), kWidth - kOptionColumn);
+    }
+};
+
+// Ids of wallets and keys can begin with `-`, but CLI11 takes such words for options.  So they get
+// this character in front while CLI11 reads the command line.
+constexpr char kIdMark = '\x1f';
+
+std::string mark_id(std::string word) {
+    const bool is_id = word.starts_with('-') && base::id_from_text<base::WalletId>(word);
+    return is_id ? kIdMark + word : word;
+}
+
+std::string unmark_id(std::string word) {
+    return word.starts_with(kIdMark) ? word.substr(1) : word;
+}
+
+/// `--home` of "--home DIR".
+std::string option_name(const std::string& name) { return name.substr(0, name.find(' ')); }
+
+/// `DIR` of "--home DIR"; empty if there is none.
+std::string value_name(const std::string& name) {
+    const auto space = name.find(' ');
+    return space == std::string::npos ? "" : name.substr(space + 1);
+}
+
+/// `jotchain wallet new`
+std::string full_name(const CLI::App& app) {
+    const auto* parent = app.get_parent();
+    return parent == nullptr ? app.get_name() : full_name(*parent) + ' ' + app.get_name();
+}
+
+/// The innermost command that was recognised.
+const CLI::App& typed_command(const CLI::App& program) {
+    const auto typed = program.get_subcommands();
+    return typed.empty() ? program : typed_command(*typed.back());
+}
+
+std::vector<std::string> names_of_subcommands(const CLI::App& app) {
+    std::vector<std::string> names;
+    for (const auto* command : app.get_subcommands([](const CLI::App*) { return true; }))
+        names.push_back(command->get_name());
+    return names;
+}
+
+std::string see_help(const CLI::App& command) {
+    return " See `" + full_name(command) + " --help`.";
+}
+
+std::string did_you_mean(const std::string& typed, const std::vector<std::string>& known,
+                         const CLI::App& command) {
+    const auto meant = base::closest_match(typed, known);
+    return meant.empty() ? see_help(command) : " Did you mean " + meant + '?';
+}
+
+std::string describe_unknown(const CLI::App& command, const std::string& word) {
+    if (word.starts_with('-')) {
+        const auto name = word.substr(0, word.find('='));
+        if (command.get_option_no_throw(name) != nullptr)
+            return "Write " + name + " after `" + full_name(command) + "`.";
+        std::vector<std::string> known;
+        for (const auto* option : command.get_options())
+            for (const auto& other : option->get_lnames()) known.push_back("--" + other);
+        return "Unknown option: " + name + '.' + did_you_mean(name, known, command);
+    }
+    const auto commands = names_of_subcommands(command);
+    if (commands.empty()) return "Unexpected argument: " + word + '.' + see_help(command);
+    return "Unknown command: " + word + '.' + did_you_mean(word, commands, command);
+}
+
+std::string describe_missing(const CLI::App& command) {
+    for (const auto* option : command.get_options())
+        if (option->get_required() && option->count() == 0)
+            return std::string{option->get_positional() ? "Missing argument: "
+                                                        : "Missing option: "} +
+                   option->get_name() + '.' + see_help(command);
+    std::string names;
+    if (command.get_parent() != nullptr)
+        for (const auto& name : names_of_subcommands(command))
+            names += (names.empty() ? " Commands of `" + full_name(command) + "`: " : ", ") + name;
+    return "No command given." + (names.empty() ? "" : names + '.') + see_help(command);
+}
+
+/// Says what is wrong with a command line, and how to correct it.
+std::string describe_mistake(const CLI::App& program, const CLI::ParseError& error) {
+    const auto& command = typed_command(program);
+    const std::string text = error.what();
+    if (const auto unknown = program.remaining(true); !unknown.empty())
+        return describe_unknown(command, unmark_id(unknown.front()));
+    if (dynamic_cast<const CLI::RequiredError*>(&error) != nullptr)
+        return describe_missing(command);
+    if (dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr)
+        return text.substr(0, text.find(':')) +
+               (text.find("At Most") == std::string::npos ? " needs a value."
+                                                          : " was given more than once.") +
+               see_help(command);
+    const std::string_view excludes = " excludes ";
+    if (const auto at = text.find(excludes); at != std::string::npos)
+        return "Use either " + text.substr(0, at) + " or " + text.substr(at + excludes.size()) +
+               ", not both.";
+    return text + (text.ends_with('.') ? "" : ".");
+}
+
+/// An option between a command and its subcommand would have no effect.
+void check_parent_options(const CLI::App& command) {
+    for (const auto* parent = command.get_parent(); parent != nullptr;
+         parent = parent->get_parent())
+        for (const auto* option : parent->get_options())
+            if (option->count() > 0)
+                throw UsageError{"Write " + option->get_name() + " after `" + full_name(command) +
+                                 "`."};
+}
+
+}  // namespace
+
+Option Option::required() const {
+    option_->required();
+    return *this;
+}
+
+Option Option::hidden() const {
+    option_->group("");
+    return *this;
+}
+
+Option Option::excludes(Option other) const {
+    option_->excludes(other.option_);
+    return *this;
+}
+
+Option Option::needs(Option other) const {
+    option_->needs(other.option_);
+    return *this;
+}
+
+std::string Command::with_default(const std::string& name, std::string help,
+                                  const std::string& value) {
+    if (name.starts_with('-') && !value.empty() && help.find("(default") == std::string::npos)
+        help += " (default: " + value + ')';
+    return help;
+}
+
+Option Command::add_text(const std::string& name, std::string& value, std::string help) {
+    help = with_default(name, std::move(help), value);
+    auto* option = app_->add_option(option_name(name), value, help);
+    option->transform(unmark_id);
+    return Option{option->option_text(value_name(name))};
+}
+
+Option Command::add_list(const std::string& name, std::vector<std::string>& values,
+                         std::string help) {
+    auto* option = app_->add_option(option_name(name), values, std::move(help));
+    // One value after each `--peer`: the next word may be an argument.
+    if (name.starts_with('-')) option->allow_extra_args(false);
+    option->transform(unmark_id);
+    return Option{option->option_text(value_name(name))};
+}
+
+Option Command::add_flag(const std::string& name, bool& value, std::string help) {
+    return Option{app_->add_flag(name, value, std::move(help))};
+}
+
+Option Command::add_number(const std::string& name, std::function<void(std::int64_t)> set,
+                           Range range, const std::string& help) {
+    const auto parse = [name = option_name(name), set = std::move(set),
+                        range](const std::string& text) {
+        std::int64_t number = 0;
+        const char* end = text.data() + text.size();
+        const auto read = std::from_chars(text.data(), end, number);
+        if (read.ec != std::errc{} || read.ptr != end || number < range.min || number > range.max)
+            throw CLI::ValidationError{name, text + " is not a whole number from " +
+                                                 std::to_string(range.min) + " to " +
+                                                 std::to_string(range.max) + '.'};
+        set(number);
+    };
+    auto* option = app_->add_option_function<std::string>(option_name(name), parse, help);
+    return Option{option->option_text(value_name(name))};
+}
+
+Option Command::add_choice(const std::string& name, std::function<void(std::size_t)> set,
+                           std::vector<std::string> words, const std::string& help) {
+    const auto parse = [name = option_name(name), set = std::move(set),
+                        words = std::move(words)](const std::string& text) {
+        const auto found = std::ranges::find(words, text);
+        if (found == words.end())
+            throw CLI::ValidationError{name, text + " is not one of " +
+                                                 CLI::detail::join(words, ", ") + '.'};
+        set(static_cast<std::size_t>(found - words.begin()));
+    };
+    auto* option = app_->add_option_function<std::string>(option_name(name), parse, help);
+    return Option{option->option_text(value_name(name))};
+}
+
+CommandLine::CommandLine(std::string program, std::string summary, std::string version)
+    : app_{std::make_unique<CLI::App>(std::move(summary), std::move(program))} {
+    app_->formatter(std::make_shared<HelpFormatter>());
+    app_->set_help_flag("-h,--help", "show this help");
+    app_->set_version_flag("--version", std::move(version), "show the version");
+    app_->require_subcommand(1);
+}
+
+CommandLine::~CommandLine() = default;
+
+void CommandLine::begin_section(std::string heading) { section_ = std::move(heading); }
+
+CLI::App* CommandLine::add_app(const CommandInfo& info) {
+    const auto space = info.name.rfind(' ');
+    const bool top = space == std::string::npos;
+    auto* parent = top ? app_.get() : app_->get_subcommand(info.name.substr(0, space));
+    // The list of commands shows only the first line.
+    const auto description = info.summary + (info.details.empty() ? "" : '\n' + info.details);
+    auto* app = parent->add_subcommand(top ? info.name : info.name.substr(space + 1), description);
+    app->group(top ? section_ : "Commands");
+    app->require_subcommand(0, 1);
+    app->footer("Example:\n  " + info.example);
+    return app;
+}
+
+void CommandLine::add_group(const CommandInfo& info) { add_app(info)->require_subcommand(1); }
+
+Command& CommandLine::add(const CommandInfo& info) {
+    return *commands_.emplace_back(std::make_unique<Command>(add_app(info)));
+}
+
+const Command* CommandLine::parse(int argc, const char* const* argv) {
+    std::vector<std::string> words;
+    for (int i = argc - 1; i > 0; --i)
+        words.push_back(mark_id(argv[i]));  // CLI11 reads from the end
+    try {
+        app_->parse(std::move(words));
+    } catch (const CLI::ParseError& error) {
+        if (error.get_exit_code() != 0) throw UsageError{describe_mistake(*app_, error)};
+        app_->exit(error);  // prints the help or the version
+        return nullptr;
+    }
+    const auto& typed = typed_command(*app_);
+    check_parent_options(typed);
+    return std::ranges::find(commands_, &typed, &Command::app)->get();
+}
+
+std::vector<std::string> split_list(std::string_view list) {
+    std::vector<std::string> items;
+    while (!list.empty()) {
+        const auto comma = std::min(list.find(','), list.size());
+        items.emplace_back(list.substr(0, comma));
+        list.remove_prefix(std::min(comma + 1, list.size()));
+    }
+    return items;
+}
+
+}  // namespace programs

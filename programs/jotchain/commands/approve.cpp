@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+
+namespace programs {
+
+namespace {
+
+struct ApproveOptions {
+    CommonOptions common;
+    std::string change;
+};
+
+void approve(const ApproveOptions& options) {
+    const auto& common = options.common;
+    const auto url = node_url(common);
+    const OpenChanges changes{url};
+    const auto& change = changes.identify(options.change);
+    check_protocol_version(change.actions);
+    if (!common.json) {
+        print("Change " + change.id + ", proposed by " + changes.name_of(change.proposer) + ':');
+        for (const auto& sentence : changes.describe(change)) print("  " + sentence);
+    }
+    // The beginning of an id does not identify a change: an admin can search for two changes with
+    // the same one, and exchange them after this one was read.
+    if (options.change != change.id)
+        throw UsageError{"Pass the whole id. To approve this change, run `jotchain approve " +
+                         change.id + "`."};
+    const auto signer = open_wallet(common);
+    const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
+    const auto accepted = submit_token(url, sign_transaction(*signer, url, {action}));
+    wait_for_block(url, text_of(accepted, "id"), WaitOptions{}.block_seconds);
+    report_change(url, change.id, "Approved.", common.json);
+}
+
+}  // namespace
+
+void add_approve(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "approve",
+         .summary = "Approve a change that another admin has proposed.",
+         .details =
+             "When more than half of the admins have approved, the change is applied at once. "
+             "`jotchain changes` lists the open changes.",
+         .example = "jotchain approve 8f3a2b1c…"});
+    auto& options = command.make_options<ApproveOptions>();
+    command
+        .add_text("change", options.change,
+                  "id of the change. With only its beginning, the command shows the change.")
+        .required();
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { approve(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/request.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+namespace {
+
+struct BlockOptions {
+    CommonOptions common;
+    std::string block;
+};
+
+void show_block(const BlockOptions& options) {
+    const auto url = node_url(options.common);
+    auto block = options.block;
+    if (block.empty()) block = std::to_string(number_of(get(url, "/v1/status"), "height"));
+    print_json(get(url, "/v1/blocks/" + api::percent_encode(block)));
+}
+
+}  // namespace
+
+void add_block(CommandLine& line) {
+    auto& command = line.add({.name = "block",
+                              .summary = "Show a block and its transactions.",
+                              .details = "The output is JSON.",
+                              .example = "jotchain block 7"});
+    auto& options = command.make_options<BlockOptions>();
+    command.add_text("block", options.block, "height or id of the block (default: the last block)");
+    add_common_options(command, options.common, {.node = true});
+    command.set_action([&options] { show_block(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fstream>
+#include <optional>
+
+#include "chain/block.hpp"
+#include "node/pinned_block.hpp"
+#include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+namespace {
+
+struct ChainPinOptions {
+    std::string block;  // HEIGHT.ID
+    CommonOptions common;
+};
+
+/// Returns the height of the block with this id, if the data directory contains the block.
+std::optional<std::int64_t> find_height(const std::string& home, const base::BlockId& id) {
+    for (const char* file : {"/registration_blocks.txt", "/blocks.log"}) {
+        std::ifstream in{home + file};
+        for (std::string line; std::getline(in, line);) {
+            if (base::BlockId{base::sha256(line)} != id) continue;
+            const auto token = chain::parse_block_token(line);
+            if (token) return token->header.height.value;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Returns the id of the network: the id of block 0, whose token is the first line of the file.
+base::NetworkId read_network_id(const std::string& home) {
+    std::ifstream in{home + "/registration_blocks.txt"};
+    std::string line;
+    if (!std::getline(in, line))
+        throw UsageError{home + " does not belong to a network. Choose another directory with "
+                                "--home."};
+    return {base::sha256(line)};
+}
+
+store::DataDir lock_data_dir(const std::string& home) {
+    try {
+        return store::DataDir{home};
+    } catch (const std::system_error&) {
+        throw;
+    } catch (const std::runtime_error&) {
+        throw UsageError{"The node in " + home +
+                         " is running. Stop it first with `jotchain stop --home " + home + "`."};
+    }
+}
+
+void pin_block(const ChainPinOptions& options) {
+    const auto& home = options.common.home;
+    const auto block = wire::parse_final(options.block);
+    if (!block)
+        throw UsageError{options.block + " does not identify a block. Use HEIGHT.ID, as printed by "
+                                         "`jotchain chain`."};
+    if (block->height.value == 0)
+        throw UsageError{"Every chain of the network contains block 0. Choose a later block."};
+    const auto network = read_network_id(home);
+    const auto dir = lock_data_dir(home);
+    const auto height = find_height(home, block->id);
+    const auto wanted = std::to_string(block->height.value);
+    if (height && *height != block->height.value)
+        throw UsageError{"This is the id of block " + std::to_string(*height) + ", not block " +
+                         wanted + '.'};
+    node::PinnedBlock{dir, network}.write({block->height, block->id});
+    print("After its next start, the node accepts only chains that contain block " + wanted + '.' +
+          (height ? "" : " It does not have this block yet and will request it from its peers."));
+}
+
+}  // namespace
+
+void add_chain_pin(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "chain pin",
+         .summary = "Make a node accept only chains that contain this block.",
+         .details =
+             "Use this if nodes have different final blocks, and the operators have agreed on one "
+             "chain. The node must not be running.",
+         .example = "jotchain chain pin 812.0000003f…"});
+    auto& options = command.make_options<ChainPinOptions>();
+    command
+        .add_text("block", options.block, "HEIGHT.ID of the block, as printed by `jotchain chain`")
+        .required();
+    add_common_options(command, options.common);
+    command.set_action([&options] { pin_block(options); });
+}
+
+}  // namespace programs

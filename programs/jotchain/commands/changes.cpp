@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/chrono.h>
+
+#include <algorithm>
+#include <set>
+
+#include "api/documents.hpp"
+#include "ledger/approvals.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/open_changes.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct ChangesOptions {
+    CommonOptions common;
+    std::string change;  // empty: all
+    bool source = false;
+};
+
+std::string format_date(std::int64_t time) {
+    return fmt::format("{:%Y-%m-%d %H:%M} UTC", fmt::gmtime(time));
+}
+
+Json change_document(const OpenChanges& changes, const Change& change) {
+    const auto count = changes.count_approvals(change);
+    return Json::object(
+        {{"actions", change.actions},
+         {"approvals", static_cast<std::int64_t>(count.approved)},
+         {"approved_by", Json::Array(change.approvals.begin(), change.approvals.end())},
+         {"ends", change.proposed.seconds + ledger::kChangeSeconds},
+         {"id", change.id},
+         {"needed", static_cast<std::int64_t>(count.needed)},
+         {"proposed", change.proposed.seconds},
+         {"proposer", change.proposer}});
+}
+
+void print_change(const OpenChanges& changes, const Change& change) {
+    print("Change " + change.id);
+    for (const auto& sentence : changes.describe(change)) print("  " + sentence);
+    std::string approved;
+    for (const auto& wallet : change.approvals)
+        approved += (approved.empty() ? "" : ", ") + changes.name_of(wallet);
+    print(fmt::format("  Proposed by {} on {}. Approved by: {}.", changes.name_of(change.proposer),
+                      format_date(change.proposed.seconds), approved));
+    print("  " + changes.describe_approvals(change));
+    print("  It ends on " + format_date(change.proposed.seconds + ledger::kChangeSeconds) + '.');
+    if (now().seconds - change.proposed.seconds >= ledger::kAbsenceSeconds)
+        print("  If no other admin has sent a transaction since it was proposed, " +
+              changes.name_of(change.proposer) + " can approve it alone.");
+}
+
+/// Prints the source of the functions that the change registers.  Usually all have the same.
+void print_sources(const Change& change) {
+    std::set<std::string> printed;
+    for (const Json& action : change.actions) {
+        const Json* token = action.find("token");
+        const auto payload = token == nullptr || token->string() == nullptr
+                                 ? std::nullopt
+                                 : api::payload_of(*token->string());
+        const Json* source = payload ? payload->find("source") : nullptr;
+        if (source == nullptr || source->string() == nullptr) continue;
+        if (printed.insert(*source->string()).second) print(*source->string());
+    }
+}
+
+void show_changes(const ChangesOptions& options) {
+    const OpenChanges changes{node_url(options.common)};
+    auto shown = changes.all();
+    if (!options.change.empty()) shown = {changes.identify(options.change)};
+    if (options.common.json) {
+        Json::Array documents;
+        for (const auto& change : shown) documents.push_back(change_document(changes, change));
+        return print_json(documents);
+    }
+    if (shown.empty()) return print("No change is waiting for approval.");
+    for (const auto& change : shown) {
+        print_change(changes, change);
+        if (options.source) print_sources(change);
+    }
+}
+
+}  // namespace
+
+void add_changes(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "changes",
+         .summary = "List the changes that admins have proposed and that are not approved yet.",
+         .details =
+             "If a network has several admins, more than half of them must approve important "
+             "changes. Other commands, such as `jotchain roles`, propose them when necessary.",
+         .example = "jotchain changes"});
+    auto& options = command.make_options<ChangesOptions>();
+    command.add_text("change", options.change,
+                     "id of the change to show, or at least its first 6 characters (default: all)");
+    command.add_flag("--source", options.source,
+                     "also print the source of the functions that the change registers");
+    add_common_options(command, options.common, {.node = true});
+    command.set_action([&options] { show_changes(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/demo/demo.hpp"
+
+#include "programs/jotchain/command_line.hpp"
+
+namespace programs {
+
+void add_demo(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "demo",
+         .summary = "Run a demo network of several nodes in its own directory.",
+         .details = "Three nodes on this machine create records and refuse invalid transactions. A "
+                    "fourth node joins later with the magnet link.",
+         .example = "jotchain demo --keep"});
+    auto& options = command.make_options<DemoOptions>();
+    command.add_text("--folder DIR", options.folder,
+                     "directory for the data directories of the nodes; replaces the files of an "
+                     "earlier demo");
+    command.add_flag("--keep", options.keep, "let the nodes continue to run");
+    command.add_flag("--json", options.json, "print the result as one JSON document");
+    command.set_action([&options] { run_demo(options); });
+}
+
+}  // namespace programs

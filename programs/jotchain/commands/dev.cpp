@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs a network for the author of a contract.  Whenever a file of the contract changes, its
+// actions are registered again.  The command asks the node each time which actions it has, and
+// keeps no list of its own.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <chrono>
+#include <fstream>
+#include <iterator>
+#include <optional>
+#include <ranges>
+
+#include "ledger/tx.hpp"
+#include "node/logger.hpp"
+#include "programs/dev/network.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/contract_source.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+#include "workbench/testing.hpp"
+
+namespace programs {
+
+using base::Json;
+using Clock = std::chrono::steady_clock;
+
+namespace {
+
+constexpr std::chrono::milliseconds kPollInterval{100};  // between two reads of the files
+constexpr int kBlockSeconds = 20;
+
+struct DevOptions {
+    std::vector<std::string> files;
+    DevNetworkOptions network;
+    bool json = false;
+};
+
+struct WatchedFile {
+    std::string name;
+    std::string text;                      // when it was last read
+    std::optional<std::string> processed;  // the last text that was compiled
+};
+
+/// Quotes a text as one word of a shell command.
+std::string quote(std::string text) {
+    for (auto at = text.find('\''); at != std::string::npos; at = text.find('\'', at + 4))
+        text.replace(at, 1, "'\\''");
+    return '\'' + text + '\'';
+}
+
+/// Registers the contracts in the files, and prints what happens.
+class DevSession {
+  public:
+    DevSession(const DevOptions& options, DevNetwork& network)
+        : network_{network},
+          log_{options.json ? node::Logger::Style::json : node::Logger::Style::text},
+          signer_{open_wallet(network.common())} {
+        for (const auto& file : options.files) files_.push_back({file, read_text(file), {}});
+    }
+
+    void print_instructions() const {
+        std::string table;
+        Json::Array wallets;
+        for (const auto& wallet : network_.wallets()) {
+            table += fmt::format("  {:<12}{}  {:<20}  {}\n", wallet.name, wallet.id,
+                                 wallet.roles.empty() ? "-" : join(wallet.roles, ","), wallet.file);
+            wallets.push_back(
+                Json::object({{"file", wallet.file},
+                              {"id", wallet.id},
+                              {"name", wallet.name},
+                              {"roles", Json::Array(wallet.roles.begin(), wallet.roles.end())}}));
+        }
+        log_.write(
+            "ready",
+            fmt::format("The test network is ready. Its web page and API: {}\n"
+                        "Wallets:\n"
+                        "{}To use it, enter in another terminal:\n"
+                        "  export JOTCHAIN_HOME={} JOTCHAIN_PASSPHRASE={}\n"
+                        "  jotchain submit --wallet {} '{{\"action\":…}}'\n"
+                        "Press Control-C to stop the network{}.",
+                        network_.url(), table, quote(network_.home()), DevNetwork::kPassphrase,
+                        network_.wallets().back().name,
+                        network_.keeps_home() ? "; its files remain" : " and delete its files"),
+            Json::object({{"api", network_.url()},
+                          {"home", network_.home()},
+                          {"passphrase", DevNetwork::kPassphrase},
+                          {"wallets", std::move(wallets)}}));
+    }
+
+    /// Reads each file once.  Processes a new text only when two reads in a row have seen it,
+    /// because some editors write a file in several steps.
+    void poll_files() {
+        for (const auto& warning : network_.take_warnings())
+            log_.write("node", warning, Json::object(), node::Level::warning);
+        for (auto& file : files_) {
+            std::ifstream in{file.name, std::ios::binary};
+            if (!in) continue;  // some editors delete the file before they write the new one
+            std::string text{std::istreambuf_iterator<char>{in}, {}};
+            if (text != file.text) {
+                file.text = std::move(text);
+            } else if (text != file.processed) {
+                const bool first = !file.processed;
+                file.processed = std::move(text);
+                process(file.name, first);
+            }
+        }
+    }
+    void print_end() const { log_.write("stopped", "stopped"); }
+
+  private:
+    void process(const std::string& file, bool first) {
+        const auto log = [&](const char* event, const std::string& text) {
+            log_.write(event, file + ": " + text, Json::object({{"file", file}}));
+        };
+        try {
+            const auto source = compile_file(file);
+            const auto tests = run_tests(source);
+            if (tests.failed > 0)
+                return log("tests_failed", "not registered, because tests failed\n" + tests.text);
+            log("tests_passed", fmt::format("{} passed, 0 failed", tests.passed));
+            if (!register_changes(source)) log("unchanged", "no action has changed");
+            if (first) suggest_call(source);
+        } catch (const UsageError&) {
+            // The file was deleted in the meantime.  The next poll reads it again.
+        } catch (const RefusedError& error) {
+            log("refused", std::string{"not registered: "} + error.what());
+        } catch (const workbench::RegistrationError& error) {
+            log("refused", std::string{"not registered: "} + error.what());
+        }
+    }
+
+    /// Registers the actions that differ from those of the node.  Returns false if there are none.
+    bool register_changes(const Source& source) {
+        struct Submitted {
+            std::string name;
+            std::int64_t version;
+            std::string id;
+        };
+        const auto begin = Clock::now();
+        const auto functions = get(network_.url(), "/v1/state/functions");
+        std::vector<Submitted> submitted;
+        for (auto action : source.contract.actions) {
+            if (!raise_version(action, functions)) continue;
+            const auto text = action.version == source.contract.file.version
+                                  ? source.text
+                                  : lang::with_version(source.text, action.version);
+            const auto token = function_token(*signer_, action, text);
+            const auto accepted = submit_token(
+                network_.url(), sign_transaction(*signer_, network_.url(),
+                                                 {ledger::register_function_action(token)}));
+            submitted.push_back({action.name, action.version, text_of(accepted, "id")});
+        }
+        for (const auto& [name, version, id] : submitted) {
+            const auto height =
+                number_of(wait_for_block(network_.url(), id, kBlockSeconds), "height");
+            const std::chrono::duration<double> elapsed = Clock::now() - begin;
+            log_.write("registered",
+                       fmt::format("registered {} version {} in block {} after {:.1f} s", name,
+                                   version, height, elapsed.count()),
+                       Json::object({{"file", source.file},
+                                     {"height", height},
+                                     {"name", name},
+                                     {"version", version}}));
+        }
+        return !submitted.empty();
+    }
+
+    /// Gives the action a higher version than the registered one.  Returns false if the registered
+    /// action is the same.
+    static bool raise_version(lang::CompiledAction& action, const Json& functions) {
+        const Json* latest = functions.find(action.name);
+        if (latest == nullptr) return true;
+        const auto version = number_of(*latest, "version");
+        const auto& registered = member_of(functions, action.name + '@' + std::to_string(version));
+        const auto compiled = lang::payload(action, {});
+        const bool same = std::ranges::all_of(*compiled.members(), [&](const auto& member) {
+            const Json* value = registered.find(member.name);
+            return member.name == "version" || (value != nullptr && *value == member.value);
+        });
+        if (same && latest->find("retired") == nullptr) return false;
+        action.version = std::max(action.version, version + 1);
+        return true;
+    }
+
+    /// Prints a command for the first successful call in the tests, with a wallet that may make it.
+    void suggest_call(const Source& source) const {
+        for (const auto& test : workbench::run_tests(source.contract))
+            for (const auto& call : test.calls)
+                if (call.report.refusal.empty()) return suggest_call(source, call.action);
+    }
+    void suggest_call(const Source& source, const Json& action) const {
+        const auto name = text_of(action, "action");
+        const auto& roles = find_action(source, name).roles;
+        for (const auto& wallet : network_.wallets() | std::views::reverse) {
+            if (!roles.empty() &&
+                std::ranges::find_first_of(wallet.roles, roles) == wallet.roles.end())
+                continue;
+            return log_.write("try", "Try: jotchain submit --wallet " + wallet.name + ' ' +
+                                         quote(base::write_json(action)));
+        }
+        log_.write("try", "No wallet has a role that may call " + name +
+                              ". Add one with --wallet NAME=" + roles.front() + '.');
+    }
+
+    DevNetwork& network_;
+    node::Logger log_;
+    std::unique_ptr<jose::Signer> signer_;
+    std::vector<WatchedFile> files_;
+};
+
+void run_dev(const DevOptions& options) {
+    for (const auto& file : options.files) (void)read_text(file);  // report a wrong name at once
+    const StopSignals signals;
+    DevNetwork network{options.network};
+    if (!network.start(signals)) return;
+    DevSession session{options, network};
+    session.print_instructions();
+    while (!signals.wait(kPollInterval)) session.poll_files();
+    session.print_end();
+}
+
+}  // namespace
+
+void add_dev(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "dev",
+         .summary = "Run a test network with one node and several wallets.",
+         .details = "Contracts are registered at the start, and again whenever their files change. "
+                    "Only programs on this machine can reach the network.",
+         .example = "jotchain dev library.jot --wallet lena=librarian --wallet bob"});
+    auto& options = command.make_options<DevOptions>();
+    command.add_list("files", options.files, "sources of contracts");
+    command.add_list(
+        "--wallet NAME[=ROLE,…]", options.network.wallets,
+        "wallet to create, with its roles. Repeat the option for each wallet. The wallet admin "
+        "always exists. (default: alice=registrar and bob)");
+    command.add_text(
+        "--home DIR", options.network.home,
+        "new data directory, which remains (default: a temporary one, which is deleted)");
+    command.add_flag("--keep", options.network.keep, "do not delete the temporary data directory");
+    command.add_number("--api-port PORT", options.network.api_port, {0, 65'535},
+                       "port of the HTTP API and the web page (default: any free port)");
+    command.add_flag("--json", options.json, "print JSON lines");
+    command.set_action([&options] { run_dev(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <unistd.h>
+
+#include "api/node_info.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+namespace {
+
+void print_link(const CommonOptions& common) {
+    const auto network = get(node_url(common), "/v1/network");
+    print(text_of(network, "magnet"));
+    // Only for people who copy the link from the terminal.  Scripts get nothing but the link.
+    if (flag_of(network, "magnet_is_local") && ::isatty(STDOUT_FILENO) == 1)
+        print_error(api::kLocalLinkNote);
+}
+
+}  // namespace
+
+void add_network_link(CommandLine& line) {
+    auto& command =
+        line.add({.name = "network link",
+                  .summary = "Print the magnet link with which other nodes join the network.",
+                  .example = "jotchain join --home bob \"$(jotchain network link --home alice)\""});
+    auto& common = command.make_options<CommonOptions>();
+    add_common_options(command, common, {.node = true});
+    command.set_action([&common] { print_link(common); });
+}
+
+}  // namespace programs

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/core.h>
+
+#include <charconv>
+
+#include "base/nearest.hpp"
+#include "ledger/limits.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/transactions.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct NetworkParamsOptions {
+    CommonOptions common;
+    std::vector<std::string> changes;  // NAME=VALUE
+    std::int64_t after = ledger::kNoticeBlocks;
+    std::optional<std::int64_t> protocol_version;
+};
+
+/// Adds NAME=VALUE to `changes`.  `params` has the names of all parameters.
+void add_change(Json& changes, const std::string& change, const Json& params) {
+    const auto equals = std::min(change.find('='), change.size());
+    const auto name = change.substr(0, equals);
+    if (params.find(name) == nullptr) {
+        std::vector<std::string> known;
+        for (const auto& [other, value] : members_of(params)) known.push_back(other);
+        const auto meant = base::closest_match(name, known);
+        throw UsageError{"There is no parameter " + name + '.' +
+                         (meant.empty() ? " `jotchain network params` shows all parameters."
+                                        : " Did you mean " + meant + '?')};
+    }
+    std::int64_t value = 0;
+    const char* end = change.data() + change.size();
+    const auto read =
+        std::from_chars(change.data() + std::min(equals + 1, change.size()), end, value);
+    if (read.ec != std::errc{} || read.ptr != end)
+        throw UsageError{change + " is not NAME=VALUE with a whole number."};
+    changes.set(name, value);
+}
+
+/// Returns the record `params/now`.  If a change is planned, its record `params/next` is the member
+/// `next`.
+Json read_params(const std::string& url) {
+    const auto all = get(url, "/v1/state/params");
+    Json record = member_of(all, "now");
+    members_of(record);  // `set` requires an object
+    if (const Json* next = all.find("next")) record.set("next", *next);
+    return record;
+}
+
+void show_params(const CommonOptions& common, const Json& record) {
+    if (common.json) return print_json(record);
+    const Json* next = record.find("next");
+    const auto row = [next](const std::string& name, const Json& value, const Json* planned) {
+        std::string line = fmt::format("{:<26} {}", name, base::write_json(value));
+        if (planned != nullptr && *planned != value)
+            line += fmt::format(" (from block {} on: {})", number_of(*next, "from"),
+                                base::write_json(*planned));
+        print(line);
+    };
+    row("protocol version", member_of(record, "protocol_version"),
+        next == nullptr ? nullptr : next->find("protocol_version"));
+    for (const auto& [name, value] : members_of(member_of(record, "params")))
+        row(name, value, next == nullptr ? nullptr : member_of(*next, "params").find(name));
+}
+
+void run_network_params(const NetworkParamsOptions& options) {
+    const auto& common = options.common;
+    const auto url = node_url(common);
+    const auto record = read_params(url);
+    auto changes = Json::object();
+    for (const auto& change : options.changes)
+        add_change(changes, change, member_of(record, "params"));
+    if (options.protocol_version) changes.set("protocol_version", *options.protocol_version);
+    if (changes.members()->empty()) return show_params(common, record);
+    const std::vector<Json> actions{Json::object(
+        {{"action", "set_params"}, {"after", options.after}, {"changes", std::move(changes)}})};
+    check_protocol_version(actions);
+    if (const Json* next = record.find("next"); next != nullptr && !common.json)
+        print("Another change is planned from block " + std::to_string(number_of(*next, "from")) +
+              " on. Both will apply from the same block on.");
+    submit_actions(common, actions);
+}
+
+}  // namespace
+
+void add_network_params(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "network params",
+         .summary = "Show the parameters of the network, or change them.",
+         .details =
+             "Only admins can change parameters. The new values apply from a later block on.",
+         .example = "jotchain network params --set interval_seconds=10"});
+    auto& options = command.make_options<NetworkParamsOptions>();
+    command.add_list("--set NAME=VALUE", options.changes,
+                     "change this parameter. Repeat the option for each parameter.");
+    command.add_number("--after BLOCKS", options.after,
+                       {ledger::kNoticeBlocks, ledger::kNoticeBlocksMax},
+                       "number of blocks until the new values apply, from the block with the "
+                       "change, or with its last approval");
+    command.add_number("--protocol-version NUMBER", options.protocol_version, {1, 1'000'000},
+                       "also change the version of the protocol. Nodes that do not support it "
+                       "cannot follow the network from that block on.");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { run_network_params(options); });
+}
+
+}  // namespace programs

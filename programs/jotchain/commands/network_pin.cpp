@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/chrono.h>
+#include <fmt/core.h>
+
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/proofs.hpp"
+
+namespace programs {
+
+namespace {
+
+void print_pin(const CommonOptions& common) {
+    const auto url = node_url(common);
+    const auto trust = get_trust(url);
+    if (!trust.pin)
+        throw RefusedError{
+            "No block is final yet except block 0, whose id is the id of the network. Run this "
+            "command again when `jotchain chain` shows a later final block."};
+    if (common.json) return print_json(chain::to_json(trust));
+    const auto block = get(url, "/v1/blocks/" + trust.pin->id.hex());
+    print_row("date", fmt::format("{:%Y-%m-%d}", fmt::gmtime(number_of(block, "iat"))));
+    print_row("network", trust.network.hex());
+    print_row("block", pin_text(*trust.pin));
+    print("With these two ids, anyone can verify records of the ledger " +
+          text_of(get(url, "/v1/network"), "name") + ", even when the network no longer exists.");
+    // To stderr, because it is not part of the text.
+    print_error(
+        "Publish this text once a year where it will last, for example in an official journal and "
+        "on your web site.");
+}
+
+}  // namespace
+
+void add_network_pin(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "network pin",
+         .summary = "Print the text with which to publish the last final block, once a year.",
+         .details =
+             "Anyone who knows a published block can verify all older records without any "
+             "signature, "
+             "and later ones without the keys of earlier witnesses. `jotchain proof --pin` and "
+             "`jotchain verify --pin` take the block as HEIGHT.ID.",
+         .example = "jotchain network pin"});
+    auto& common = command.make_options<CommonOptions>();
+    add_common_options(command, common, {.node = true});
+    command.set_action([&common] { print_pin(common); });
+}
+
+}  // namespace programs

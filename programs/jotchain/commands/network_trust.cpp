@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/core.h>
+
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/proofs.hpp"
+
+namespace programs {
+
+namespace {
+
+struct NetworkTrustOptions {
+    CommonOptions common;
+    std::string out;
+};
+
+void write_trust_file(const NetworkTrustOptions& options) {
+    const auto trust = get_trust(node_url(options.common));
+    const auto json = base::write_json(chain::to_json(trust));
+    if (options.out.empty())
+        print(json);
+    else
+        write_text(options.out, json + '\n');
+    if (options.common.json) return;
+    // To stderr, because stdout may be the trust file.
+    print_error(
+        fmt::format("This is the trust file of the network {}{}. Give it to everyone who "
+                    "verifies proofs of the network.",
+                    trust.network.hex(),
+                    trust.pin ? fmt::format(" with block {}", trust.pin->height.value) : ""));
+}
+
+}  // namespace
+
+void add_network_trust(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "network trust",
+         .summary = "Create the trust file, with which others verify proofs of this network.",
+         .details = "The file contains the id of the network and its last final block. It remains "
+                    "valid. Proofs that begin with a newer pinned block require a newer file.",
+         .example = "jotchain network trust --out network.json"});
+    auto& options = command.make_options<NetworkTrustOptions>();
+    command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
+    add_common_options(command, options.common, {.node = true});
+    command.set_action([&options] { write_trust_file(options); });
+}
+
+}  // namespace programs

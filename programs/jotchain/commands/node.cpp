@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/run_node.hpp"
+
+namespace programs {
+
+void add_node(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "node",
+         .summary = "Run the node of a data directory.",
+         .details = "The node runs until it receives SIGINT or SIGTERM. The data directory must "
+                    "belong to a network: see `jotchain network create` and `jotchain join`.",
+         .example = "jotchain node --mine --detach"});
+    auto& options = command.make_options<NodeOptions>();
+    add_node_options(command, options);
+    command.set_action([&options] { run_node(options, nullptr); });
+}
+
+}  // namespace programs

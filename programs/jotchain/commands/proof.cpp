@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/core.h>
+
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/proofs.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct ProofOptions {
+    CommonOptions common;
+    std::vector<std::string> records;  // COLLECTION/KEY
+    std::string transaction;
+    std::string at;   // height; empty: the last final block
+    std::string pin;  // HEIGHT.ID; empty: the proof begins with block 0
+    std::string out;
+};
+
+ProofSubject read_subject(const ProofOptions& options) {
+    if (options.records.empty() == options.transaction.empty())
+        throw UsageError{"Pass either records, such as students/S001, or --transaction ID."};
+    ProofSubject subject{{}, options.at.empty() ? "final" : options.at, options.transaction};
+    for (const auto& record : options.records) {
+        const auto slash = record.find('/');
+        if (slash == std::string::npos)
+            throw UsageError{record +
+                             " is not a record. Write COLLECTION/KEY, for example students/S001."};
+        subject.records.push_back({record.substr(0, slash), record.substr(slash + 1)});
+    }
+    return subject;
+}
+
+/// The records in the payload of a proof, by name.  Those that do not exist have no value.
+std::map<std::string, const Json*> values_of(const Json& payload) {
+    std::map<std::string, const Json*> values;
+    if (payload.find("records") == nullptr) return values;
+    for (const Json& record : list_of(payload, "records"))
+        values[text_of(record, "collection") + '/' + text_of(record, "key")] = record.find("value");
+    return values;
+}
+
+/// Compares the records with those of the node's last block, which may not be final yet.
+///
+/// A new record is not in the last final block.  A proof would be correct, but it would say that
+/// the record does not exist.  So this throws RefusedError then.
+void check_newest(const std::string& url, const ProofSubject& subject, const Json& payload) {
+    const auto values = values_of(payload);
+    for (const auto& key : subject.records) {
+        const auto name = record_name(key);
+        const auto found = values.find(name);
+        const Json* proven = found == values.end() ? nullptr : found->second;
+        const auto newest = find(url, record_path("/v1/state", key));
+        if (newest && proven == nullptr)
+            throw RefusedError{fmt::format(
+                "The record {} exists, but it is not final yet. Run this command again when it is; "
+                "`jotchain submit --final` waits for that. To prove instead that the record did "
+                "not "
+                "exist in the last final block, add `--at final`.",
+                name)};
+        if (proven != nullptr && (!newest || *newest != *proven))
+            print_error(fmt::format(
+                "warning: The record {} has changed, but the change is not final yet. This proof "
+                "does not contain it. Create a new proof when the change is final.",
+                name));
+    }
+}
+
+void create_proof(const ProofOptions& options) {
+    const auto subject = read_subject(options);
+    const auto pin = options.pin.empty() ? std::nullopt : std::optional{parse_pin(options.pin)};
+    const auto url = node_url(options.common);
+    const auto payload = request_proof(url, subject, pin);
+    if (options.at.empty()) check_newest(url, subject, payload);
+    const auto proof = sign_proof(options.common, payload, subject, pin);
+    for (const auto& [name, value] : values_of(payload))
+        if (value == nullptr)
+            print_error(fmt::format("This proves that there is no record {} as of block {}.", name,
+                                    proof.content.block.header.height.value));
+    write_proof(options.common, proof, options.out);
+}
+
+}  // namespace
+
+void add_proof(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "proof",
+         .summary = "Create a signed proof of records, or of the result of a transaction.",
+         .details =
+             "Anyone who knows the id of the network can verify the proof with `jotchain verify`, "
+             "without a node, also when the network no longer exists. If a record does not exist, "
+             "the proof shows that. A new record must be final first.",
+         .example = "jotchain proof students/S001 grades/C001/S001 -o diploma.proof"});
+    auto& options = command.make_options<ProofOptions>();
+    command.add_list(
+        "records", options.records,
+        "records as COLLECTION/KEY, such as students/S001. One proof can contain up to "
+        "256 records.");
+    const auto at = command.add_text("--at HEIGHT", options.at,
+                                     "show the records as they were after this block: its height, "
+                                     "or `final` for the last final block (default: final)");
+    command
+        .add_text("--transaction ID", options.transaction,
+                  "show the result of this transaction instead of records")
+        .excludes(at);
+    command.add_text("--pin HEIGHT.ID", options.pin,
+                     "begin the proof with this block, which the network has published with "
+                     "`jotchain network pin` (default: block 0)");
+    command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { create_proof(options); });
+}
+
+}  // namespace programs

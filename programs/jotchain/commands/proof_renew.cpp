@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/core.h>
+
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/proofs.hpp"
+
+namespace programs {
+
+namespace {
+
+struct ProofRenewOptions {
+    CommonOptions common;
+    std::string file;
+    std::string pin;  // HEIGHT.ID
+    std::string out;
+};
+
+chain::CheckedProof read_proof(const std::string& file) {
+    auto text = read_text(file);
+    if (text.ends_with('\n')) text.pop_back();
+    jose::Verifier verifier;
+    auto proof = chain::check_proof(text, verifier);
+    if (!proof)
+        throw RefusedError{file + " is not a valid proof. " + RefusedError{proof.error()}.what()};
+    return std::move(*proof);
+}
+
+/// Returns what to request for a new proof of the same facts.
+ProofSubject subject_of(const chain::CheckedProof& proof) {
+    ProofSubject subject{{}, std::to_string(proof.block.header.height.value), {}};
+    if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts)) {
+        subject.transaction = text_of(parse_user_json(receipt->line, "receipt"), "id");
+        return subject;
+    }
+    for (const auto& record : std::get<std::vector<chain::RecordProof>>(proof.proof.facts))
+        subject.records.push_back(record.key);
+    return subject;
+}
+
+void renew_proof(const ProofRenewOptions& options) {
+    const auto old = read_proof(options.file);
+    const auto subject = subject_of(old);
+    const auto pin = parse_pin(options.pin);
+    const auto url = node_url(options.common);
+    const auto renewed = sign_proof(options.common, request_proof(url, subject, pin), subject, pin);
+    if (renewed.content.block.id != old.block.id)
+        throw RefusedError{fmt::format(
+            "The proof is about another block {} than that of the node. It belongs to another "
+            "network, or to a chain that other blocks have replaced.",
+            old.block.header.height.value)};
+    write_proof(options.common, renewed, options.out);
+}
+
+}  // namespace
+
+void add_proof_renew(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "proof renew",
+         .summary = "Create a proof of the same facts that begins with a newer pinned block.",
+         .details =
+             "The new proof no longer depends on the keys of earlier witnesses, which may be "
+             "stolen one day. Keep the old proof too: the new one requires the pinned block, and "
+             "the old one the block with which it begins.",
+         .example =
+             "jotchain proof renew diploma.proof --pin 812.0000003f… -o diploma-2031.proof"});
+    auto& options = command.make_options<ProofRenewOptions>();
+    command.add_text("file", options.file, "proof from `jotchain proof`").required();
+    command
+        .add_text("--pin HEIGHT.ID", options.pin,
+                  "block that the network has published with `jotchain network pin`")
+        .required();
+    command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { renew_proof(options); });
+}
+
+}  // namespace programs

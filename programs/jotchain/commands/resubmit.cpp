@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// Submits the actions of lost transactions again.
+//
+// A lost transaction may still be valid for some hours, and anyone who has its token can submit it.
+// If its actions were also signed again, they could be executed twice.  So the command submits the
+// same token as long as it is valid, and signs the actions again only when the token can never
+// enter a block any more.
+#include <utility>
+
+#include "api/request.hpp"
+#include "ledger/tx.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct ResubmitOptions {
+    CommonOptions common;
+    std::vector<std::string> ids;
+};
+
+/// Submits the transaction, or a new one with its actions.
+Submission submit_again(jose::Signer& signer, const std::string& url, const std::string& id) {
+    const auto found = get(url, "/v1/transactions/" + api::percent_encode(id));
+    if (text_of(found, "status") != "lost") throw RefusedError{"This transaction is not lost."};
+    const auto token = text_of(found, "token");
+    auto tx = ledger::parse_tx(token);
+    jose::Verifier verifier;
+    const bool own = tx && ledger::VerifiedTx::verify(*tx, signer.key(), verifier).has_value();
+    if (!own) throw RefusedError{"This transaction was signed with another key."};
+    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
+    const auto next = number_of(wallet, "next_seq");
+    const bool expired = tx->exp < now();
+    if (!expired && tx->seq > next)
+        throw RefusedError{
+            "This transaction is still valid, but before it the network expects transaction "
+            "number " +
+            std::to_string(next) +
+            " of this wallet. Submit another transaction, or wait until this one has expired. "
+            "Then try again."};
+    const bool valid = !expired && tx->seq == next;
+    try {
+        if (valid) return {submit_token(url, token), id};
+    } catch (const NeedsApprovalError&) {
+        // The network has got more admins.  The proposal has the same number, so only one of the
+        // two transactions can enter a block.
+    }
+    return submit_or_propose(signer, url, tx->actions);
+}
+
+/// Waits until the transaction that replaces the lost one is in a block, and prints the block.
+void print_block_of(const CommonOptions& common, const std::string& url, const std::string& lost,
+                    const Submission& submitted) {
+    const auto& id = submitted.id;
+    const auto found = wait_for_block(url, id, WaitOptions{}.block_seconds);
+    const auto height = number_of(found, "height");
+    if (common.json)
+        return print_json(Json::object({{"height", height}, {"id", id}, {"lost", lost}}));
+    print("in block " + std::to_string(height) + ": " + id +
+          (id == lost ? "" : ", which replaces " + lost));
+    if (submitted.is_proposal) report_change(url, id, "Proposed.", false);
+}
+
+void print_nothing_lost(const CommonOptions& common) {
+    if (!common.json) print("No transaction of this wallet is lost.");
+}
+
+void resubmit(const ResubmitOptions& options) {
+    const auto& common = options.common;
+    const auto url = node_url(common);
+    auto ids = options.ids;
+    // Do not ask for the passphrase if no wallet has lost a transaction.
+    if (ids.empty() && number_of(member_of(get(url, "/v1/status"), "lost"), "count") == 0)
+        return print_nothing_lost(common);
+    const auto signer = open_wallet(common);
+    if (ids.empty())
+        ids = texts_of(get(url, "/v1/wallets/" + base::text(signer->key().id())), "lost");
+    if (ids.empty()) return print_nothing_lost(common);
+    std::vector<std::pair<std::string, Submission>> submitted;  // with the lost id
+    std::size_t failed = 0;
+    const auto attempt = [&failed](const std::string& id, const auto& action) {
+        try {
+            action();
+        } catch (const RefusedError& why) {
+            ++failed;
+            print_error(id + ": " + why.what());
+        }
+    };
+    for (const auto& id : ids)
+        attempt(id, [&] { submitted.emplace_back(id, submit_again(*signer, url, id)); });
+    for (const auto& pair : submitted)
+        attempt(pair.first, [&] { print_block_of(common, url, pair.first, pair.second); });
+    if (failed > 0)
+        throw RefusedError{std::to_string(failed) + " of " + std::to_string(ids.size()) +
+                           " transactions could not be submitted again. The reasons are above."};
+}
+
+}  // namespace
+
+void add_resubmit(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "resubmit",
+         .summary = "Submit the actions of lost transactions again.",
+         .details = "A transaction is lost if the node had accepted it, but it is now neither "
+                    "pending nor in the chain. `jotchain status` lists such transactions.",
+         .example = "jotchain resubmit"});
+    auto& options = command.make_options<ResubmitOptions>();
+    command.add_list("id", options.ids,
+                     "ids of the transactions (default: all lost ones of the wallet)");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { resubmit(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/core.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <set>
+
+#include "node/http_client.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+std::string count(std::int64_t number, const char* noun) {
+    return fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
+}
+
+std::string duration(std::int64_t seconds) {
+    if (seconds < 120) return fmt::format("{} s", seconds);
+    if (seconds < 7'200) return fmt::format("{} min", seconds / 60);
+    if (seconds < 172'800) return fmt::format("{} h", seconds / 3'600);
+    return fmt::format("{} days", seconds / 86'400);
+}
+
+std::string describe_head(const Json& status) {
+    const auto age = number_of(status, "head_age");
+    return fmt::format("block {}  {}  {}", number_of(status, "height"),
+                       text_of(status, "head").substr(0, 16),
+                       age < 0 ? duration(-age) + " in the future" : duration(age) + " old");
+}
+
+std::string describe_finality(const Json& status) {
+    const Json& finality = member_of(status, "finality");
+    const auto final = number_of(member_of(finality, "final"), "height");
+    const auto checkpoint = number_of(member_of(finality, "checkpoint"), "height");
+    const auto next = number_of(finality, "next_checkpoint");
+    const auto missing = number_of(finality, "missing");
+    std::string text =
+        fmt::format("block {}, {} below the head; ", final, number_of(status, "height") - final);
+    if (checkpoint == 0)
+        text += fmt::format("the witnesses first vote for block {}", next);
+    else
+        text +=
+            fmt::format("{} of {} witnesses have voted for block {}", number_of(finality, "votes"),
+                        number_of(finality, "voters"), checkpoint);
+    if (missing > 0)
+        text += fmt::format(", at least {} more must vote", missing);
+    else if (checkpoint > 0)
+        text += fmt::format(", which becomes final with the votes for block {}", next);
+    const auto witness = text_of(finality, "witness");
+    return witness == "none" ? text : text + "; this node: " + witness;
+}
+
+std::string describe_sync(const Json& status) {
+    if (flag_of(status, "fetching")) return "downloading blocks";
+    if (number_of(status, "ready_peers") == 0) return "unknown, because no peer is connected";
+    const auto behind = number_of(status, "best_peer_height") - number_of(status, "height");
+    return behind > 0 ? count(behind, "block") + " behind the best peer" : "up to date";
+}
+
+std::string describe_peers(const Json& status) {
+    const auto& peers = list_of(status, "peers");
+    const auto silent = std::ssize(peers) - number_of(status, "ready_peers");
+    std::string text = fmt::format("{} connected", number_of(status, "connected_nodes"));
+    if (silent > 0) text += fmt::format(", {} of them not ready yet", silent);
+    std::set<std::string> nodes;
+    for (const Json& peer : peers)
+        if (nodes.insert(text_of(peer, "node")).second) text += "  " + text_of(peer, "address");
+    return text;
+}
+
+std::string describe_mining(const Json& status) {
+    const bool pending = number_of(status, "pending") > 0;
+    if (text_of(status, "wallet").empty()) return "off";
+    if (!flag_of(status, "may_mine"))
+        return "off: the node runs without --mine, or its wallet may not mine the next block";
+    if (flag_of(status, "mining"))
+        return fmt::format("{} attempts/s at difficulty {}",
+                           number_of(status, "attempts_per_second"),
+                           number_of(status, "difficulty"));
+    if (pending && number_of(status, "ready_peers") == 0)
+        return "waiting for a peer; to mine without one, start the node with --alone";
+    if (pending) return "paused: the node is catching up, or its clock is wrong";
+    return "idle, because no transaction is pending";
+}
+
+std::string describe_difficulty(const Json& status) {
+    const auto difficulty = number_of(status, "difficulty");
+    const bool lowest = difficulty == number_of(status, "difficulty_min");
+    return std::to_string(difficulty) + (lowest ? " (the lowest of this network)" : "");
+}
+
+std::string describe_clock(const Json& status) {
+    const auto error = number_of(status, "clock_error");
+    if (error == 0) return "agrees with the other miners";
+    return fmt::format("{} s {} the other miners", std::abs(error),
+                       error > 0 ? "ahead of" : "behind");
+}
+
+std::string describe_refusal(const Json& status) {
+    const Json* last = status.find("last_refusal");
+    if (last == nullptr) return "nothing since the node started";
+    return fmt::format("{}: rule {} {}, {} ago", text_of(*last, "what"), text_of(*last, "rule"),
+                       text_of(*last, "name"), duration(number_of(*last, "age")));
+}
+
+/// A line for the number of lost transactions, and one for each of the newest.
+std::vector<std::string> describe_lost(const Json& status) {
+    const Json& lost = member_of(status, "lost");
+    const auto number = number_of(lost, "count");
+    if (number == 0) return {};
+    std::vector<std::string> lines{
+        count(number, "transaction") +
+        ". To submit those of your wallet again, run `jotchain resubmit`."};
+    for (const Json& transaction : list_of(lost, "newest")) {
+        const std::string block =
+            transaction.find("was_in_block") == nullptr
+                ? ""
+                : fmt::format(", was in block {}", number_of(transaction, "was_in_block"));
+        lines.push_back(fmt::format("  {}{}: {}", text_of(transaction, "id"), block,
+                                    text_of(transaction, "reason")));
+    }
+    return lines;
+}
+
+void print_status(const Json& status) {
+    print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
+    print_row("head", describe_head(status));
+    print_row("final", describe_finality(status));
+    print_row("sync", describe_sync(status));
+    print_row("peers", describe_peers(status));
+    print_row("pending", count(number_of(status, "pending"), "transaction"));
+    for (const auto& line : describe_lost(status)) print_row("lost", line);
+    print_row("mining", describe_mining(status));
+    print_row("difficulty", describe_difficulty(status));
+    if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);
+    print_row("disk", fmt::format("{} MiB free", number_of(status, "disk_free") >> 20));
+    print_row("clock", describe_clock(status));
+    print_row("refused", describe_refusal(status));
+    for (const Json& torrent : list_of(status, "torrents"))
+        print_row("torrent", fmt::format("{} v{}  {} of {} bytes, {}", text_of(torrent, "name"),
+                                         number_of(torrent, "version"), number_of(torrent, "done"),
+                                         number_of(torrent, "total"),
+                                         count(number_of(torrent, "peers"), "peer")));
+}
+
+/// If the node of the data directory does not answer, says how to start it.
+Json request_status(const CommonOptions& common) {
+    const auto url = node_url(common);
+    try {
+        return get(url, "/v1/status");
+    } catch (const node::ConnectionError&) {
+        std::ifstream own{common.home + "/api.url"};
+        if (std::string line; !std::getline(own, line) || line != url) throw;
+        const auto log = common.home + "/node.log";
+        throw RefusedError{
+            fmt::format("The node in {} does not answer at {}. If it is not running, start it with "
+                        "`jotchain node --detach --home {}`.{}",
+                        common.home, url, common.home,
+                        std::filesystem::exists(log) ? " Its log is " + log + '.' : "")};
+    }
+}
+
+void show_status(const CommonOptions& common) {
+    const auto status = request_status(common);
+    const auto advice = texts_of(status, "advice");
+    if (common.json) {
+        print_json(status);
+    } else {
+        print(advice.empty() ? "The node works normally."
+                             : "The node needs attention. The end of this output says what to do.");
+        print_status(status);
+    }
+    for (const auto& text : advice) print_error("error: " + text);
+    if (!advice.empty()) throw ExitCode{1};
+}
+
+}  // namespace
+
+void add_status(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "status",
+         .summary = "Show whether the node works, and what to do if it does not.",
+         .details = "The exit status is 0 if the node works normally, and 1 if it needs attention.",
+         .example = "jotchain status"});
+    auto& common = command.make_options<CommonOptions>();
+    add_common_options(command, common, {.node = true});
+    command.set_action([&common] { show_status(common); });
+}
+
+}  // namespace programs

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/members.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct WalletListOptions {
+    CommonOptions common;
+    bool jwks = false;
+};
+
+std::string format_roles(const Json& wallet) {
+    std::string roles;
+    for (const auto& role : texts_of(wallet, "roles")) roles += (roles.empty() ? "" : ",") + role;
+    return roles.empty() ? "-" : roles;
+}
+
+void list_wallets(const WalletListOptions& options) {
+    const auto url = node_url(options.common);
+    if (options.jwks) return print_json(get(url, "/.well-known/jwks.json"));
+    const auto wallets = get(url, "/v1/state/wallets");
+    if (options.common.json) return print_json(wallets);
+    auto voting = find_voting_keys(url);
+    std::size_t width = 0;
+    for (const auto& [id, wallet] : members_of(wallets))
+        width = std::max(width, base::code_points(text_of(wallet, "name")));
+    for (const auto& [id, wallet] : members_of(wallets)) {
+        std::string name = text_of(wallet, "name");
+        name.append(width - base::code_points(name), ' ');
+        std::string line = id + "  " + name + "  " + format_roles(wallet);
+        if (voting[id].present) line += "  is in the list of witnesses";
+        if (voting[id].old) line += "  its old key still votes";
+        if (const Json* height = wallet.find("revoked"))
+            line += "  revoked in block " + base::write_json(*height);
+        print(line);
+    }
+}
+
+}  // namespace
+
+void add_wallet_list(CommandLine& line) {
+    auto& command = line.add({.name = "wallet list",
+                              .summary = "List the registered wallets: id, name and roles.",
+                              .example = "jotchain wallet list"});
+    auto& options = command.make_options<WalletListOptions>();
+    command.add_flag("--jwks", options.jwks, "print the public keys as a JWK Set (RFC 7517)");
+    add_common_options(command, options.common, {.node = true});
+    command.set_action([&options] { list_wallets(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <filesystem>
+#include <utility>
+
+#include "node/vote_store.hpp"
+#include "programs/jotchain/background.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/members.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct WalletSetKeyOptions {
+    CommonOptions common;
+    std::string key_file;
+    std::string token_file;
+    std::string wallet;  // empty: the wallet that signs
+    std::string new_passphrase_file;
+    bool install = false;
+};
+
+/// Signs a wallet token with the new key, which proves that its owner agrees.
+std::string sign_token_of(const CommonOptions& common, const std::string& key_file,
+                          const std::string& name, const std::string& url) {
+    if (!std::filesystem::exists(key_file)) throw UsageError{key_file + " does not exist."};
+    const auto signer = open_key_file(common, key_file);
+    const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
+    return sign_wallet_token(*signer, name, &network);
+}
+
+/// How the node of this data directory gets the new key.
+///
+/// If the old key can vote, the new one takes its place only after some final blocks.  They need
+/// the votes of the old key, so the node uses both for a while.
+class KeySwitch {
+  public:
+    KeySwitch(const CommonOptions& common, std::string new_file, bool keeps_old)
+        : home_{common.home},
+          new_file_{std::move(new_file)},
+          wallet_{wallet_path(common)},
+          keeps_old_{keeps_old} {}
+
+    void print_commands() const {
+        if (!keeps_old_) {
+            print("To use the new key in this data directory, run: mv " + new_file_ + ' ' +
+                  wallet_);
+            return print("If a node uses this wallet, restart it.");
+        }
+        print("The old key must vote until the new one is in the list of witnesses. To give the "
+              "node both keys, run:");
+        print("  jotchain stop --home " + home_);
+        print("  mv " + wallet_ + ' ' + home_ + '/' + kPreviousKey);
+        print("  mv " + home_ + '/' + node::VoteStore::kFile + ' ' + home_ + '/' +
+              node::VoteStore::kPreviousFile);
+        print("  mv " + new_file_ + ' ' + wallet_);
+        print("Then start the node again as before.");
+        print_end();
+    }
+
+    /// Does what `print_commands` prints.  Copies the files before it replaces one, so that no key
+    /// is lost if the machine fails meanwhile.
+    void install(const base::NetworkId& network, const base::KeyId& new_key) const {
+        stop_node(home_);
+        const store::DataDir dir{home_};
+        if (keeps_old_) {
+            const auto votes = dir.read_file(node::VoteStore::kFile, kFileBytesMax);
+            dir.write_file(kPreviousKey, read_text(wallet_), 0600);
+            if (votes) dir.write_file(node::VoteStore::kPreviousFile, *votes, 0600);
+        }
+        store::write_file(wallet_, read_text(new_file_), 0600);
+        // The new key has never voted, so it may vote at once.
+        if (keeps_old_) node::VoteStore{dir, network, new_key}.write({});
+        std::filesystem::remove(new_file_);
+    }
+    void print_installed() const {
+        print("Moved the new key to " + wallet_ +
+              ". The node of this data directory does not run now. Start it again as before.");
+        if (keeps_old_) print_end();
+    }
+
+  private:
+    static constexpr const char* kPreviousKey = "previous.jwe";
+    static constexpr std::size_t kFileBytesMax = 65'536;
+
+    void print_end() const {
+        print("If the two keys have different passphrases, start the node with "
+              "--previous-passphrase-file, too.");
+        print("`jotchain wallet list` shows whether the old key still votes. When it does not, "
+              "delete " +
+              home_ + '/' + kPreviousKey + " and " + home_ + '/' + node::VoteStore::kPreviousFile +
+              '.');
+    }
+
+    std::string home_;
+    std::string new_file_;
+    std::string wallet_;
+    bool keeps_old_;
+};
+
+/// Replaces the key of the wallet that signs.
+void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const std::string& url,
+                 const std::string& id, const std::string& token) {
+    const auto& common = options.common;
+    const auto voting = find_voting_keys(url)[id];
+    // The node can use only one old key.
+    if (voting.old)
+        throw RefusedError{
+            "This wallet has replaced its key before, and that old key still votes. Wait until "
+            "`jotchain wallet list` no longer says so, and try again."};
+    submit_actions(common, signer,
+                   {Json::object({{"action", "set_key"}, {"token", token}, {"wallet", id}})});
+    if (!common.json) print("From the next block on, wallet " + id + " signs with the new key.");
+    if (options.key_file.empty()) return;
+    // A node votes only with wallet.jwe and previous.jwe.
+    const KeySwitch change{common, options.key_file, voting.present && common.wallet.empty()};
+    if (options.install)
+        change.install(parse_network_id(text_of(get(url, "/v1/network"), "id")),
+                       jose::parse_jws(token, jose::Typ::wallet)->kid);
+    if (common.json) return;
+    if (options.install)
+        change.print_installed();
+    else
+        change.print_commands();
+}
+
+void set_key(const WalletSetKeyOptions& options) {
+    const auto& common = options.common;
+    if (options.key_file.empty() && options.token_file.empty())
+        throw UsageError{
+            "No new key given. Pass its wallet file, or its wallet token with --token."};
+    const auto url = node_url(common);
+    const auto other = options.wallet.empty() ? "" : find_wallet_id(url, options.wallet);
+    const auto signer = open_wallet(common);
+    const auto wallet =
+        get(url, "/v1/wallets/" + (other.empty() ? base::text(signer->key().id()) : other));
+    const auto id = text_of(wallet, "id");
+    auto for_new = common;
+    if (!options.new_passphrase_file.empty()) for_new.passphrase_file = options.new_passphrase_file;
+    const auto token = options.key_file.empty()
+                           ? read_wallet_token(options.token_file)
+                           : sign_token_of(for_new, options.key_file, text_of(wallet, "name"), url);
+    if (other.empty()) return set_own_key(options, *signer, url, id, token);
+    const bool is_applied = submit_actions(
+        common, *signer, {Json::object({{"action", "set_key"}, {"token", token}, {"wallet", id}})});
+    if (is_applied && !common.json)
+        print("From the next block on, wallet " + id + " signs with the new key.");
+}
+
+}  // namespace
+
+void add_wallet_set_key(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "wallet set-key",
+         .summary = "Replace the key of a registered wallet.",
+         .details = "The wallet keeps its id, its name and its roles. From the next block on, only "
+                    "the new key can sign for it. Owners can do this with the old key, and admins "
+                    "for any wallet.",
+         .example = "jotchain wallet set-key new/wallet.jwe"});
+    auto& options = command.make_options<WalletSetKeyOptions>();
+    const auto file = command.add_text("file", options.key_file,
+                                       "wallet file with the new key, from `jotchain wallet new`");
+    command
+        .add_text("--token FILE", options.token_file,
+                  "wallet token of the new key, if the key is on another machine")
+        .excludes(file);
+    command
+        .add_text("--new-passphrase-file FILE", options.new_passphrase_file,
+                  "passphrase of the new key, if it differs from that of the wallet that signs")
+        .needs(file);
+    const auto other = command.add_text(
+        "--of WALLET", options.wallet,
+        "wallet whose key is replaced: its id or name (default: the wallet that signs)");
+    command
+        .add_flag(
+            "--install", options.install,
+            "also stop the node of this data directory, and move the new key there. Start the "
+            "node again afterwards.")
+        .needs(file)
+        .excludes(other);
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { set_key(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+
+namespace programs {
+
+namespace {
+
+void show_wallet(const CommonOptions& common) {
+    const auto key = open_wallet(common)->key();
+    if (common.json) return print_json(key_document(key));
+    std::string pem = jose::to_pem(key);
+    if (pem.ends_with('\n')) pem.pop_back();
+    print("id " + base::text(key.id()));
+    print(pem);
+    print_json(jose::to_jwk(key));
+}
+
+}  // namespace
+
+void add_wallet_show(CommandLine& line) {
+    auto& command =
+        line.add({.name = "wallet show",
+                  .summary = "Show the id and the public key of the wallet, as PEM and as JWK.",
+                  .example = "jotchain wallet show"});
+    auto& common = command.make_options<CommonOptions>();
+    add_common_options(command, common, {.wallet = true});
+    command.set_action([&common] { show_wallet(common); });
+}
+
+}  // namespace programs

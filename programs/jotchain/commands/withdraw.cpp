@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/transactions.hpp"
+
+namespace programs {
+
+namespace {
+
+struct WithdrawOptions {
+    CommonOptions common;
+    std::string change;
+};
+
+void withdraw(const WithdrawOptions& options) {
+    const OpenChanges changes{node_url(options.common)};
+    const auto& id = changes.identify(options.change).id;
+    submit_actions(options.common,
+                   {base::Json::object({{"action", "withdraw_change"}, {"change", id}})});
+}
+
+}  // namespace
+
+void add_withdraw(CommandLine& line) {
+    auto& command = line.add({.name = "withdraw",
+                              .summary = "Withdraw a change that you have proposed.",
+                              .details = "Afterwards nobody can approve it any more.",
+                              .example = "jotchain withdraw 8f3a2b1c"});
+    auto& options = command.make_options<WithdrawOptions>();
+    command
+        .add_text("change", options.change, "id of the change, or at least its first 6 characters")
+        .required();
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { withdraw(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/contract_call.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <optional>
+
+#include "api/request.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/contract_source.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+/// The records of a node.  Requests each record only once.
+class NodeRecords final : public contract::RecordView {
+  public:
+    explicit NodeRecords(std::string url) : url_{std::move(url)} {}
+    [[nodiscard]] std::optional<std::string_view> get(
+        const contract::RecordKey& key) const override {
+        auto known = known_.find(key);
+        if (known == known_.end()) known = known_.emplace(key, fetch(key)).first;
+        return known->second;
+    }
+
+  private:
+    [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
+        const auto record =
+            programs::find(url_, "/v1/state/" + api::percent_encode(key.collection) + '/' +
+                                     api::percent_encode(key.key));
+        return record ? std::optional{base::write_json(*record)} : std::nullopt;
+    }
+
+    std::string url_;
+    mutable std::map<contract::RecordKey, std::optional<std::string>> known_;
+};
+
+workbench::Records read_records(const std::string& file) {
+    auto records = workbench::Records::from_json(parse_user_json(read_text(file), file));
+    if (!records)
+        throw RefusedError{
+            file + " does not contain records in the form {\"collection\": {\"key\": value}}."};
+    return std::move(*records);
+}
+
+workbench::Trace trace_action(const CallOptions& options, const Source& source,
+                              workbench::Detail detail) {
+    const auto& action = find_action(source, options.action);
+    auto json = parse_user_json(options.arguments.empty() ? "{}" : options.arguments, "arguments");
+    if (json.members() == nullptr)
+        throw UsageError{"The arguments must be a JSON object, for example {\"id\":\"B1\"}."};
+    json.set("action", action.name);
+    workbench::Caller caller{workbench::test_wallet_id(options.caller), options.roles};
+    if (const auto id = base::id_from_text<base::WalletId>(options.caller)) caller.id = *id;
+    std::ranges::sort(caller.roles);
+    const auto run = [&](const contract::RecordView& records) {
+        return workbench::trace(action, source.text, workbench::make_function(action), json, caller,
+                                {{1}, now()}, records, detail);
+    };
+    const auto& common = options.common;
+    if (!options.records.empty()) return run(read_records(options.records));
+    if (common.node_url.empty() && !std::filesystem::exists(common.home + "/api.url"))
+        return run(workbench::Records{});
+    return run(NodeRecords{node_url(common)});
+}
+
+}  // namespace
+
+void add_call_options(Command& command, CallOptions& options) {
+    command.add_text("file", options.file, "source of the contract").required();
+    command.add_text("action", options.action, "action to call").required();
+    command.add_text("arguments", options.arguments,
+                     "JSON object with the arguments of the action, by name");
+    command.add_text("--as WALLET", options.caller,
+                     "wallet that calls the action: a name as in tests, or an id");
+    command.add_list("--role ROLE", options.roles,
+                     "role of this wallet. Repeat the option for each role.");
+    command.add_text("--state FILE", options.records,
+                     "file with the records, as {\"collection\": {\"key\": value}} (default: the "
+                     "records of the node, or none without a node)");
+    add_common_options(command, options.common, {.node = true});
+}
+
+void call_contract(const CallOptions& options, workbench::Detail detail) {
+    const auto source = compile_file(options.file);
+    const auto trace = trace_action(options, source, detail);
+    for (const auto& line : trace.lines) print(line);
+    const auto& [result, refusal] = trace.report;
+    if (!refusal.empty()) {
+        const int line =
+            result.pc == 0 ? 0 : find_action(source, options.action).line_of(result.pc);
+        throw RefusedError{line == 0 ? refusal
+                                     : fmt::format("{}:{}: {}", options.file, line, refusal)};
+    }
+    auto records = Json::object();
+    for (const auto& [key, text] : result.diff)
+        records.set(key.collection + '/' + key.key, text ? *base::parse_json(*text) : Json{});
+    if (options.common.json) {
+        Json::Array events;
+        for (const auto& event : result.events)
+            events.push_back(Json::object({{"data", event.data}, {"text", event.text}}));
+        return print_json(Json::object({{"events", std::move(events)},
+                                        {"gas", result.gas},
+                                        {"instructions", trace.instructions},
+                                        {"records", std::move(records)}}));
+    }
+    for (const auto& event : result.events) print(event.text + ": " + base::write_json(event.data));
+    for (const auto& record : *records.members())
+        print(record.name + " = " + base::write_json(record.value));
+    print(fmt::format("gas {}, {} instructions; nothing was sent", result.gas, trace.instructions));
+}
+
+}  // namespace programs

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/contract_source.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "base/nearest.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "workbench/testing.hpp"
+#include "workbench/trace.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+std::string describe_failure(const Source& source, const workbench::TestResult& test) {
+    std::string text = "FAILED  " + test.name + '\n' +
+                       lang::format_diagnostic(*test.failure, source.text, source.file);
+    if (test.calls.empty()) return text;
+    const auto& last = test.calls.back();
+    text += "  Statements of the last call, " + base::write_json(last.action) + ':';
+    for (const auto& line : trace_call(source, last.action, last.caller, last.before))
+        text += "\n  " + line;
+    return text + '\n';
+}
+
+}  // namespace
+
+Source compile_file(const std::string& file) {
+    Source source{file, read_text(file), {}};
+    auto contract = lang::compile(source.text);
+    if (contract) {
+        source.contract = std::move(*contract);
+        return source;
+    }
+    std::string errors;
+    for (const auto& error : contract.error())
+        errors += lang::format_diagnostic(error, source.text, file);
+    throw RefusedError{file + " does not compile.\n" + errors.substr(0, errors.size() - 1)};
+}
+
+const lang::CompiledAction& find_action(const Source& source, const std::string& name) {
+    const auto& actions = source.contract.actions;
+    const auto found = std::ranges::find(actions, name, &lang::CompiledAction::name);
+    if (found != actions.end()) return *found;
+    std::vector<std::string> names;
+    names.reserve(actions.size());
+    for (const auto& action : actions) names.push_back(action.name);
+    const auto meant = base::closest_match(name, names);
+    throw UsageError{source.file + " has no action " + name + '.' +
+                     (meant.empty() ? " Its actions are: " + join(names) + '.'
+                                    : " Did you mean " + meant + '?')};
+}
+
+std::vector<std::string> trace_call(const Source& source, const base::Json& action,
+                                    const workbench::Caller& caller,
+                                    const workbench::Records& before) {
+    const auto& compiled = find_action(source, *action.find("action")->string());
+    return workbench::trace(compiled, source.text, workbench::make_function(compiled), action,
+                            caller, {}, before, workbench::Detail::statements)
+        .lines;
+}
+
+TestReport run_tests(const Source& source) {
+    TestReport report;
+    for (const auto& test : workbench::run_tests(source.contract)) {
+        ++(test.failure ? report.failed : report.passed);
+        report.text +=
+            test.failure ? describe_failure(source, test) : "ok      " + test.name + '\n';
+    }
+    report.text += fmt::format("{} passed, {} failed", report.passed, report.failed);
+    return report;
+}
+
+std::string function_token(jose::Signer& signer, const lang::CompiledAction& action,
+                           const std::string& text) {
+    auto payload = lang::payload(action, text);
+    payload.set("iat", now().seconds);
+    return jose::sign_token(signer, jose::Typ::function, base::write_json(payload));
+}
+
+std::string find_source_mismatch(const Json& function) {
+    const Json* source = function.find("source");
+    if (source == nullptr || source->string() == nullptr) return "its token contains no source";
+    const auto contract = lang::compile(*source->string());
+    if (!contract) return "the source does not compile";
+    const auto name = text_of(function, "name");
+    const auto action = std::ranges::find(contract->actions, name, &lang::CompiledAction::name);
+    if (action == contract->actions.end()) return "the source has no action with this name";
+    const auto compiled = lang::payload(*action, {});
+    for (const auto& member : *compiled.members()) {
+        const Json* registered = function.find(member.name);
+        if (registered == nullptr || *registered != member.value)
+            return "member " + member.name + " differs";
+    }
+    return {};
+}
+
+std::string join(const std::vector<std::string>& words, const char* separator) {
+    std::string text;
+    for (const auto& word : words) text += (text.empty() ? "" : separator) + word;
+    return text;
+}
+
+}  // namespace programs

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "jose/jws.hpp"
+#include "lang/compiler.hpp"
+#include "workbench/calls.hpp"
+
+namespace programs {
+
+/// A compiled contract with its source.
+struct Source {
+    std::string file;
+    std::string text;
+    lang::Contract contract;
+};
+
+/// Throws RefusedError with all errors in the source.
+Source compile_file(const std::string& file);
+/// Throws UsageError if the contract has no action with this name.
+const lang::CompiledAction& find_action(const Source& source, const std::string& name);
+
+/// The results of the tests in a source.
+struct TestReport {
+    std::size_t passed = 0;
+    std::size_t failed = 0;
+    std::string text;  // a line for each test, a trace of each failed one, and the sum
+};
+TestReport run_tests(const Source& source);
+
+/// Executes a call again and returns a line for each statement.
+std::vector<std::string> trace_call(const Source& source, const base::Json& action,
+                                    const workbench::Caller& caller,
+                                    const workbench::Records& before);
+
+/// Returns a signed `function+jwt`, which registers the action.  `text` is the source that the
+/// token contains.
+std::string function_token(jose::Signer& signer, const lang::CompiledAction& action,
+                           const std::string& text);
+
+/// Compiles the source in the payload of a function token.  Returns why the program of the function
+/// differs from it, or an empty text if it does not.
+std::string find_source_mismatch(const base::Json& function);
+
+/// `a, b, c`
+std::string join(const std::vector<std::string>& words, const char* separator = ", ");
+
+}  // namespace programs

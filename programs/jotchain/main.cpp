@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <csignal>
+
+#include "programs/jotchain/command_line.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "workbench/calls.hpp"
+
+namespace programs {
+
+#define SECTION(heading)
+#define GROUP(name, summary, example)
+#define COMMAND(name) void add_##name(CommandLine& line);
+#include "programs/jotchain/commands.def"
+#undef SECTION
+#undef GROUP
+#undef COMMAND
+
+namespace {
+
+void add_commands(CommandLine& line) {
+#define SECTION(heading) line.begin_section(heading);
+#define GROUP(name, summary, example) line.add_group({name, summary, {}, example});
+#define COMMAND(name) add_##name(line);
+#include "programs/jotchain/commands.def"
+#undef SECTION
+#undef GROUP
+#undef COMMAND
+}
+
+/// What `jotchain` prints without arguments.
+constexpr const char* kFirstSteps = R"(jotchain is a peer-to-peer ledger of signed records.
+
+Try it on this machine:
+  jotchain demo
+
+Join a network with its magnet link:
+  jotchain join 'magnet:?xt=urn:btmh:1220…'
+
+Create a network:
+  jotchain wallet new
+  jotchain network create --name NAME --single-admin
+  jotchain node --mine --detach
+
+`jotchain --help` lists all commands. `jotchain COMMAND --help` explains one.)";
+
+int fail(const std::exception& error, int exit_code) {
+    print_error(std::string{"error: "} + error.what());
+    return exit_code;
+}
+
+/// Returns the exit code, which errors.hpp explains.
+int run(int argc, char** argv) {
+    if (argc == 1) {
+        print_error(kFirstSteps);
+        return 2;
+    }
+    try {
+        CommandLine line{
+            "jotchain",
+            "jotchain is a peer-to-peer ledger of signed records. It creates and joins "
+            "networks, runs a node, and submits and verifies transactions.",
+            JOT_VERSION};
+        add_commands(line);
+        if (const auto* command = line.parse(argc, argv)) command->run();
+        return 0;
+    } catch (const ExitCode& code) {
+        return code.value;
+    } catch (const UsageError& error) {
+        return fail(error, 2);
+    } catch (const RefusedError& error) {
+        return fail(error, 1);
+    } catch (const workbench::RegistrationError& error) {
+        return fail(error, 1);
+    } catch (const std::exception& error) {
+        return fail(error, 3);
+    }
+}
+
+}  // namespace
+
+}  // namespace programs
+
+int main(int argc, char** argv) {
+    std::signal(SIGPIPE, SIG_IGN);  // a client that disconnects must not end the node
+    return programs::run(argc, argv);
+}

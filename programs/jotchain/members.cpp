@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/members.hpp"
+
+#include <set>
+
+#include "base/base64url.hpp"
+#include "base/nearest.hpp"
+#include "contract/ports.hpp"
+#include "oisc/image.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+/// Adds the roles that a program checks itself: each constant that it moves to the port ROLE.
+void add_roles_in(const oisc::Image& image, std::set<std::string>& used) {
+    const auto& cells = image.cells;
+    const auto item = [](const auto& list, std::int64_t index) {
+        const auto at = static_cast<std::size_t>(index);
+        return index >= 0 && at < list.size() ? &list[at] : nullptr;
+    };
+    for (std::size_t i = 0; i + 1 < cells.size(); ++i) {
+        if (cells[i + 1] != static_cast<std::int64_t>(contract::Port::ROLE)) continue;
+        const auto* handle = item(cells, cells[i]);
+        const Json* role = handle == nullptr ? nullptr : item(image.constants, *handle - 1);
+        if (role != nullptr && role->string() != nullptr) used.insert(*role->string());
+    }
+}
+
+/// Adds the roles that may call a function, and those that its program checks.
+void add_roles_of(const Json& function, std::set<std::string>& used) {
+    // The record NAME has only the version.  NAME@VERSION has the rest.
+    if (function.find("roles") == nullptr) return;
+    for (const auto& role : texts_of(function, "roles")) used.insert(role);
+    const auto bytes = base::base64url_decode(text_of(function, "image"));
+    if (!bytes) return;
+    if (const auto image = oisc::decode(*bytes)) add_roles_in(*image, used);
+}
+
+/// Active and revoked wallets can have the same name.  `revoked` says which of them it means then.
+std::string find_id(const std::string& url, const std::string& wallet, bool revoked) {
+    const auto wallets = get(url, "/v1/state/wallets");
+    if (wallets.find(wallet) != nullptr) return wallet;
+    std::vector<std::string> meant_ids;
+    std::vector<std::string> other_ids;
+    std::vector<std::string> names;
+    for (const auto& [id, record] : members_of(wallets)) {
+        names.push_back(text_of(record, "name"));
+        if (names.back() != wallet) continue;
+        ((record.find("revoked") != nullptr) == revoked ? meant_ids : other_ids).push_back(id);
+    }
+    const auto& found = meant_ids.empty() ? other_ids : meant_ids;
+    if (found.size() == 1) return found.front();
+    if (found.empty()) {
+        const auto meant = base::closest_match(wallet, names);
+        throw UsageError{"No registered wallet has the id or name " + wallet + '.' +
+                         (meant.empty() ? " `jotchain wallet list` shows all wallets."
+                                        : " Did you mean " + meant + '?')};
+    }
+    std::string ids;
+    for (const auto& id : found) ids += ' ' + id;
+    throw UsageError{std::to_string(found.size()) + " wallets have the name " + wallet +
+                     ". Use the id of the right one:" + ids};
+}
+
+}  // namespace
+
+std::string find_wallet_id(const std::string& url, const std::string& wallet) {
+    return find_id(url, wallet, false);
+}
+
+std::string find_revoked_wallet_id(const std::string& url, const std::string& wallet) {
+    return find_id(url, wallet, true);
+}
+
+std::map<std::string, VotingKeys> find_voting_keys(const std::string& url) {
+    const auto finality = get(url, "/v1/state/finality/now");
+    const auto keys = get(url, "/v1/state/keys");
+    std::map<std::string, VotingKeys> by_wallet;
+    for (const char* list : {"voters", "witnesses"}) {
+        for (const auto& key : texts_of(finality, list)) {
+            const auto& record = member_of(keys, key);
+            auto& voting = by_wallet[text_of(record, "wallet")];
+            (record.find("jwk") == nullptr ? voting.present : voting.old) = true;
+        }
+    }
+    return by_wallet;
+}
+
+void check_roles(const std::string& url, const std::vector<std::string>& roles) {
+    std::set<std::string> used{"admin", "miner", "witness"};
+    const auto functions = get(url, "/v1/state/functions");
+    for (const auto& [name, function] : members_of(functions)) add_roles_of(function, used);
+    for (const auto& role : roles) {
+        if (used.contains(role)) continue;
+        const auto meant = base::closest_match(role, {used.begin(), used.end()});
+        throw UsageError{"No function and no rule uses the role " + role + '.' +
+                         (meant.empty() ? "" : " Did you mean " + meant + '?') +
+                         " To use this role anyway, add --new-role."};
+    }
+}
+
+}  // namespace programs

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
+
+namespace programs {
+
+// The wallets of a network and their roles, as the commands of admins name them.
+
+/// Returns the id of a registered wallet.  `wallet` is its id, or its name if no other active
+/// wallet has that name.  Throws UsageError if it does not identify one wallet.
+std::string find_wallet_id(const std::string& url, const std::string& wallet);
+/// The same for a revoked wallet.
+std::string find_revoked_wallet_id(const std::string& url, const std::string& wallet);
+
+/// Which keys of a wallet can vote.
+struct VotingKeys {
+    bool present = false;
+    bool old = false;  // one that the wallet has replaced
+};
+/// The wallets that have such keys, by id.
+std::map<std::string, VotingKeys> find_voting_keys(const std::string& url);
+
+/// Throws UsageError if neither the protocol nor a registered function uses one of these roles: it
+/// is probably mistyped.
+void check_roles(const std::string& url, const std::vector<std::string>& roles);
+
+}  // namespace programs

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/open_changes.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "api/documents.hpp"
+#include "ledger/approvals.hpp"
+#include "ledger/protocol.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/contract_source.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kBeginningMin = 6;  // characters of an id that identify a change
+
+Change read_change(const std::string& id, const Json& record) {
+    return {id,
+            list_of(record, "actions"),
+            text_of(record, "proposer"),
+            texts_of(record, "approvals"),
+            {number_of(record, "iat")}};
+}
+
+bool is_open(const Change& change) {
+    return now().seconds - change.proposed.seconds <= ledger::kChangeSeconds;
+}
+
+std::string format_roles(const std::vector<std::string>& roles) {
+    return roles.empty() ? "none" : join(roles, ",");
+}
+
+/// The payload of a token that an action contains.
+Json payload_in(const Json& action) {
+    return api::payload_of(text_of(action, "token")).value_or(Json::object());
+}
+
+}  // namespace
+
+std::string join_with_or(const std::vector<std::string>& words) {
+    if (words.size() < 2) return join(words);
+    return join({words.begin(), words.end() - 1}) + " or " + words.back();
+}
+
+OpenChanges::OpenChanges(std::string url)
+    : url_{std::move(url)},
+      wallets_{get(url_, "/v1/state/wallets")},
+      admins_{texts_of(get(url_, "/v1/state/roles/admin"), "wallets")} {
+    const auto records = get(url_, "/v1/state/changes");
+    for (const auto& [id, record] : members_of(records))
+        if (auto change = read_change(id, record); is_open(change))
+            changes_.push_back(std::move(change));
+    std::ranges::stable_sort(changes_, {}, &Change::proposed);
+}
+
+const Change* OpenChanges::find(const std::string& id) const {
+    const auto found = std::ranges::find(changes_, id, &Change::id);
+    return found == changes_.end() ? nullptr : &*found;
+}
+
+const Change& OpenChanges::identify(const std::string& beginning) const {
+    if (beginning.size() < kBeginningMin)
+        throw UsageError{beginning + " is too short. Pass at least the first " +
+                         std::to_string(kBeginningMin) + " characters of the id of the change."};
+    const Change* found = nullptr;
+    for (const auto& change : changes_) {
+        if (!change.id.starts_with(beginning)) continue;
+        if (found != nullptr)
+            throw UsageError{"The ids of several changes begin with " + beginning +
+                             ". Pass more characters. `jotchain changes` lists the ids."};
+        found = &change;
+    }
+    if (found == nullptr)
+        throw UsageError{"There is no open change " + beginning +
+                         ". It may have been applied or withdrawn, or it has ended. `jotchain "
+                         "changes` lists the open ones."};
+    return *found;
+}
+
+std::string OpenChanges::name_of(const std::string& wallet) const {
+    const Json* record = wallets_.find(wallet);
+    if (record == nullptr) return wallet;
+    const auto name = text_of(*record, "name");
+    const bool is_unique = std::ranges::count_if(members_of(wallets_), [&](const auto& member) {
+                               return text_of(member.value, "name") == name;
+                           }) == 1;
+    return is_unique ? name : full_name_of(wallet);
+}
+
+std::string OpenChanges::full_name_of(const std::string& wallet) const {
+    const Json* record = wallets_.find(wallet);
+    return record == nullptr ? wallet : text_of(*record, "name") + " (" + wallet + ')';
+}
+
+std::vector<std::string> OpenChanges::roles_of(const std::string& wallet) const {
+    const Json* record = wallets_.find(wallet);
+    return record == nullptr ? std::vector<std::string>{} : texts_of(*record, "roles");
+}
+
+std::string OpenChanges::describe_register_wallet(const Json& action) const {
+    const auto payload = payload_in(action);
+    const auto token = jose::parse_jws(text_of(action, "token"));
+    return fmt::format("Register the wallet {} ({}). Its roles: {}.", text_of(payload, "name"),
+                       token ? base::text(token->kid) : "unknown key",
+                       format_roles(texts_of(action, "roles")));
+}
+
+std::string OpenChanges::describe_set_roles(const Json& action) const {
+    const auto wallet = text_of(action, "wallet");
+    const auto before = roles_of(wallet);
+    const auto give = texts_of(action, "give");
+    const auto take = texts_of(action, "take");
+    std::vector<std::string> with;
+    std::vector<std::string> after;
+    std::ranges::set_union(before, give, std::back_inserter(with));
+    std::ranges::set_difference(with, take, std::back_inserter(after));
+    return fmt::format("Change the roles of {} from {} to {}.", full_name_of(wallet),
+                       format_roles(before), format_roles(after));
+}
+
+std::string OpenChanges::describe_register_function(const Json& action) const {
+    const auto payload = payload_in(action);
+    const auto name = text_of(payload, "name");
+    auto text =
+        fmt::format("Register the function {} version {}", name, number_of(payload, "version"));
+    if (const auto registered = programs::find(url_, "/v1/state/functions/" + name))
+        text += fmt::format(", which replaces version {}", number_of(*registered, "version"));
+    const auto roles = texts_of(payload, "roles");
+    const auto collections = texts_of(payload, "collections");
+    text +=
+        fmt::format(". {} can call it, and it can change {}",
+                    roles.empty() ? "Every wallet" : "Wallets with the role " + join_with_or(roles),
+                    collections.empty() ? "no records" : "the records in " + join(collections));
+    const auto mismatch = find_source_mismatch(payload);
+    return text + (mismatch.empty() ? "." : ". It does not match its source: " + mismatch + '.');
+}
+
+void OpenChanges::describe_set_params(const Json& action,
+                                      std::vector<std::string>& sentences) const {
+    const auto all = get(url_, "/v1/state/params");
+    const Json* planned = all.find("next");
+    const Json& rules = planned == nullptr ? member_of(all, "now") : *planned;
+    const auto after = number_of(action, "after");
+    for (const auto& [name, value] : members_of(member_of(action, "changes"))) {
+        const Json& before = name == "protocol_version"
+                                 ? member_of(rules, name)
+                                 : member_of(member_of(rules, "params"), name);
+        sentences.push_back(fmt::format("Change {} from {} to {}, {} blocks after the approval.",
+                                        name, base::write_json(before), base::write_json(value),
+                                        after));
+    }
+    if (planned != nullptr)
+        sentences.push_back(fmt::format(
+            "The other changes of parameters that are planned for block {} then apply at the same "
+            "time as these, not earlier.",
+            number_of(*planned, "from")));
+}
+
+void OpenChanges::describe_action(const Json& action, std::vector<std::string>& sentences) const {
+    const auto name = text_of(action, "action");
+    const auto subject = [&] { return full_name_of(text_of(action, "wallet")); };
+    const auto roles = [&] { return format_roles(roles_of(text_of(action, "wallet"))); };
+    if (name == "set_params") return describe_set_params(action, sentences);
+    if (name == "register_wallet")
+        sentences.push_back(describe_register_wallet(action));
+    else if (name == "set_roles")
+        sentences.push_back(describe_set_roles(action));
+    else if (name == "revoke_wallet")
+        sentences.push_back(fmt::format("Revoke {}. Its roles: {}.", subject(), roles()));
+    else if (name == "restore_wallet")
+        sentences.push_back(
+            fmt::format("Restore {}, which was revoked. Its roles: {}.", subject(), roles()));
+    else if (name == "set_key") {
+        const auto token = jose::parse_jws(text_of(action, "token"));
+        sentences.push_back(fmt::format(
+            "Replace the key of {} with the key {}. Who has that key can then act as this wallet.",
+            subject(), token ? base::text(token->kid) : "unknown"));
+    } else if (name == "register_function")
+        sentences.push_back(describe_register_function(action));
+    else if (name == "retire_function")
+        sentences.push_back("Retire the function " + text_of(action, "name") + '.');
+    else
+        sentences.push_back(base::write_json(action));
+}
+
+std::vector<std::string> OpenChanges::describe(const Change& change) const {
+    std::vector<std::string> sentences;
+    for (const Json& action : change.actions) describe_action(action, sentences);
+    return sentences;
+}
+
+ApprovalCount OpenChanges::count_approvals(const Change& change) const {
+    const auto approved = std::ranges::count_if(admins_, [&](const std::string& admin) {
+        return std::ranges::find(change.approvals, admin) != change.approvals.end();
+    });
+    return {static_cast<std::size_t>(approved), admins_.size() / 2 + 1, admins_.size()};
+}
+
+std::string OpenChanges::describe_approvals(const Change& change) const {
+    const auto [approved, needed, admins] = count_approvals(change);
+    std::vector<std::string> others;
+    for (const auto& admin : admins_)
+        if (std::ranges::find(change.approvals, admin) == change.approvals.end())
+            others.push_back(name_of(admin));
+    const auto command = "jotchain approve " + change.id;
+    auto text = fmt::format("{} of {} admins {} approved; {} must. ", approved, admins,
+                            approved == 1 ? "has" : "have", needed);
+    // An admin who had not approved may have lost the role since the last approval.
+    if (approved >= needed) return text + "Any admin can apply the change now: " + command;
+    return text + join_with_or(others) + " can approve: " + command;
+}
+
+bool report_change(const std::string& url, const std::string& id, const std::string& done,
+                   bool json) {
+    const OpenChanges changes{url};
+    const auto* open = changes.find(id);
+    if (json) {
+        auto result = Json::object({{"applied", open == nullptr}, {"id", id}});
+        if (open != nullptr) {
+            const auto count = changes.count_approvals(*open);
+            result.set("approvals", static_cast<std::int64_t>(count.approved));
+            result.set("needed", static_cast<std::int64_t>(count.needed));
+        }
+        print_json(result);
+    } else {
+        print(done + ' ' +
+              (open == nullptr ? "The change was applied." : changes.describe_approvals(*open)));
+        const auto rules = get(url, "/v1/state/params");
+        if (const Json* next = rules.find("next"); open == nullptr && next != nullptr)
+            print(fmt::format("New parameters of the network apply from block {} on.",
+                              number_of(*next, "from")));
+    }
+    return open == nullptr;
+}
+
+void check_protocol_version(const Json::Array& actions) {
+    for (const Json& action : actions) {
+        const Json* changes = action.find("changes");
+        const Json* version = changes == nullptr ? nullptr : changes->find("protocol_version");
+        const auto* number = version == nullptr ? nullptr : version->integer();
+        if (number != nullptr && *number > ledger::kProtocolVersion)
+            throw RefusedError{fmt::format(
+                "This program supports only protocol version {}, so its node could not follow the "
+                "network after the change to version {}. First install a newer version of "
+                "jotchain on all nodes.",
+                ledger::kProtocolVersion, *number)};
+    }
+}
+
+}  // namespace programs

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "base/id.hpp"
+#include "base/json.hpp"
+
+namespace programs {
+
+/// A change that more than one admin must approve: a record changes/ID.  src/ledger/approvals.hpp
+/// explains the rules.
+struct Change {
+    std::string id;  // of the transaction that proposed it
+    base::Json::Array actions;
+    std::string proposer;                // id of a wallet
+    std::vector<std::string> approvals;  // ids of the wallets that have approved, with the proposer
+    base::Time proposed;                 // time of its block
+};
+
+/// How many of the present admins have approved a change.
+struct ApprovalCount {
+    std::size_t approved = 0;
+    std::size_t needed = 0;
+    std::size_t admins = 0;
+};
+
+/// The open changes of a network, and what is needed to describe them.
+class OpenChanges {
+  public:
+    explicit OpenChanges(std::string url);
+
+    /// The oldest first.
+    [[nodiscard]] const std::vector<Change>& all() const { return changes_; }
+    /// Returns null if the change was applied or withdrawn, or has ended.
+    [[nodiscard]] const Change* find(const std::string& id) const;
+    /// Returns the change whose id begins with this text of at least 6 characters.  Throws
+    /// UsageError if there is not exactly one.
+    [[nodiscard]] const Change& identify(const std::string& beginning) const;
+
+    /// A sentence for each thing that the change does.  Names the present values, too.
+    [[nodiscard]] std::vector<std::string> describe(const Change& change) const;
+    [[nodiscard]] ApprovalCount count_approvals(const Change& change) const;
+    /// Says how many admins have approved, how many must, and who can.
+    [[nodiscard]] std::string describe_approvals(const Change& change) const;
+    /// The name of a wallet.  If several wallets have this name, its id follows.
+    [[nodiscard]] std::string name_of(const std::string& wallet) const;
+
+  private:
+    /// The name and the id.  An admin must see whether a change concerns the right wallet, and
+    /// anyone can choose the name of another one.
+    [[nodiscard]] std::string full_name_of(const std::string& wallet) const;
+    [[nodiscard]] std::vector<std::string> roles_of(const std::string& wallet) const;
+    [[nodiscard]] std::string describe_register_wallet(const base::Json& action) const;
+    [[nodiscard]] std::string describe_set_roles(const base::Json& action) const;
+    [[nodiscard]] std::string describe_register_function(const base::Json& action) const;
+    void describe_set_params(const base::Json& action, std::vector<std::string>& sentences) const;
+    void describe_action(const base::Json& action, std::vector<std::string>& sentences) const;
+
+    std::string url_;
+    base::Json wallets_;               // by id
+    std::vector<std::string> admins_;  // ids
+    std::vector<Change> changes_;
+};
+
+/// Tells the user whether the change was applied by now, or who must still approve it.  With
+/// `json`, prints {"applied", "id"}, and also "approvals" and "needed" if it is open.  `done` says
+/// what has just happened, for example "Proposed.".  Returns true if it was applied.
+bool report_change(const std::string& url, const std::string& id, const std::string& done,
+                   bool json);
+
+/// Throws RefusedError if an action introduces a version of the protocol that this program does not
+/// support.  Its node could not follow the network.
+void check_protocol_version(const base::Json::Array& actions);
+
+/// `alice, bob or carol`
+std::string join_with_or(const std::vector<std::string>& words);
+
+}  // namespace programs

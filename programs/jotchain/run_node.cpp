@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/run_node.hpp"
+
+#include <csignal>
+#include <cstdlib>
+#include <ctime>
+#include <filesystem>
+#include <limits>
+#include <thread>
+
+#include "programs/jotchain/background.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+namespace {
+
+/// Time for the node to close its connections and files after a signal.
+constexpr timespec kShutdownTime{2, 0};
+
+/// Runs the node until SIGINT or SIGTERM.  One thread waits for these signals; all others block
+/// them.
+///
+/// The node's loop may be busy with a long contract call, a large block, or a terminal that accepts
+/// no more output.  The process does not wait for it: everything that the node has confirmed is on
+/// the disk, and the next start repairs files that were half written, as after a power failure.  So
+/// the process ends after kShutdownTime, or at the next signal.
+void run_until_signal(node::Node& node, const wire::Magnet* link) {
+    sigset_t signals;
+    sigemptyset(&signals);
+    for (const int number : {SIGINT, SIGTERM, SIGUSR2}) sigaddset(&signals, number);
+    pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+    std::thread waiter{[&] {
+        int number = 0;
+        sigwait(&signals, &number);
+        if (number == SIGUSR2) return;
+        node.stop();
+        if (sigtimedwait(&signals, nullptr, &kShutdownTime) != SIGUSR2) std::_Exit(0);
+    }};
+    const auto end_waiter = [&] {
+        pthread_kill(waiter.native_handle(), SIGUSR2);
+        waiter.join();
+    };
+    try {
+        node.run(link);
+    } catch (...) {
+        end_waiter();
+        throw;
+    }
+    end_waiter();
+}
+
+}  // namespace
+
+void add_node_options(Command& command, NodeOptions& options) {
+    auto& node = options.node;
+    constexpr std::int64_t kPortMax = 65'535;
+    constexpr std::int64_t kRateMax = 1 << 20;
+    command.add_flag("--mine", node.mine, "mine, and vote if the wallet is a witness");
+    command.add_flag("--alone", node.alone, "mine even if no peer is connected");
+    command.add_number("--threads NUMBER", node.mining_threads, {1, 1024},
+                       "number of threads that mine");
+    command.add_flag("--vote", node.vote, "vote as a witness without mining");
+    command.add_flag(
+        "--vote-without-history", node.vote_without_history,
+        "vote at once although votes.json is lost. A witness whose new vote contradicts "
+        "an old one can lose its role.");
+    command.add_text(
+        "--previous-passphrase-file FILE", options.previous_passphrase_file,
+        "passphrase of previous.jwe, the old key of a witness, if it differs from that "
+        "of wallet.jwe");
+    command.add_flag("--detach", options.detach,
+                     "return when the node is ready; it continues in the background");
+    command.add_text("--listen ADDRESS", node.listen,
+                     "local address for connections of peers; 0.0.0.0 allows other machines");
+    command.add_number("--port PORT", node.swarm_port, {-1, kPortMax},
+                       "port for peers; -1: any free port (default: the first free port from 6881 "
+                       "to 6891)");
+    command.add_list("--announce HOST:PORT", node.announce,
+                     "address of this node in the magnet link, if it differs from --listen and "
+                     "--port");
+    command.add_list("--peer HOST:PORT", node.peers, "also connect to this peer");
+    command.add_list("--tracker URL", node.trackers,
+                     "also find peers with this BitTorrent tracker");
+    command.add_flag("--lsd", node.lsd,
+                     "find peers in the local network with Local Service Discovery (BEP 14)");
+    command.add_flag(
+        "--dht", node.dht,
+        "find peers with the public DHT (BEP 5), which reveals the network's info-hash "
+        "to everyone");
+    command.add_flag("--upnp", node.upnp, "ask the router to forward the port for peers");
+    command.add_number("--connections-per-address NUMBER", node.connections_per_address, {1, 400},
+                       "maximum number of peers with the same IP address that have not yet sent a "
+                       "valid block or transaction. Increase it for test networks on one machine.");
+    command.add_number("--upload-limit RATE", node.upload_limit, {0, kRateMax},
+                       "maximum upload rate in KiB/s; 0: no limit");
+    command.add_number("--download-limit RATE", node.download_limit, {0, kRateMax},
+                       "maximum download rate in KiB/s; 0: no limit");
+    command.add_text("--api ADDRESS", node.api_address,
+                     "local address of the HTTP API and the web page");
+    command.add_number("--api-port PORT", node.api_port, {0, kPortMax},
+                       "port of the HTTP API and the web page (default: any free port)");
+    command.add_list(
+        "--api-name HOST", node.api_names,
+        "host name with which browsers may use the API, in addition to localhost and IP "
+        "addresses");
+    command.add_number("--api-rate NUMBER", node.api_rate, {0, 1'000'000},
+                       "maximum number of API requests per second from one address; a submitted "
+                       "transaction counts as 4 requests; 0: no limit");
+    command.add_choice("--log-level LEVEL", node.level,
+                       {{"error", node::Level::error},
+                        {"warning", node::Level::warning},
+                        {"info", node::Level::info},
+                        {"debug", node::Level::debug},
+                        {"trace", node::Level::trace}},
+                       "lowest level of the messages to log: error, warning, info, debug or trace");
+    add_common_options(command, options.common, {.passphrase = true});
+}
+
+void run_node(NodeOptions options, const wire::Magnet* link) {
+    const auto& common = options.common;
+    options.node.home = common.home;
+    options.node.log = common.json ? node::Logger::Style::json : node::Logger::Style::text;
+    // The node in the background has no terminal to ask for the passphrase.
+    const bool signs = options.node.mine || options.node.vote;
+    auto signer = signs ? open_wallet(common) : nullptr;
+    if (signer != nullptr && !options.node.vote_without_history)
+        options.node.vote_without_history = is_unused_key(common.home, signer->key().id());
+    const auto previous = common.home + "/previous.jwe";
+    auto for_previous = common;
+    if (!options.previous_passphrase_file.empty())
+        for_previous.passphrase_file = options.previous_passphrase_file;
+    auto previous_signer = signs && std::filesystem::exists(previous)
+                               ? open_key_file(for_previous, previous)
+                               : nullptr;
+    const auto run_here = [&] {
+        node::Node node{std::move(options.node), std::move(signer), std::move(previous_signer),
+                        wallet::random_bytes};
+        run_until_signal(node, link);
+    };
+    if (!options.detach) return run_here();
+    const auto log_file = common.home + "/node.log";
+    options.node.log_file = log_file;
+    run_in_background([&](std::function<void()> when_ready) {
+        options.node.when_ready = std::move(when_ready);
+        run_here();
+    });
+    if (!common.json)
+        print("The node runs in the background and writes its log to " + log_file +
+              ".\nStop it with: jotchain stop --home " + common.home);
+}
+
+}  // namespace programs

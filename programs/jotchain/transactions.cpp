@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/transactions.hpp"
+
+#include <chrono>
+#include <optional>
+#include <thread>
+
+#include "ledger/actions.hpp"
+#include "ledger/limits.hpp"
+#include "ledger/tx.hpp"
+#include "ledger/witnesses.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+
+namespace programs {
+
+using base::Json;
+using std::chrono::steady_clock;
+using namespace std::chrono_literals;
+
+namespace {
+
+bool in_block(const Json& transaction) { return text_of(transaction, "status") == "in_block"; }
+
+/// Throws RefusedError if the transaction is neither pending nor in the chain.
+void check_not_lost(const Json& transaction) {
+    if (text_of(transaction, "status") != "lost") return;
+    const Json* block = transaction.find("was_in_block");
+    throw RefusedError{
+        (block == nullptr ? "The transaction did not get into a block: "
+                          : "The transaction was in block " + base::write_json(*block) +
+                                ", which another chain has replaced: ") +
+        text_of(transaction, "reason") + ". To submit its actions again, run `jotchain resubmit`."};
+}
+
+/// Throws RefusedError if the transaction is in a block, but its contract refused it.
+void check_applied(const Json& transaction) {
+    if (number_of(member_of(transaction, "receipt"), "status") == 0) return;
+    const Json& failure = member_of(transaction, "failure");
+    throw RefusedError{"The contract refused the transaction: " + text_of(failure, "message") +
+                       " (" + place_of(failure) + ')'};
+}
+
+/// Returns true if only one wallet may mine, so that no other node can replace a block.  The node
+/// itself does not know this after its wallet has replaced the key.
+bool has_only_one_miner(const std::string& url) {
+    return list_of(get(url, "/v1/state/roles/miner"), "wallets").size() == 1;
+}
+
+/// Prints how many witnesses have voted, if it stays below two thirds for some seconds.
+class FinalityProgress {
+  public:
+    void update(const Json& status) {
+        const Json& finality = member_of(status, "finality");
+        const auto votes = number_of(finality, "votes");
+        const auto voters = number_of(finality, "voters");
+        const bool enough =
+            ledger::two_thirds(static_cast<std::size_t>(votes), static_cast<std::size_t>(voters));
+        if (enough || votes != votes_) since_ = steady_clock::now();
+        votes_ = votes;
+        if (steady_clock::now() - since_ < kDelay || votes == printed_) return;
+        printed_ = votes;
+        print("not final yet: " + std::to_string(votes) + " of " + std::to_string(voters) +
+              " witnesses have voted");
+    }
+
+  private:
+    static constexpr auto kDelay = 3s;
+    std::int64_t votes_ = -1;
+    std::int64_t printed_ = -1;
+    steady_clock::time_point since_ = steady_clock::now();
+};
+
+}  // namespace
+
+std::string sign_transaction(jose::Signer& signer, const std::string& url,
+                             std::vector<Json> actions) {
+    const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
+    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
+    const auto time = now();
+    return jose::sign_token(signer, jose::Typ::transaction,
+                            ledger::tx_payload({network,
+                                                number_of(wallet, "next_seq"),
+                                                time,
+                                                {time.seconds + ledger::kTxLifetimeMax},
+                                                std::move(actions)}));
+}
+
+Submission submit_or_propose(jose::Signer& signer, const std::string& url,
+                             std::vector<Json> actions) {
+    const auto submit = [&](std::vector<Json> what, bool is_proposal) {
+        auto answer = submit_token(url, sign_transaction(signer, url, std::move(what)));
+        auto id = text_of(answer, "id");
+        if (is_proposal) answer.set("proposed", true);
+        return Submission{std::move(answer), std::move(id), is_proposal};
+    };
+    try {
+        return submit(actions, false);
+    } catch (const NeedsApprovalError&) {
+        for (const Json& action : actions)
+            if (const auto name = text_of(action, "action"); !ledger::find_protocol_action(name))
+                throw RefusedError{
+                    "More than one admin must approve an action of this transaction, but they can "
+                    "only approve actions of the protocol. Submit " +
+                    name + " in another transaction."};
+    }
+    return submit({Json::object({{"action", "propose_change"}, {"actions", std::move(actions)}})},
+                  true);
+}
+
+Json wait_for_block(const std::string& url, const std::string& id, int seconds) {
+    const auto begin = steady_clock::now();
+    std::optional<std::int64_t> height;  // of a block that only this node has
+    while (steady_clock::now() - begin < std::chrono::seconds{seconds}) {
+        const auto found = get(url, "/v1/transactions/" + id);
+        check_not_lost(found);
+        height.reset();
+        if (in_block(found)) {
+            if (flag_of(found, "shared") || has_only_one_miner(url)) {
+                check_applied(found);
+                return found;
+            }
+            height = number_of(found, "height");
+        }
+        std::this_thread::sleep_for(100ms);
+    }
+    const auto time = std::to_string(seconds) + " s";
+    if (height)
+        throw RefusedError{"Block " + std::to_string(*height) +
+                           " of this node contains the transaction, but after " + time +
+                           " no other node has that block. See `jotchain status`."};
+    throw RefusedError{"The transaction is still pending after " + time +
+                       ". `jotchain status` shows why, and `jotchain tx " + id +
+                       "` shows when it is in a block."};
+}
+
+Json wait_until_final(const std::string& url, Json found, int seconds, bool print_progress) {
+    const auto begin = steady_clock::now();
+    const std::string path = "/v1/transactions/" + text_of(found, "id");
+    FinalityProgress progress;
+    while (!flag_of(found, "final")) {
+        if (steady_clock::now() - begin >= std::chrono::seconds{seconds})
+            throw RefusedError{"The transaction is not final after " + std::to_string(seconds) +
+                               " s. See `jotchain status`."};
+        if (print_progress) progress.update(get(url, "/v1/status"));
+        std::this_thread::sleep_for(200ms);
+        auto next = find(url, path);
+        if (!next) throw RefusedError{"The node no longer knows the transaction. Submit it again."};
+        check_not_lost(*next);
+        if (in_block(*next)) check_applied(*next);
+        if (print_progress && in_block(found) && !in_block(*next))
+            print(
+                "a reorganisation has removed the transaction from its block; it is pending again");
+        if (print_progress && in_block(*next) &&
+            (!in_block(found) || text_of(*next, "block") != text_of(found, "block")))
+            print("now in block " + std::to_string(number_of(*next, "height")));
+        found = std::move(*next);
+    }
+    return found;
+}
+
+bool submit_actions(const CommonOptions& common, std::vector<Json> actions,
+                    const WaitOptions& options) {
+    (void)node_url(common);  // if there is no node, do not ask for the passphrase
+    return submit_actions(common, *open_wallet(common), std::move(actions), options);
+}
+
+bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vector<Json> actions,
+                    const WaitOptions& options) {
+    const auto url = node_url(common);
+    const auto submitted = submit_or_propose(signer, url, std::move(actions));
+    const auto& id = submitted.id;
+    if (!common.json) print("accepted " + id);
+    if (options.no_wait) {
+        if (common.json)
+            print_json(submitted.answer);
+        else if (submitted.is_proposal)
+            print("Proposed. More than one admin must approve: jotchain approve " + id);
+        return false;
+    }
+    const auto begin = steady_clock::now();
+    const auto elapsed = [begin] {
+        return std::to_string((steady_clock::now() - begin) / 1s) + " s";
+    };
+    auto found = wait_for_block(url, id, options.block_seconds);
+    if (!common.json) {
+        print("in block " + std::to_string(number_of(found, "height")) + " after " + elapsed());
+        for (const Json& event : list_of(member_of(found, "receipt"), "events"))
+            print(text_of(event, "text") + ": " + base::write_json(member_of(event, "data")));
+    }
+    if (options.final) {
+        found = wait_until_final(url, found, options.final_seconds, !common.json);
+        if (!common.json) print("final after " + elapsed());
+    }
+    if (submitted.is_proposal) return report_change(url, id, "Proposed.", common.json);
+    if (common.json) print_json(found);
+    return true;
+}
+
+}  // namespace programs

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "jose/jws.hpp"
+#include "programs/jotchain/common_options.hpp"
+
+namespace programs {
+
+/// How long a command waits after it has submitted a transaction.
+struct WaitOptions {
+    bool no_wait = false;
+    int block_seconds = 60;  // until it is in a block
+    bool final = false;      // wait until the block is final, too
+    int final_seconds = 600;
+};
+
+/// Returns a signed transaction for the network of this node, with the wallet's next number.
+std::string sign_transaction(jose::Signer& signer, const std::string& url,
+                             std::vector<base::Json> actions);
+
+/// A transaction that the node has accepted.
+struct Submission {
+    base::Json answer;  // of the node
+    std::string id;
+    bool is_proposal = false;  // other admins must approve the actions
+};
+/// Signs a transaction with these actions and submits it.  If more than one admin must approve the
+/// actions, proposes them as a change instead.
+Submission submit_or_propose(jose::Signer& signer, const std::string& url,
+                             std::vector<base::Json> actions);
+
+/// Waits until the transaction is in a block that another node has, too.  If no other wallet may
+/// mine, the node's own block is enough.
+///
+/// Returns the node's description of the transaction.  Throws RefusedError if the contract refused
+/// the transaction, if it was lost, or after this time.
+base::Json wait_for_block(const std::string& url, const std::string& id, int seconds);
+
+/// Waits until the block of the transaction is final.  `found` is the result of `wait_for_block`.
+/// With `print_progress`, prints what delays it.  Throws RefusedError as `wait_for_block` does.
+base::Json wait_until_final(const std::string& url, base::Json found, int seconds,
+                            bool print_progress);
+
+/// Submits the actions, waits as the options say, and prints the result.  Returns true if they were
+/// applied, and false if other admins must approve them first or if it has not waited.
+bool submit_actions(const CommonOptions& common, jose::Signer& signer,
+                    std::vector<base::Json> actions, const WaitOptions& options = {});
+/// Does the same with the wallet that the options name.
+bool submit_actions(const CommonOptions& common, std::vector<base::Json> actions,
+                    const WaitOptions& options = {});
+
+}  // namespace programs

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/wallet_files.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <optional>
+
+#include "jose/secret.hpp"
+#include "ledger/tx.hpp"
+#include "node/vote_store.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/key_file.hpp"
+#include "wallet/passphrase.hpp"
+
+namespace programs {
+
+namespace {
+
+constexpr std::int64_t kWalletTokenSeconds = 30 * 24 * 60 * 60;
+
+/// The passphrase from --passphrase-file or the environment.
+std::optional<std::string> given_passphrase(const CommonOptions& common) {
+    if (!common.passphrase_file.empty())
+        return wallet::passphrase_from_file(common.passphrase_file);
+    return wallet::passphrase_from_environment();
+}
+
+std::string name_path(const CommonOptions& common) {
+    return std::filesystem::path{wallet_path(common)}.replace_extension(".name").string();
+}
+
+}  // namespace
+
+std::string wallet_path(const CommonOptions& common) {
+    return common.home + '/' + (common.wallet.empty() ? "wallet" : common.wallet) + ".jwe";
+}
+
+std::string wallet_name(const CommonOptions& common) {
+    std::ifstream in{name_path(common)};
+    std::string name;
+    std::getline(in, name);
+    return ledger::is_label(name) ? name : "";
+}
+
+void save_wallet_name(const CommonOptions& common, const std::string& name) {
+    write_text(name_path(common), name + '\n');
+}
+
+std::string prepare_new_wallet(const CommonOptions& common) {
+    const auto path = wallet_path(common);
+    if (std::filesystem::exists(path))
+        throw UsageError{"The wallet " + path +
+                         " exists already. To create another one, choose a name with --wallet."};
+    store::create_data_dir(common.home);
+    if (auto given = given_passphrase(common)) return *given;
+    return wallet::new_passphrase_from_terminal(path);
+}
+
+std::unique_ptr<jose::Signer> open_key_file(const CommonOptions& common, const std::string& path) {
+    constexpr int kAttempts = 3;
+    const auto given = given_passphrase(common);
+    for (int attempt = 1;; ++attempt) {
+        const jose::Secret passphrase{
+            given ? *given : wallet::passphrase_from_terminal("Passphrase for " + path + ": ")};
+        auto signer = wallet::open_key_file(path, passphrase.bytes);
+        if (signer) return std::move(*signer);
+        const bool again = !given && signer.fault() == base::Fault::wrong_passphrase;
+        if (!again || attempt == kAttempts) throw RefusedError{base::Refusal{signer.fault(), path}};
+        print_error("This passphrase does not open " + path + ". Try again.");
+    }
+}
+
+std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common) {
+    const auto path = wallet_path(common);
+    if (!std::filesystem::exists(path))
+        throw UsageError{"There is no wallet " + path + ". Create one with `jotchain wallet new`."};
+    return open_key_file(common, path);
+}
+
+// The key may vote in any network, so the file names none.
+
+void save_unused_key(const std::string& home, const base::KeyId& key) {
+    if (store::find_lock_owner(home)) return;  // a node without a wallet runs here
+    node::VoteStore{store::DataDir{home}, {}, key}.write({});
+}
+
+bool is_unused_key(const std::string& home, const base::KeyId& key) {
+    return node::VoteStore{store::DataDir{home}, {}, key}.read().has_value();
+}
+
+void check_name(const std::string& name) {
+    if (!ledger::is_label(name))
+        throw UsageError{"A name has 1 to 64 characters and no control characters."};
+}
+
+base::Json key_document(const jose::PublicKey& key) {
+    return base::Json::object(
+        {{"id", base::text(key.id())}, {"jwk", jose::to_jwk(key)}, {"pem", jose::to_pem(key)}});
+}
+
+std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
+                              const base::NetworkId* network) {
+    check_name(name);
+    // The clock of the miner who adds the token to a block may be a minute behind ours.
+    const base::Time from{now().seconds - 60};
+    return jose::sign_token(signer, jose::Typ::wallet,
+                            ledger::wallet_payload(name, signer.key(), network, from,
+                                                   {from.seconds + kWalletTokenSeconds}));
+}
+
+std::string read_wallet_token(const std::string& file) {
+    std::string token = read_text(file);
+    token.erase(token.find_last_not_of(" \r\n") + 1);  // an editor or a mail program may add them
+    if (!jose::parse_jws(token, jose::Typ::wallet))
+        throw UsageError{file +
+                         " does not contain a wallet token. `jotchain wallet token` prints one."};
+    return token;
+}
+
+}  // namespace programs

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <string>
+
+#include "base/id.hpp"
+#include "jose/jws.hpp"
+#include "programs/jotchain/common_options.hpp"
+
+namespace programs {
+
+// The encrypted key files in a data directory.
+
+/// `DIR/wallet.jwe`, or `DIR/NAME.jwe` with --wallet.
+std::string wallet_path(const CommonOptions& common);
+
+/// Returns the name that `wallet new --name` gave the wallet, or an empty string.  A file beside
+/// the key file contains it.
+std::string wallet_name(const CommonOptions& common);
+void save_wallet_name(const CommonOptions& common, const std::string& name);
+
+/// Creates the data directory, if it does not exist.  Returns the passphrase for a new wallet, from
+/// a file, the environment or a prompt.  Throws UsageError if the wallet exists already.
+std::string prepare_new_wallet(const CommonOptions& common);
+
+/// Opens a key file with the passphrase from a file, the environment or a prompt, which allows
+/// three attempts.  Takes half a second.  Throws RefusedError.
+std::unique_ptr<jose::Signer> open_key_file(const CommonOptions& common, const std::string& path);
+/// Opens the key file at `wallet_path`.
+std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common);
+
+/// Writes to votes.json that this new key, which is in wallet.jwe, has never voted.
+///
+/// A witness whose last vote is not known waits for a final block before it votes.  If all first
+/// witnesses of a network did that, no block would ever become final.
+void save_unused_key(const std::string& home, const base::KeyId& key);
+/// Returns true after `save_unused_key`, until the key has voted.
+bool is_unused_key(const std::string& home, const base::KeyId& key);
+
+/// Throws UsageError if no wallet and no network can have this name.
+void check_name(const std::string& name);
+
+/// {"id", "jwk", "pem"} of a public key, for --json.
+base::Json key_document(const jose::PublicKey& key);
+
+/// Returns a wallet token: with it, an admin can register the key in the network under this name.
+/// A token without a network is valid only in block 2, so only `network create` takes it.
+std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
+                              const base::NetworkId* network);
+/// Reads a wallet token from a file.  Throws UsageError if the file does not contain a token.
+std::string read_wallet_token(const std::string& file);
+
+}  // namespace programs

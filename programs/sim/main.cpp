@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+// jotchain-sim simulates networks with failures and attacks in virtual time.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cstdio>
+#include <exception>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "contracts.hpp"
+#include "sim/scenario.hpp"
+#include "sim/simulation.hpp"
+#include "sim_keys.hpp"
+#include "wallet/private_key.hpp"
+
+namespace {
+
+using base::Json;
+
+constexpr const char* kUsage =
+    R"(Simulates networks with random failures, or a failure or attack that finality must survive.
+The same seed always gives the same result.
+
+jotchain-sim [--seed N] [--seeds COUNT] [--nodes N] [--hours N] [--partitions N]
+             [--deep-at-least PERCENT] [--write DIR]
+jotchain-sim --scenario NAME[,NAME...]|all [--seed N] [--seeds COUNT]
+
+  --seed N                 first seed (default: 1)
+  --seeds COUNT            number of simulations, each with the next seed (default: 1)
+  --nodes N                number of nodes (default: 5)
+  --hours N                virtual time (default: 2)
+  --partitions N           how often the network splits (default: 2)
+  --deep-at-least PERCENT  fail unless this share of the simulations has a reorganisation of 2 or
+                           more blocks (default: 0)
+  --interval SECONDS       `interval_seconds` of the network in a scenario
+  --checkpoint BLOCKS      `checkpoint_interval` of the network in a scenario
+  --write DIR              write the chains to DIR/seed-N.txt, for `jotchain verify`
+  --scenario NAME          run this scenario; for several or `all`, print the table of
+                           docs/FINALITY.md
+
+Example: jotchain-sim --seed 7 --nodes 5 --hours 2)";
+
+/// Returns an action of one of the built-in contracts.  Some are refused, such as a second vote for
+/// a proposal.  Two nodes never create the same record, so the transactions of one node do not make
+/// those of another node invalid.
+std::vector<Json> actions(int node, std::int64_t number) {
+    const auto tag = [node](std::int64_t of) {
+        return std::to_string(node) + '-' + std::to_string(of);
+    };
+    const auto action = [](const char* name, const char* member, Json argument) {
+        return std::vector<Json>(1,
+                                 Json::object({{"action", name}, {member, std::move(argument)}}));
+    };
+    const auto item = [](std::string id, std::string name) {
+        return Json::object(
+            {{"department", "Computer Science"}, {"id", std::move(id)}, {"name", std::move(name)}});
+    };
+    switch (number % 5) {
+        case 0:
+            return action("vote_proposal", "proposal",
+                          Json::object({{"description", "Research"},
+                                        {"id", 'P' + std::to_string(number / 10)}}));
+        case 1: return action("register_student", "student", item('S' + tag(number), "John Doe"));
+        // The contract accepts the same correction twice.  So when the simulation submits an old
+        // one again, only the rule for `seq` refuses it.
+        case 2: return action("update_student", "student", item('S' + tag(number - 1), "Jane Doe"));
+        case 3: return action("add_course", "course", item('C' + tag(number), "Ledgers"));
+        default:
+            return action(
+                "generate_nft", "nft",
+                Json::object({{"id", 'N' + tag(number)},
+                              {"metadata", Json::object({{"artist", "Alice"},
+                                                         {"creation_date", "2024-11-23"},
+                                                         {"description", "A rare piece"}})},
+                              {"name", "RareArt"}}));
+    }
+}
+
+sim::Participants create_participants(std::int64_t count) {
+    sim::Participants participants;
+    for (std::int64_t i = 0; i < count; ++i) {
+        const auto der = wallet::private_der_from_pem(kSimKeys.at(static_cast<std::size_t>(i)));
+        participants.keys.push_back(std::move(*jose::signer_from_der(*der)));
+    }
+    participants.functions = programs::contract_payloads();
+    participants.actions = actions;
+    return participants;
+}
+
+struct Options {
+    std::map<std::string_view, std::int64_t> numbers{
+        {"--seed", 1},       {"--seeds", 1},         {"--nodes", 5},    {"--hours", 2},
+        {"--partitions", 2}, {"--deep-at-least", 0}, {"--interval", 0}, {"--checkpoint", 0}};
+    std::map<std::string_view, std::string> texts{{"--scenario", ""}, {"--write", ""}};
+};
+
+std::optional<Options> read_options(int argc, char** argv) {
+    Options options;
+    for (int i = 1; i < argc; i += 2) {
+        const std::string_view value = i + 1 < argc ? argv[i + 1] : "";
+        if (value.empty()) return std::nullopt;
+        if (const auto text = options.texts.find(argv[i]); text != options.texts.end()) {
+            text->second = value;
+            continue;
+        }
+        const auto number = options.numbers.find(argv[i]);
+        const auto* end = value.data() + value.size();
+        if (number == options.numbers.end() ||
+            std::from_chars(value.data(), end, number->second).ptr != end || number->second < 0)
+            return std::nullopt;
+    }
+    return options;
+}
+
+void write_chain(const std::string& folder, std::uint64_t seed, const std::string& chain) {
+    const auto path = folder + "/seed-" + std::to_string(seed) + ".txt";
+    std::ofstream file{path, std::ios::binary};
+    file << chain;
+    file.close();
+    if (!file) throw std::runtime_error{"Cannot write " + path};
+}
+
+void print_faults(const std::vector<std::string>& faults, const std::string& command) {
+    for (const auto& fault : faults) fmt::print("  FAULT: {}\n", fault);
+    if (!faults.empty()) fmt::print("  To repeat this simulation: {}\n", command);
+}
+
+int run_simulations(Options& options) {
+    auto& numbers = options.numbers;
+    const auto& folder = options.texts["--write"];
+    if (!folder.empty()) std::filesystem::create_directories(folder);
+    const auto participants = create_participants(numbers["--nodes"]);
+    std::int64_t deep = 0;
+    std::int64_t with_faults = 0;
+    for (std::int64_t i = 0; i < numbers["--seeds"]; ++i) {
+        const sim::SimOptions one{static_cast<std::uint64_t>(numbers["--seed"] + i),
+                                  numbers["--hours"], static_cast<int>(numbers["--partitions"])};
+        const auto result = sim::simulate(one, participants);
+        fmt::print("{}\n", sim::result_text(one, result));
+        print_faults(result.faults,
+                     fmt::format("jotchain-sim --seed {} --nodes {} --hours {} --partitions {}",
+                                 one.seed, numbers["--nodes"], one.hours, one.partitions));
+        std::fflush(stdout);
+        if (!folder.empty()) write_chain(folder, one.seed, result.chain);
+        deep += result.deepest >= 2 ? 1 : 0;
+        with_faults += result.faults.empty() ? 0 : 1;
+    }
+    fmt::print("{} simulations, {} with faults, {} with a reorganisation of 2 or more blocks\n",
+               numbers["--seeds"], with_faults, deep);
+    const bool too_few = deep * 100 < numbers["--deep-at-least"] * numbers["--seeds"];
+    if (too_few)
+        fmt::print("Too few simulations had a reorganisation of 2 or more blocks: {} % are "
+                   "required.\n",
+                   numbers["--deep-at-least"]);
+    return with_faults > 0 || too_few ? 1 : 0;
+}
+
+/// Returns false if a simulation had a fault.
+bool run_seeds(const sim::Scenario& scenario, std::int64_t first, std::int64_t seeds,
+               bool in_table) {
+    const auto wallets = std::ranges::max(scenario.wallets) + 1;
+    const auto participants = create_participants(static_cast<std::int64_t>(wallets));
+    const auto genesis = sim::create_network(participants, sim::kStart, scenario.genesis);
+    std::vector<sim::Measurements> runs;
+    bool successful = true;
+    for (std::int64_t i = 0; i < seeds; ++i) {
+        const auto seed = static_cast<std::uint64_t>(first + i);
+        runs.push_back(sim::run_scenario(scenario, participants, genesis, seed));
+        const auto& run = runs.back();
+        if (!in_table) fmt::print("{}\n", sim::run_text(scenario, seed, run));
+        print_faults(run.faults,
+                     fmt::format("jotchain-sim --scenario {} --seed {}", scenario.name, seed));
+        successful = successful && run.faults.empty();
+        std::fflush(stdout);
+    }
+    if (in_table)
+        fmt::print("{}\n", sim::table_row(scenario, runs));
+    else if (seeds > 1)
+        fmt::print("{}\n{}\n", sim::summary_text(scenario, runs), sim::timing_text(runs));
+    std::fflush(stdout);
+    return successful;
+}
+
+/// Prints a line for each seed of one scenario, or a table of several scenarios.
+int run_scenarios(Options& options) {
+    const auto wanted = ',' + options.texts["--scenario"] + ',';
+    const bool all = wanted == ",all,";
+    std::vector<const sim::Scenario*> selected;
+    for (const auto& scenario : sim::scenarios())
+        if (all || wanted.find(',' + scenario.name + ',') != std::string::npos)
+            selected.push_back(&scenario);
+    const auto names = std::ranges::count(wanted, ',') - 1;
+    if (!all && static_cast<std::ptrdiff_t>(selected.size()) != names) {
+        fmt::print(stderr,
+                   "Unknown scenario: {}. Choose all or from:", options.texts["--scenario"]);
+        for (const auto& scenario : sim::scenarios()) fmt::print(stderr, " {}", scenario.name);
+        fmt::print(stderr, "\n");
+        return 2;
+    }
+    const bool in_table = selected.size() > 1;
+    if (in_table) fmt::print("{}\n", sim::table_header());
+    bool successful = true;
+    for (const auto* scenario : selected) {
+        auto changed = *scenario;
+        auto& params = changed.genesis.params;
+        if (options.numbers["--interval"] > 0)
+            params.interval_seconds = options.numbers["--interval"];
+        if (options.numbers["--checkpoint"] > 0)
+            params.checkpoint_interval = options.numbers["--checkpoint"];
+        successful =
+            run_seeds(changed, options.numbers["--seed"], options.numbers["--seeds"], in_table) &&
+            successful;
+    }
+    return successful ? 0 : 1;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    if (argc == 2 && std::string_view{argv[1]} == "--help") {
+        fmt::print("{}\n", kUsage);
+        return 0;
+    }
+    auto options = read_options(argc, argv);
+    if (!options) {
+        fmt::print(stderr, "{}\n", kUsage);
+        return 2;
+    }
+    auto& numbers = options->numbers;
+    if (numbers["--nodes"] < 2 || numbers["--nodes"] > std::int64_t{kSimKeys.size()} ||
+        numbers["--hours"] < 1 || numbers["--partitions"] > 10) {
+        fmt::print(stderr,
+                   "--nodes must be 2 to {}, --hours at least 1, and --partitions at most 10.\n",
+                   kSimKeys.size());
+        return 2;
+    }
+    try {
+        return options->texts["--scenario"].empty() ? run_simulations(*options)
+                                                    : run_scenarios(*options);
+    } catch (const std::exception& error) {
+        fmt::print(stderr, "{}\n", error.what());
+        return 3;
+    }
+}

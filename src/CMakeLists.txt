@@ -1,0 +1,31 @@
+# The modules, lowest first.  A module may use only those above it in this file, so there are no cycles.
+jot_module(base      PURE HOT                                        LINKS OpenSSL::Crypto)
+jot_module(jose      PURE HOT USES base                              LINKS OpenSSL::Crypto)
+jot_module(oisc      PURE HOT USES base)
+jot_module(wire      PURE HOT USES base)
+jot_module(contract  PURE HOT USES base oisc)
+jot_module(ledger    PURE HOT USES base jose contract                TESTS_USE chain testnet)
+jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE contract testnet)
+jot_module(testnet   PURE     USES base jose ledger chain)
+jot_module(lang      PURE     USES base oisc contract)
+jot_module(workbench PURE     USES contract lang)
+jot_module(engine    PURE     USES base ledger chain wire            TESTS_USE testnet)
+jot_module(api       PURE     USES base ledger chain engine lang     TESTS_USE testnet)
+jot_module(sim       PURE     USES base jose ledger chain testnet wire engine)
+jot_module(store              USES base)
+jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent Threads::Threads)
+jot_module(miner          HOT USES base                              LINKS Threads::Threads)
+jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
+jot_module(node               USES base jose ledger chain wire engine api store swarm miner
+                         TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
+
+target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
+# The web page is part of the program: page.cpp tells the assembler to include these files.
+set(web ${PROJECT_SOURCE_DIR}/web)
+set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web}"
+    OBJECT_DEPENDS "${web}/index.html;${web}/page.css;${web}/page.js")
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
+    # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
+    # tsan's calls between them, g++ 12 no longer sees the pair.
+    set_source_files_properties(node/http_server.cpp PROPERTIES COMPILE_OPTIONS -Wno-mismatched-new-delete)
+endif()

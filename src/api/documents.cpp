@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/documents.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "api/functions.hpp"
+#include "api/lost.hpp"
+#include "api/request.hpp"
+#include "chain/genesis.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kBlockEventsMax = 4;  // distinct texts per block in a list of blocks
+
+std::string decimal(base::uint128 number) {
+    std::string digits;
+    for (; digits.empty() || number > 0; number /= 10)
+        digits += static_cast<char>('0' + static_cast<int>(number % 10));
+    return {digits.rbegin(), digits.rend()};
+}
+
+/// Whether the last block of another peer is this block or a descendant of it, or no other wallet
+/// may mine.  Otherwise the block may exist only on this node, and another one may replace it.
+bool is_shared(const engine::View& view, const chain::ValidBlock& block) {
+    return view.is_only_miner || std::ranges::any_of(view.peer_heads, [&](const auto& id) {
+               const auto* head = view.blocks.find(id.hash);
+               return head != nullptr && (*head)->ancestor(block.height()) == &block;
+           });
+}
+
+}  // namespace
+
+std::optional<Json> payload_of(std::string_view token) {
+    const auto jws = jose::parse_jws(token);
+    if (!jws) return std::nullopt;
+    auto payload = base::parse_json(jws->payload);
+    if (!payload) return std::nullopt;
+    return std::move(*payload);
+}
+
+std::set<std::string> known_collections(const ledger::State& state) {
+    const auto holding = state.collections();
+    std::set<std::string> names{holding.begin(), holding.end()};
+    for (const auto& record : state.collection("functions")) {
+        const auto json = base::parse_json(record.text);
+        const Json* declared = json ? json->find("collections") : nullptr;
+        if (declared == nullptr) continue;
+        for (const Json& name : *declared->array()) names.insert(*name.string());
+    }
+    return names;
+}
+
+std::string sentence(const base::Refusal& why) {
+    const auto& rule = base::rule(why.fault);
+    if (why.fault == base::Fault::unknown_action) return "Unknown action: " + why.detail;
+    if (why.fault == base::Fault::seq_used && !why.detail.empty()) return "replay: " + why.detail;
+    std::string text{rule.text};
+    return why.detail.empty() ? text : text + " (" + why.detail + ")";
+}
+
+Json rule_document(const base::Refusal& why) {
+    const auto& rule = base::rule(why.fault);
+    return Json::object({{"detail", why.detail},
+                         {"final", rule.retry == base::Retry::never},
+                         {"message", sentence(why)},
+                         {"name", rule.name},
+                         {"rule", rule.number}});
+}
+
+Json block_document(const chain::ValidBlock& block) {
+    const auto& header = block.header();
+    Json::Array entries;
+    for (std::size_t i = 0; i < block.content.entries.size(); ++i)
+        entries.push_back(
+            Json::object({{"id", block.receipts.at(i).id.hex()},
+                          {"payload", payload_of(block.content.entries[i]).value_or(Json{})},
+                          {"receipt", ledger::to_json(block.receipts.at(i))},
+                          {"token", block.content.entries[i]}}));
+    auto document = Json::object({{"difficulty", header.difficulty},
+                                  {"entries", std::move(entries)},
+                                  {"hash", base::hex(block.content.token.work_hash)},
+                                  {"height", header.height.value},
+                                  {"iat", header.iat.seconds},
+                                  {"id", block.id().hex()},
+                                  {"ledger_root", base::hex(header.ledger_root)},
+                                  {"miner", base::text(block.miner())},
+                                  {"nonce", header.nonce},
+                                  {"prev_hash", header.prev.hex()},
+                                  {"state_root", base::hex(header.state_root)},
+                                  {"token", block.content.token.jws.token}});
+    if (header.segment) document.set("segment", header.segment->hex());
+    return document;
+}
+
+Json blocks_document(const chain::ValidBlock& tip, base::Height from, std::int64_t count) {
+    Json::Array blocks;
+    const auto* block = tip.ancestor({std::min(from.value, tip.height().value)});
+    for (; block != nullptr && count > 0; block = block->parent.get(), --count) {
+        std::set<std::string> events;
+        std::int64_t failed = 0;
+        for (const auto& receipt : block->receipts) {
+            failed += receipt.status == contract::Status::applied ? 0 : 1;
+            for (const auto& event : receipt.events)
+                if (events.size() < kBlockEventsMax) events.insert(event.text);
+        }
+        blocks.push_back(
+            Json::object({{"entries", static_cast<std::int64_t>(block->content.entries.size())},
+                          {"events", Json::Array(events.begin(), events.end())},
+                          {"failed", failed},
+                          {"hash", base::hex(block->content.token.work_hash)},
+                          {"height", block->height().value},
+                          {"iat", block->header().iat.seconds},
+                          {"id", block->id().hex()},
+                          {"miner", base::text(block->miner())}}));
+    }
+    return Json::object({{"blocks", std::move(blocks)}, {"height", tip.height().value}});
+}
+
+Json transaction_document(const engine::View& view, const base::EntryId& id) {
+    if (const auto* place = view.tip->find_entry(id)) {
+        const auto* block = view.tip->ancestor(place->height);
+        const auto index = static_cast<std::size_t>(place->index);
+        const auto& receipt = block->receipts.at(index);
+        const auto& token = block->content.entries.at(index);
+        auto json = Json::object({{"block", block->id().hex()},
+                                  {"final", place->height <= view.final->height()},
+                                  {"height", place->height.value},
+                                  {"id", id.hex()},
+                                  {"index", place->index},
+                                  {"receipt", ledger::to_json(receipt)},
+                                  {"shared", is_shared(view, *block)},
+                                  {"status", "in_block"},
+                                  {"token", token}});
+        if (block->parent != nullptr)
+            if (auto failure = failure_document(*block->parent, token, receipt))
+                json.set("failure", std::move(*failure));
+        return json;
+    }
+    if (const auto* waiting = view.pending.find(id.hash))
+        return Json::object(
+            {{"final", false}, {"id", id.hex()}, {"status", "pending"}, {"token", waiting->token}});
+    const auto lost = std::ranges::find(*view.lost, id, &engine::LostTransaction::id);
+    return lost == view.lost->end() ? Json{} : lost_document(**lost);
+}
+
+Json chain_document(const engine::View& view) {
+    constexpr std::size_t kBranchesMax = 100;
+    const auto place = [](const chain::ValidBlock& block) {
+        return Json::object({{"height", block.height().value}, {"id", block.id().hex()}});
+    };
+    const auto with_work = [&](const chain::ValidBlock& block) {
+        auto json = place(block);
+        json.set("iat", block.header().iat.seconds);
+        json.set("work", decimal(block.work()));
+        return json;
+    };
+    auto leaves = view.leaves;
+    std::erase(leaves, view.tip);
+    std::ranges::sort(leaves, std::ranges::greater{}, [](const auto& leaf) {
+        return std::pair{leaf->height(), leaf->id()};
+    });
+    if (leaves.size() > kBranchesMax) leaves.resize(kBranchesMax);
+    Json::Array branches;
+    for (const auto& leaf : leaves) {
+        const auto* fork = leaf.get();
+        while (view.tip->ancestor(fork->height()) != fork) fork = fork->parent.get();
+        auto branch = with_work(*leaf);
+        branch.set("blocks", leaf->height().value - fork->height().value);
+        branch.set("fork", place(*fork));
+        branches.push_back(std::move(branch));
+    }
+    return Json::object({{"branches", std::move(branches)},
+                         {"final", place(*view.final)},
+                         {"head", with_work(*view.tip)},
+                         {"justified", place(*view.justified)},
+                         {"conflict", view.has_conflict}});
+}
+
+Json history_document(const chain::ValidBlock& tip, const ledger::RecordKey& key,
+                      base::Height from) {
+    constexpr std::int64_t kBlocksMax = 10'000;
+    constexpr std::size_t kVersionsMax = 100;
+    Json::Array versions;
+    const auto* block = tip.ancestor({std::clamp(from.value, std::int64_t{0}, tip.height().value)});
+    const auto lowest = block->height().value - kBlocksMax;
+    for (; block != nullptr; block = block->parent.get()) {
+        if (block->height().value <= lowest || versions.size() == kVersionsMax) break;
+        const auto here = block->state.get(key);
+        const auto before = block->parent == nullptr ? std::nullopt : block->parent->state.get(key);
+        if (here == before) continue;
+        auto version =
+            Json::object({{"height", block->height().value}, {"iat", block->header().iat.seconds}});
+        if (here) version.set("value", *base::parse_json(*here));
+        versions.push_back(std::move(version));
+    }
+    auto document = Json::object({{"versions", std::move(versions)}});
+    if (block != nullptr) document.set("next", block->height().value);
+    return document;
+}
+
+Json collection_document(const ledger::State& state, std::string_view name) {
+    auto records = Json::object();
+    for (const auto& record : state.collection(name)) {
+        auto value = base::parse_json(record.text);
+        // The names of JSON members must be ASCII here, so other bytes of a key are
+        // percent-encoded.
+        std::string key;
+        for (const char& c : record.key.key)
+            key += static_cast<signed char>(c) < 0 ? percent_encode({&c, 1}) : std::string{c};
+        records.set(std::move(key), value ? std::move(*value) : Json{});
+    }
+    return records;
+}
+
+Json state_document(const chain::ValidBlock& tip) {
+    const auto& state = tip.state;
+    auto collections = Json::object();
+    for (const auto& name : known_collections(state))
+        collections.set(name, collection_document(state, name));
+    return Json::object({{"head", tip.id().hex()},
+                         {"height", tip.height().value},
+                         {"ledger_root", base::hex(state.ledger_root())},
+                         {"state", std::move(collections)},
+                         {"state_root", base::hex(state.state_root())}});
+}
+
+Json wallet_document(const engine::View& view, const ledger::Wallet& wallet) {
+    const auto waiting = view.next_seq.find(wallet.id);
+    const auto next = waiting != view.next_seq.end()
+                          ? waiting->second
+                          : ledger::last_seq(view.tip->state, wallet.id).seq + 1;
+    auto document =
+        Json::object({{"id", base::text(wallet.id)},
+                      {"jwk", jose::to_jwk(wallet.key)},
+                      {"kid", base::text(wallet.key.id())},
+                      {"name", wallet.name},
+                      {"next_seq", next},
+                      {"roles", Json::Array(wallet.roles.begin(), wallet.roles.end())}});
+    if (wallet.revoked) document.set("revoked", *wallet.revoked);
+    document.set("lost", lost_ids(view, wallet.id));
+    return document;
+}
+
+Json jwks_document(const ledger::State& state) {
+    Json::Array keys;
+    for (const auto& record : state.collection("wallets")) {
+        if (keys.size() == kJwksKeysMax) break;
+        const auto id = base::id_from_text<base::WalletId>(record.key.key);
+        const auto wallet = id ? ledger::find_wallet(state, *id) : std::nullopt;
+        if (!wallet) continue;
+        auto key = jose::to_jwk(wallet->key);
+        key.set("alg", "RS256");
+        key.set("kid", base::text(wallet->key.id()));
+        key.set("use", "sig");
+        keys.push_back(std::move(key));
+    }
+    return Json::object({{"keys", std::move(keys)}});
+}
+
+Json network_document(const engine::View& view, const NodeInfo& info) {
+    const auto& genesis = *view.genesis;
+    Json::Array functions;
+    for (const auto& record : view.tip->state.collection("functions"))
+        if (!record.key.key.contains('@') && !base::parse_json(record.text)->find("retired"))
+            functions.emplace_back(record.key.key);
+    return Json::object({{"difficulty", view.tip->header().difficulty},
+                         {"founder", *genesis.header().network->find("founder")},
+                         {"functions", std::move(functions)},
+                         {"id", genesis.id().hex()},
+                         {"protocol_version", view.tip->rules.version},
+                         {"magnet", info.magnet},
+                         {"magnet_is_local", info.magnet_is_local},
+                         {"magnet_v1", info.v1_magnet},
+                         {"name", chain::network_name(genesis)},
+                         {"params", ledger::to_json(view.tip->params())}});
+}
+
+}  // namespace api

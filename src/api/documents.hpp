@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "api/node_info.hpp"
+#include "base/json.hpp"
+#include "chain/chain.hpp"
+#include "engine/view.hpp"
+
+namespace api {
+
+// The JSON documents of the HTTP API.  docs/SPEC.md, section 11, describes their members.
+
+/// The payload of a token.  Null if it cannot be read.
+std::optional<base::Json> payload_of(std::string_view token);
+base::Json block_document(const chain::ValidBlock& block);
+/// Up to `count` blocks of the tip's chain at and below `from`, newest first, without their
+/// entries.
+base::Json blocks_document(const chain::ValidBlock& tip, base::Height from, std::int64_t count);
+/// An entry and its status: in a block, pending or lost.  Null if the node does not know it.
+base::Json transaction_document(const engine::View& view, const base::EntryId& id);
+/// The best chain, and up to 100 other branches that contain the last final block, newest first.
+base::Json chain_document(const engine::View& view);
+/// The versions of a record in the blocks at and below `from`, newest first.  Stops after 100
+/// versions or 10,000 blocks; then `next` is the height at which to continue.
+base::Json history_document(const chain::ValidBlock& tip, const ledger::RecordKey& key,
+                            base::Height from);
+/// The collections that contain records, and those that a registered function declares.
+std::set<std::string> known_collections(const ledger::State& state);
+/// The records of a collection, by key.
+base::Json collection_document(const ledger::State& state, std::string_view name);
+/// All collections, and the height, id and roots of the block after which they look like this.
+base::Json state_document(const chain::ValidBlock& tip);
+inline constexpr std::size_t kJwksKeysMax = 4'096;  // a client must read the whole set at once
+/// The JWK Set (RFC 7517) of the registered wallets, in the order of their ids.
+base::Json jwks_document(const ledger::State& state);
+base::Json wallet_document(const engine::View& view, const ledger::Wallet& wallet);
+base::Json network_document(const engine::View& view, const NodeInfo& info);
+base::Json rule_document(const base::Refusal& why);
+/// The refusal in one sentence.  docs/PROTOTYPE.md lists the messages that must stay as they are.
+std::string sentence(const base::Refusal& why);
+
+}  // namespace api

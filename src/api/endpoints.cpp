@@ -1,0 +1,394 @@
+// SPDX-License-Identifier: Apache-2.0
+// The endpoints of the HTTP API: first their handlers, then the table.  The table decides which
+// requests get 403, 404, 405 or 415, so a handler does not check that.
+#include "api/endpoints.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <expected>
+#include <optional>
+#include <set>
+
+#include "api/documents.hpp"
+#include "api/functions.hpp"
+#include "api/respond.hpp"
+#include "api/status.hpp"
+#include "base/nearest.hpp"
+#include "base/torrent.hpp"
+#include "chain/proof_token.hpp"
+#include "ledger/limits.hpp"
+
+namespace api {
+
+using base::Fault;
+using base::Json;
+
+namespace {
+
+Response document(const Json& json) {
+    return {200, "application/json", base::write_json(json) + '\n', {}};
+}
+
+Response not_found(std::string detail) { return problem(404, "Not Found", std::move(detail)); }
+Response bad_request(std::string detail) { return problem(400, "Bad Request", std::move(detail)); }
+
+/// Returns nullopt unless the text is a decimal number from 0 on.
+std::optional<std::int64_t> parse_number(std::string_view text) {
+    std::int64_t number = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (read.ec != std::errc{} || read.ptr != text.data() + text.size() || number < 0)
+        return std::nullopt;
+    return number;
+}
+
+/// The height in the query's parameter `from`, by default that of the tip.
+std::optional<std::int64_t> from_height(const ChainRequest& request) {
+    const auto from = query_value(request.query, "from");
+    return from ? parse_number(*from) : request.tip.height().value;
+}
+
+/// 404 if neither the state nor a function knows the collection, so that a mistyped name does not
+/// look like an empty collection.
+std::optional<Response> refuse_unknown_collection(const std::string& name,
+                                                  const ledger::State& state) {
+    if (contract::is_protocol_collection(name)) return std::nullopt;
+    if (!contract::is_name(name)) return not_found("There is no such collection.");
+    const auto known = known_collections(state);
+    if (known.contains(name)) return std::nullopt;
+    const auto meant = base::closest_match(name, {known.begin(), known.end()});
+    return not_found("There is no collection called " + name + '.' +
+                     (meant.empty() ? "" : " Did you mean " + meant + '?'));
+}
+
+// ---- blocks and records ----
+
+Response list_blocks(const ChainRequest& request) {
+    constexpr std::int64_t kCountMax = 50;
+    const auto count = query_value(request.query, "count");
+    const auto height = from_height(request);
+    const auto blocks = count ? parse_number(*count) : 20;
+    if (!height || !blocks || *blocks < 1 || *blocks > kCountMax)
+        return bad_request("`from` must be a height, and `count` a number from 1 to 50.");
+    return document(blocks_document(request.tip, {*height}, *blocks));
+}
+
+/// Finds blocks of the best chain by height, and blocks of all branches by id.
+Response get_block(const ChainRequest& request) {
+    const auto& wanted = request.path.at("block");
+    if (const auto height = parse_number(wanted); height && wanted.size() < 16) {
+        const auto* block = request.tip.ancestor({*height});
+        return block == nullptr ? not_found("There is no block " + wanted + " yet.")
+                                : document(block_document(*block));
+    }
+    const auto id = base::id_from_hex<base::BlockId>(wanted);
+    if (!id) return refused({Fault::bad_hex, "expected the height or the id of a block"});
+    const auto* block = request.blocks.find(id->hash);
+    return block == nullptr ? not_found("This node has no block with this id.")
+                            : document(block_document(**block));
+}
+
+Response get_state(const ChainRequest& request) { return document(state_document(request.tip)); }
+
+Response get_collection(const ChainRequest& request) {
+    const auto& name = request.path.at("collection");
+    if (auto refusal = refuse_unknown_collection(name, request.tip.state))
+        return std::move(*refusal);
+    return document(collection_document(request.tip.state, name));
+}
+
+Response get_record(const ChainRequest& request) {
+    const auto& state = request.tip.state;
+    const auto& collection = request.path.at("collection");
+    if (contract::is_name(collection))
+        if (const auto record = state.get({collection, request.path.at("key")}))
+            return {200, "application/json", std::string{*record} + '\n', {}};
+    if (auto refusal = refuse_unknown_collection(collection, state)) return std::move(*refusal);
+    return not_found("There is no such record in " + collection + '.');
+}
+
+Response get_history(const ChainRequest& request) {
+    const auto& collection = request.path.at("collection");
+    const auto height = from_height(request);
+    if (!height) return bad_request("`from` must be a height.");
+    if (!contract::is_name(collection)) return not_found("There is no such collection.");
+    return document(history_document(request.tip, {collection, request.path.at("key")}, {*height}));
+}
+
+Response get_function(const ChainRequest& request) {
+    const auto& wanted = request.path.at("function");
+    const auto at = wanted.find('@');
+    std::int64_t version = 0;
+    if (at != std::string::npos) {
+        version = parse_number(std::string_view{wanted}.substr(at + 1)).value_or(0);
+        if (version == 0) return bad_request("The path must end with NAME or NAME@VERSION.");
+    }
+    const auto found = function_document(request.tip, wanted.substr(0, at), version);
+    return found ? document(*found) : not_found("There is no such function.");
+}
+
+/// JOSE libraries use this to find the key that `kid` names.
+Response get_jwks(const ChainRequest& request) {
+    auto response = document(jwks_document(request.tip.state));
+    response.type = "application/jwk-set+json";
+    return response;
+}
+
+// ---- proofs ----
+//
+// The responses are payloads of `proof+jwt` tokens without `iss`, `iat` and `jwk`, which the signer
+// adds.
+
+/// A token has four bytes for three of its payload.  4 KiB are enough for what the signer adds.
+constexpr std::size_t kProofDocumentMax = (jose::kProofBytesMax - 4'096) / 4 * 3;
+
+constexpr const char* kOtherStart =
+    "Begin with a newer final block that the verifiers know (`start`, or `jotchain proof --pin`).";
+
+Response refuse_large_proof() {
+    return bad_request("The proof would have more than 1 MiB. Request fewer records. " +
+                       std::string{kOtherStart});
+}
+
+Response refuse_not_final(std::int64_t height, const chain::ValidBlock& tip) {
+    return problem(409, "Not final yet",
+                   "Block " + std::to_string(height) +
+                       " is not final yet. The last final block is " +
+                       std::to_string(tip.finality.final.value) +
+                       ". Send this request again when the block is final.");
+}
+
+/// Says why the votes in the chain do not lead from `start` to a later block.
+Response refuse_succession(const chain::ValidBlock& start, const chain::ValidBlock& tip) {
+    const auto known = std::to_string(start.height().value);
+    if (start.finality.restarts == tip.finality.restarts)
+        return problem(409, "Votes are missing",
+                       "The list of witnesses has just changed, and the chain does not contain all "
+                       "votes yet that lead from block " +
+                           known + " to this block. Send this request again in a minute.");
+    return problem(409, "The witnesses were replaced without votes",
+                   "After block " + known +
+                       ", no block became final for a long time, and the list of witnesses was "
+                       "replaced without votes. So no proof can begin with this block. " +
+                       kOtherStart);
+}
+
+/// Returns the block whose height is the value of this parameter, or that at `preset`.
+std::expected<const chain::ValidBlock*, Response> find_final_block(const ChainRequest& request,
+                                                                   const std::string& parameter,
+                                                                   base::Height preset) {
+    const auto& tip = request.tip;
+    const auto text = query_value(request.query, parameter);
+    auto height = std::optional{preset.value};
+    if (text) height = *text == "final" ? tip.finality.final.value : parse_number(*text);
+    if (!height)
+        return std::unexpected{
+            bad_request('`' + parameter + "` must be the height of a block, or `final`.")};
+    if (*height > tip.finality.final.value) return std::unexpected{refuse_not_final(*height, tip)};
+    return tip.ancestor({*height});
+}
+
+Response proof_document(const Json& proof) {
+    auto response = document(proof);
+    return response.body.size() > kProofDocumentMax ? refuse_large_proof() : response;
+}
+
+Response prove_records(const ChainRequest& request, const std::vector<ledger::RecordKey>& keys) {
+    const auto& tip = request.tip;
+    const auto start = find_final_block(request, "start", {0});
+    if (!start) return start.error();
+    const auto at = find_final_block(request, "at", tip.finality.final);
+    if (!at) return at.error();
+    std::set<std::string> known;  // collections
+    std::size_t bytes = 0;
+    for (const auto& key : keys) {
+        if (key.key.empty() || key.key.size() > 128 || !base::is_utf8(key.key))
+            return not_found("There is no such key: keys have 1 to 128 bytes of UTF-8.");
+        // Without this check, a mistyped collection would get a true proof that the record is
+        // absent.
+        if (known.insert(key.collection).second)
+            if (auto refusal = refuse_unknown_collection(key.collection, tip.state))
+                return std::move(*refusal);
+        bytes += (*at)->state.get(key).value_or("").size();
+        if (bytes > kProofDocumentMax) return refuse_large_proof();
+    }
+    const auto proof = chain::prove(tip, **start, **at, keys);
+    return proof ? proof_document(chain::to_json(*proof)) : refuse_succession(**start, tip);
+}
+
+Response get_proof(const ChainRequest& request) {
+    const auto records = query_values(request.query, "record");
+    if (!records) return refused({records.fault(), "percent-encoding of `record`"});
+    if (records->empty() || records->size() > chain::kProofRecordsMax)
+        return bad_request("Request 1 to " + std::to_string(chain::kProofRecordsMax) +
+                           " records, each with the parameter `record`.");
+    std::vector<ledger::RecordKey> keys;
+    for (const auto& record : *records) {
+        const auto slash = record.find('/');
+        if (slash == std::string::npos)
+            return bad_request(
+                "`record` must be COLLECTION/KEY, for example record=students/S001.");
+        keys.push_back({record.substr(0, slash), record.substr(slash + 1)});
+    }
+    return prove_records(request, keys);
+}
+
+Response get_record_proof(const ChainRequest& request) {
+    return prove_records(request, {{request.path.at("collection"), request.path.at("key")}});
+}
+
+Response get_transaction_proof(const ChainRequest& request) {
+    const auto& tip = request.tip;
+    const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
+    if (!id) return refused({Fault::bad_hex, "expected the id of a transaction"});
+    const auto* place = tip.find_entry(*id);
+    if (place == nullptr) return not_found("No block contains a transaction with this id.");
+    const auto start = find_final_block(request, "start", {0});
+    if (!start) return start.error();
+    if (place->height > tip.finality.final) return refuse_not_final(place->height.value, tip);
+    const auto proof = chain::prove(tip, **start, *tip.ancestor(place->height), place->index);
+    return proof ? proof_document(chain::to_json(*proof)) : refuse_succession(**start, tip);
+}
+
+Response get_succession(const ChainRequest& request) {
+    const auto& tip = request.tip;
+    const auto start = find_final_block(request, "from", {0});
+    if (!start) return start.error();
+    const std::vector<ledger::RecordKey> none;
+    const auto proof = chain::prove(tip, **start, *tip.ancestor(tip.finality.final), none);
+    if (!proof) return refuse_succession(**start, tip);
+    auto json = chain::to_json(*proof);
+    for (const char* member : {"network", "records"}) json.erase(member);
+    return proof_document(json);
+}
+
+// ---- the node ----
+
+template <PageFile file>
+Outcome get_page(const NodeRequest&) {
+    return file;
+}
+
+Outcome get_health(const NodeRequest&) { return Response{200, "text/plain", "ok\n", {}}; }
+
+Outcome ask_tracker(const NodeRequest&) { return TrackerRequest{}; }
+
+Outcome get_network(const NodeRequest& request) {
+    return document(network_document(request.view, request.info));
+}
+
+Outcome get_status(const NodeRequest& request) {
+    return document(status_document(request.view, request.info));
+}
+
+Outcome get_chain(const NodeRequest& request) { return document(chain_document(request.view)); }
+
+Outcome get_transaction(const NodeRequest& request) {
+    const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
+    if (!id) return refused({Fault::bad_hex, "expected the id of a transaction"});
+    const auto found = transaction_document(request.view, *id);
+    return found.is_null() ? not_found("This node knows no transaction with this id.")
+                           : document(found);
+}
+
+/// Also accepts the thumbprint of the wallet's current key, which differs from the id if the key
+/// was replaced.
+Outcome get_wallet(const NodeRequest& request) {
+    const auto id = base::id_from_text<base::WalletId>(request.path.at("wallet"));
+    if (!id) return refused({Fault::bad_base64url, "expected the id of a wallet"});
+    const auto& state = request.view.tip->state;
+    auto wallet = ledger::find_wallet(state, *id);
+    if (!wallet) wallet = ledger::find_wallet_by_key(state, base::KeyId{id->hash});
+    if (!wallet) return not_found(std::string{base::rule(Fault::unknown_wallet).text});
+    return document(wallet_document(request.view, *wallet));
+}
+
+/// Names this node as the tracker, so that a BitTorrent client needs only this file.
+Outcome get_torrent(const NodeRequest& request) {
+    const auto file = request.info.torrent_files.find(request.path.at("file"));
+    if (file == request.info.torrent_files.end())
+        return not_found("This node has no such torrent.");
+    const auto text =
+        base::with_announce(file->second, "http://" + request.http.host + "/announce");
+    if (!text) return problem(500, "Internal Server Error");
+    return Response{200, "application/x-bittorrent", *text, {}};
+}
+
+Outcome submit_token(const NodeRequest& request) {
+    std::string token = request.http.body;
+    if (token.ends_with('\n')) token.pop_back();
+    if (token.size() > ledger::kEntryBytesMax) return refused(Fault::token_too_large);
+    return Command{SubmitToken{std::move(token)}};
+}
+
+Outcome export_blocks(const NodeRequest& request) {
+    const auto json = base::parse_json(request.http.body);
+    const bool complete = json && base::has_members(*json, {"from", "to"});
+    const auto* from = complete ? json->find("from")->integer() : nullptr;
+    const auto* to = complete ? json->find("to")->integer() : nullptr;
+    if (from == nullptr || to == nullptr)
+        return bad_request(R"(The body must be {"from":HEIGHT,"to":HEIGHT}.)");
+    return Command{ExportBlocks{{*from}, {*to}}};
+}
+
+// ---- the table ----
+
+using enum Access;
+
+constexpr std::array kEndpoints{
+    Endpoint{"GET", "/", get_page<PageFile::html>, anyone, "Returns the web page."},
+    Endpoint{"GET", "/page.css", get_page<PageFile::css>, anyone,
+             "Returns the style sheet of the web page."},
+    Endpoint{"GET", "/page.js", get_page<PageFile::js>, anyone,
+             "Returns the script of the web page."},
+    Endpoint{"GET", "/healthz", get_health, anyone, "Returns `ok` if the node answers requests."},
+    Endpoint{"GET", "/announce", ask_tracker, anyone,
+             "Answers BitTorrent clients, as the tracker for the torrents of this node."},
+    Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,
+             "Returns the public keys of the registered wallets as a JWK Set."},
+    Endpoint{"GET", "/v1/network", get_network, anyone,
+             "Returns the name, the parameters and the magnet link of the network."},
+    Endpoint{"GET", "/v1/status", get_status, anyone,
+             "Returns the status of this node, and what its operator should do."},
+    Endpoint{"GET", "/v1/chain", get_chain, anyone, "Returns the best chain and its branches."},
+    Endpoint{"GET", "/v1/blocks", list_blocks, anyone, "Lists blocks, newest first."},
+    Endpoint{"GET", "/v1/blocks/{block}", get_block, anyone,
+             "Returns the block with this height or id."},
+    Endpoint{"GET", "/v1/transactions/{transaction}", get_transaction, anyone,
+             "Returns a transaction and its status."},
+    Endpoint{"GET", "/v1/functions/{function}", get_function, anyone,
+             "Returns the current version of a function, or the version in NAME@VERSION."},
+    Endpoint{"GET", "/v1/wallets/{wallet}", get_wallet, anyone, "Returns a registered wallet."},
+    Endpoint{"GET", "/v1/state", get_state, anyone, "Returns the records of all contracts."},
+    Endpoint{"GET", "/v1/state/{collection}", get_collection, anyone,
+             "Returns the records of a collection."},
+    Endpoint{"GET", "/v1/state/{collection}/{key}", get_record, anyone, "Returns a record."},
+    Endpoint{"GET", "/v1/history/{collection}/{key}", get_history, anyone,
+             "Lists the versions of a record, newest first."},
+    Endpoint{
+        "GET", "/v1/proofs", get_proof, anyone,
+        "Returns one proof for several records: what they contain, or that they do not exist."},
+    Endpoint{"GET", "/v1/proofs/{collection}/{key}", get_record_proof, anyone,
+             "Returns a proof of what a record contains, or that it does not exist."},
+    Endpoint{"GET", "/v1/proofs/{transaction}", get_transaction_proof, anyone,
+             "Returns a proof of what a transaction did."},
+    Endpoint{"GET", "/v1/succession", get_succession, anyone,
+             "Returns the votes that lead from a final block to the last one."},
+    Endpoint{"GET", "/v1/torrents/{file}", get_torrent, anyone,
+             "Returns a .torrent file that names this node as the tracker."},
+    Endpoint{"POST", "/v1/tokens", submit_token, anyone, "Submits a transaction.",
+             "application/jwt"},
+    Endpoint{"POST", "/v1/exports", export_blocks, node_operator,
+             "Exports blocks to `blocks.txt` and seeds the file.", "application/json"},
+};
+
+// A POST without a required Content-Type could be sent by any web page (api/same_origin.hpp).
+static_assert(std::ranges::all_of(kEndpoints, [](const Endpoint& endpoint) {
+    return endpoint.method == (endpoint.body_type.empty() ? "GET" : "POST");
+}));
+
+}  // namespace
+
+std::span<const Endpoint> endpoints() { return kEndpoints; }
+
+}  // namespace api

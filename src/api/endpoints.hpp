@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "api/node_info.hpp"
+#include "api/request.hpp"
+#include "engine/view.hpp"
+
+namespace api {
+
+/// Who may use an endpoint.  `refuse_access` in respond.cpp checks this for all endpoints.
+enum class Access : std::uint8_t {
+    anyone,
+    node_operator,  // the client must run on the node's own machine
+};
+
+/// Tells the engine to do something.  The response follows when the engine has answered.
+struct SubmitToken {
+    std::string token;
+};
+struct ExportBlocks {
+    base::Height from;
+    base::Height to;
+};
+using Command = std::variant<SubmitToken, ExportBlocks>;
+
+/// A file of the web page.  The module `node` contains their text.
+enum class PageFile : std::uint8_t { html, css, js };
+/// A request to the BitTorrent tracker (api/tracker.hpp), whose state the module `node` keeps.
+struct TrackerRequest {};
+
+/// What a handler returns: the response, or what the node must do to get it.
+using Outcome = std::variant<Response, Command, PageFile, TrackerRequest>;
+
+/// The decoded values of the parameters in a path, by name.
+using PathValues = std::map<std::string_view, std::string>;
+
+/// A request for blocks or records.  The response to it depends on nothing else, so clients that
+/// send the same request can share one response until the tip changes.
+struct ChainRequest {
+    const PathValues& path;
+    const std::string& query;
+    const chain::ValidBlock& tip;
+    const ledger::Trie<chain::ValidBlockPtr>& blocks;  // by id, of all branches
+};
+using ChainHandler = Response (*)(const ChainRequest&);
+
+/// Any other request.
+struct NodeRequest {
+    const PathValues& path;
+    const Request& http;
+    const engine::View& view;
+    const NodeInfo& info;
+};
+using NodeHandler = Outcome (*)(const NodeRequest&);
+
+struct Endpoint {
+    std::string_view method;  // "GET", which includes HEAD, or "POST"
+    std::string_view path;    // {name} matches one segment, for example /v1/blocks/{block}
+    std::variant<ChainHandler, NodeHandler> handler;
+    Access access;
+    std::string_view summary;         // one sentence
+    std::string_view body_type = {};  // of a POST: the Content-Type that the request must have
+};
+
+/// All endpoints of the HTTP API.
+std::span<const Endpoint> endpoints();
+
+}  // namespace api

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include "base/json.hpp"
+#include "engine/view.hpp"
+
+namespace api {
+
+/// A lost transaction: its token, the reason, and the block that once contained it.
+base::Json lost_document(const engine::LostTransaction& lost);
+
+/// The ids of the wallet's lost transactions that it has not sent again, in the order of their
+/// `seq`.
+base::Json lost_ids(const engine::View& view, const base::WalletId& wallet);
+
+/// For `status`: how many lost transactions were not sent again, and the newest 5 of them.
+base::Json lost_summary(const engine::View& view);
+
+}  // namespace api

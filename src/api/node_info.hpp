@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "base/id.hpp"
+
+namespace api {
+
+struct PeerInfo {
+    std::string address;
+    std::string node;  // hex
+    bool outgoing = false;
+};
+
+struct TorrentInfo {
+    std::string name;
+    std::string id;               // hex info-hash
+    int version = 2;              // 1: the v1 torrent, for BitTorrent clients without v2
+    std::int64_t done = 0;        // bytes
+    std::int64_t total = 0;       // bytes; 0 until the metadata has arrived
+    std::int64_t down = 0;        // bytes per second
+    std::int64_t up = 0;          // bytes per second
+    std::int64_t downloaded = 0;  // bytes of payload, from other processes
+    std::int64_t uploaded = 0;    // bytes of payload
+    std::int64_t peers = 0;
+    bool seeding = false;
+};
+
+/// A file that was downloaded completely.
+struct DownloadInfo {
+    std::string name;
+    std::int64_t bytes = 0;
+    std::int64_t milliseconds = 0;
+    std::int64_t peers = 0;
+};
+
+/// A note for a magnet link in which all peers have loopback addresses.
+inline constexpr const char* kLocalLinkNote =
+    "This link works only on this machine. To invite others, start the node with --listen 0.0.0.0.";
+
+/// What the API shows about the node itself.  The chain is in engine::View.
+struct NodeInfo {
+    std::string version;
+    std::string wallet;  // id of the key with which the node mines or votes; empty if it has none
+    std::string magnet;
+    std::string v1_magnet;
+    bool magnet_is_local = false;  // the link works only on this machine
+    std::int64_t swarm_port = 0;
+    std::int64_t api_port = 0;
+    std::int64_t attempts = 0;  // of the miner, since the start
+    std::int64_t attempts_per_second = 0;
+    std::int64_t disk_free = 0;  // bytes, on the disk of the data directory
+    bool alone = false;          // --alone: it mines without peers
+    base::Time started;
+    std::vector<PeerInfo> peers;
+    std::vector<TorrentInfo> torrents;
+    std::vector<DownloadInfo> downloads;
+    std::map<std::string, std::string> torrent_files;  // NAME.torrent -> content
+};
+
+}  // namespace api

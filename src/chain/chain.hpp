@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "chain/valid_block.hpp"
+
+namespace chain {
+
+/// Returns true if the chain that ends with `a` has more work than that of `b`.  If the work is
+/// equal, the chain with the lower work hash has priority, then the one with the lower id.  The
+/// order in which the blocks arrived does not matter.
+bool has_more_work(const ValidBlock& a, const ValidBlock& b);
+
+/// A vote that passed validation, whether it is in a block or not.
+struct ValidVote {
+    base::EntryId id;
+    ledger::Vote vote;
+};
+
+/// All valid blocks and votes that a node has, and the tip that it prefers (see chain.cpp).  In a
+/// reorganisation the class only chooses another tip.
+class Chain {
+  public:
+    /// Requires: `genesis` is a block 0.  If there is a pinned block, only chains that contain it
+    /// are accepted.
+    explicit Chain(ValidBlockPtr genesis, std::optional<ledger::Checkpoint> pinned = std::nullopt);
+
+    /// Validates and adds a block.  Returns it, also if it was added before.  Refuses with
+    /// `unknown_parent`, with `below_final` if its chain does not contain the last final block or
+    /// the pinned one, and with the rules of validate_block.
+    base::RuleResult<ValidBlockPtr> add(Block block, base::Time now,
+                                        ledger::ValidationCache& cache);
+    /// Validates and adds a vote.  Returns false if it was added before.  Refuses with
+    /// `vote_target` if the target is unknown or not above the last final block, and with the rules
+    /// of validate_vote.
+    base::RuleResult<bool> add_vote(ledger::Vote vote, ledger::ValidationCache& cache);
+
+    /// Returns null if there is no such block.
+    [[nodiscard]] ValidBlockPtr find(const base::BlockId& id) const;
+    /// Returns true if a block with this id was refused for a fault that the id proves.  Then no
+    /// copy of the block can be valid.
+    [[nodiscard]] bool was_refused(const base::BlockId& id) const { return refused_.contains(id); }
+    [[nodiscard]] const ValidBlockPtr& tip() const { return tip_; }
+    [[nodiscard]] const ValidBlockPtr& genesis() const { return genesis_; }
+    /// All blocks by id.  Copies can be given to other threads.
+    [[nodiscard]] const ledger::Trie<ValidBlockPtr>& blocks() const { return blocks_; }
+    /// The last blocks of all branches that contain the last final block.
+    [[nodiscard]] const std::map<base::BlockId, ValidBlockPtr>& leaves() const { return leaves_; }
+
+    [[nodiscard]] const ValidBlockPtr& final() const { return final_; }
+    /// The highest checkpoint with votes of two thirds of its voters.
+    [[nodiscard]] const ValidBlockPtr& justified() const { return justified_; }
+    /// Returns true if votes have justified a checkpoint on a branch that does not contain the last
+    /// final block.  Then at least a third of the witnesses cheated, or the operator has pinned a
+    /// block.
+    [[nodiscard]] bool has_conflict() const { return has_conflict_; }
+
+    /// All votes whose targets are above the last final block, by id.
+    [[nodiscard]] const std::map<base::EntryId, ValidVote>& votes() const { return votes_; }
+    /// Returns the tokens of the votes that a block on `parent` can contain, the highest target
+    /// first.
+    [[nodiscard]] std::vector<std::string> votes_for_next_block(const ValidBlock& parent) const;
+    /// Returns how many voters of this checkpoint have voted for it.
+    [[nodiscard]] std::size_t count_votes(const ValidBlock& checkpoint) const;
+    /// Two votes of each key that has equivocated, as tokens for the action `evidence`.
+    [[nodiscard]] const std::map<base::KeyId, std::pair<std::string, std::string>>& equivocations()
+        const {
+        return equivocations_;
+    }
+
+  private:
+    void add_votes_of(const ValidBlock& block, ledger::ValidationCache& cache);
+    void update_justified(const ValidBlockPtr& target);
+    void update_tip();
+    void update_final();
+    [[nodiscard]] bool is_preferred(const ValidBlock& a, const ValidBlock& b) const;
+
+    ValidBlockPtr genesis_;
+    std::optional<ledger::Checkpoint> pinned_;
+    ValidBlockPtr tip_;
+    ValidBlockPtr final_;
+    ValidBlockPtr justified_;
+    bool has_conflict_ = false;
+    ledger::Trie<ValidBlockPtr> blocks_;
+    std::set<base::BlockId> refused_;
+    std::map<base::BlockId, ValidBlockPtr> leaves_;
+    std::map<base::EntryId, ValidVote> votes_;
+    std::map<base::BlockId, std::set<base::KeyId>> votes_by_target_;
+    std::multimap<base::KeyId, base::EntryId> votes_by_key_;
+    std::map<base::KeyId, std::pair<std::string, std::string>> equivocations_;
+};
+
+}  // namespace chain

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Segments: files with the old blocks of a chain.
+//
+// All nodes divide the chain into the same files, because the end of a file depends only on the
+// blocks.  Nodes can therefore download them by torrent from each other.  When the last block of a
+// file is final, the next block names the info-hash of the file.
+//
+// A file is hashed when its last block arrives.  All its blocks are in memory at that time. Keeping
+// an incomplete hash tree with every block would need more memory than the blocks.
+#include "chain/segment.hpp"
+
+#include "base/assert.hpp"
+#include "base/torrent.hpp"
+#include "chain/valid_block.hpp"
+
+namespace chain {
+
+namespace {
+
+std::int64_t bytes_of(const Block& block) {
+    auto bytes = block.token.jws.token.size() + 1;
+    for (const auto& entry : block.entries) bytes += entry.size() + 1;
+    return static_cast<std::int64_t>(bytes);
+}
+
+}  // namespace
+
+SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
+                                 const ledger::Params& params) {
+    const auto height = block.token.header.height;
+    SegmentPosition position;
+    if (parent != nullptr) position = parent->segments;
+    if (position.complete_id)
+        position = {position.number + 1, height, 0, position.named, std::nullopt};
+    position.bytes += bytes_of(block);
+    if (block.token.header.segment) ++position.named;
+    if (position.bytes < params.segment_bytes_max &&
+        height.value - position.first.value + 1 < params.segment_blocks_max)
+        return position;
+    base::TorrentHasher hasher;
+    if (parent != nullptr)
+        for (const auto* earlier : blocks_between(position.first, *parent))
+            hasher.add(block_text(earlier->content));
+    hasher.add(block_text(block));
+    position.complete_id = hasher.id(segment_name(position.number));
+    return position;
+}
+
+std::optional<Segment> find_segment(const ValidBlock& tip, std::int64_t number) {
+    const auto& newest = tip.segments;
+    if (number < 0 || newest.number < number || (newest.number == number && !newest.complete_id))
+        return std::nullopt;
+    // Binary search for the last block of the segment.
+    std::int64_t low = 0;
+    std::int64_t high = tip.height().value;
+    while (low < high) {
+        const auto middle = low + ((high - low + 1) / 2);
+        if (tip.ancestor({middle})->segments.number <= number)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    const auto& last = *tip.ancestor({low});
+    JOT_ASSERT(last.segments.number == number && last.segments.complete_id.has_value());
+    return Segment{number, last.segments.first, last.height(), *last.segments.complete_id};
+}
+
+std::optional<Segment> due_segment(const ValidBlock& parent) {
+    return find_segment(*parent.ancestor(parent.finality.final), parent.segments.named);
+}
+
+std::vector<const ValidBlock*> blocks_between(base::Height first, const ValidBlock& last) {
+    std::vector<const ValidBlock*> blocks;
+    for (const auto* block = &last; block != nullptr && block->height() >= first;
+         block = block->parent.get())
+        blocks.push_back(block);
+    return {blocks.rbegin(), blocks.rend()};
+}
+
+std::string segment_text(const ValidBlock& tip, const Segment& segment) {
+    std::string text;
+    text.reserve(static_cast<std::size_t>(tip.ancestor(segment.last)->segments.bytes));
+    for (const auto* block : blocks_between(segment.first, *tip.ancestor(segment.last)))
+        text += block_text(block->content);
+    return text;
+}
+
+}  // namespace chain

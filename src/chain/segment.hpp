@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/blocks_file.hpp"
+#include "base/id.hpp"
+#include "ledger/params.hpp"
+
+namespace chain {
+
+struct Block;
+struct ValidBlock;
+
+/// A file with consecutive blocks of a chain.
+struct Segment {
+    std::int64_t number = 0;
+    base::Height first;
+    base::Height last;
+    base::TorrentId id;  // v2 info-hash of its torrent
+    bool operator==(const Segment&) const = default;
+};
+
+/// The position of a block in the segments of its chain.  It depends only on the blocks up to this
+/// one.
+struct SegmentPosition {
+    std::int64_t number = 0;                     // of the segment that contains the block
+    base::Height first;                          // first block of this segment
+    std::int64_t bytes = 0;                      // of this segment up to the end of the block
+    std::int64_t named = 0;                      // segments whose info-hash is in a block so far
+    std::optional<base::TorrentId> complete_id;  // of the segment, if the block is its last
+};
+
+using base::segment_name;
+using base::segment_number;
+
+/// Returns the position of a block.  `parent` is null for block 0.  A segment ends with the block
+/// that brings it to `segment_bytes_max` bytes or `segment_blocks_max` blocks.  For such a block,
+/// this function hashes the whole segment.
+SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
+                                 const ledger::Params& params);
+
+/// Returns the segment with this number in the chain that ends with `tip`.  Returns nullopt if it
+/// is not complete.
+std::optional<Segment> find_segment(const ValidBlock& tip, std::int64_t number);
+/// Returns the segment whose info-hash the next block after `parent` must contain: the oldest one
+/// without its info-hash in a block, if the last block of the segment is final in the state of
+/// `parent`.
+std::optional<Segment> due_segment(const ValidBlock& parent);
+/// Returns the blocks from the height `first` to `last`, the oldest first.
+std::vector<const ValidBlock*> blocks_between(base::Height first, const ValidBlock& last);
+/// Returns the content of the file.  Requires: the segment belongs to the chain that ends with
+/// `tip`.
+std::string segment_text(const ValidBlock& tip, const Segment& segment);
+
+}  // namespace chain

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "chain/block.hpp"
+#include "chain/finality.hpp"
+#include "chain/merkle.hpp"
+#include "chain/segment.hpp"
+#include "ledger/apply.hpp"
+#include "ledger/protocol.hpp"
+#include "ledger/state.hpp"
+#include "ledger/trie.hpp"
+
+namespace chain {
+
+struct ValidBlock;
+using ValidBlockPtr = std::shared_ptr<const ValidBlock>;
+
+/// The position of an entry in a chain.
+struct EntryPosition {
+    base::Height height;
+    int index = 0;  // within the block
+};
+
+/// A block that passed validation, and the state after it.  It is immutable, so other threads can
+/// read it.  Each block keeps its ancestors alive, so the last block represents a whole chain.
+struct ValidBlock {
+    Block content;
+    ValidBlockPtr parent;              // null for block 0
+    const ValidBlock* skip = nullptr;  // an ancestor further back, for `ancestor`
+    base::NetworkId network;
+    ledger::Rules rules;  // for the next block
+    ledger::State state;
+    ledger::Finality finality;      // from `state`
+    base::Height last_transaction;  // height of the newest block with a transaction
+    base::WalletId miner_wallet;    // owner of the key that signed the block
+    SegmentPosition segments;
+    MerkleList history;  // of the ids of all blocks, including this one
+    std::vector<ledger::Receipt> receipts;
+    ledger::Trie<EntryPosition> entries;  // of the whole chain, by entry id
+
+    ValidBlock() = default;
+    ValidBlock(ValidBlock&&) = delete;
+    /// Frees the ancestors in a loop.  Nested destructors of a long chain would overflow the stack.
+    ~ValidBlock();
+
+    [[nodiscard]] const base::BlockId& id() const { return content.token.id; }
+    [[nodiscard]] const Header& header() const { return content.token.header; }
+    [[nodiscard]] base::Height height() const { return header().height; }
+    [[nodiscard]] const base::KeyId& miner() const { return content.token.jws.kid; }
+    [[nodiscard]] base::uint128 work() const { return header().work; }
+    [[nodiscard]] const ledger::Params& params() const { return rules.params; }
+    /// Returns the block at this height of the chain that ends here.  Null if the height is above
+    /// this block.  Takes logarithmic time.
+    [[nodiscard]] const ValidBlock* ancestor(base::Height height) const;
+    /// Returns true if `block` is this block or one of its ancestors.
+    [[nodiscard]] bool contains(const ValidBlock& block) const {
+        return ancestor(block.height()) == &block;
+    }
+    [[nodiscard]] const EntryPosition* find_entry(const base::EntryId& entry) const {
+        return entries.find(entry.hash);
+    }
+};
+
+/// The newest block that both chains contain.  Requires: both chains begin with the same block 0.
+const ValidBlock& common_ancestor(const ValidBlock& a, const ValidBlock& b);
+
+/// Returns the audit path of the block at `height` in the `history_root` of `later`, beginning at
+/// the leaf.  Reads only a few blocks, so that a long chain does not make proofs expensive.
+/// Requires: `height` is below that of `later`.
+std::vector<base::Hash> history_path(const ValidBlock& later, base::Height height);
+
+/// The values of a block that the header of the next block depends on.  With them, a chain of
+/// headers can be validated before the entries of its blocks have arrived.
+struct HeaderParent {
+    base::BlockId id;
+    base::Height height;
+    base::Time iat;
+    std::int64_t difficulty = 0;
+    std::int64_t gap = 0;  // seconds between the block and its parent
+    base::uint128 work = 0;
+};
+HeaderParent header_parent(const ValidBlock& block);
+/// The same for a block of which only the token is known.  `before` is its parent.
+HeaderParent header_parent(const HeaderParent& before, const BlockToken& token);
+
+/// The difficulty that a block on this parent must state.
+std::int64_t next_difficulty(const HeaderParent& parent, const ledger::Params& params);
+
+/// Checks rules 3.05 to 3.08, 3.12, 3.13 and 3.22, which do not need the parent's state, and
+/// rule 3.01 for the number of entries.
+///
+/// Pass `params_known` = false if the parameters may have changed since `params`.  Then the
+/// difficulty is not checked, but the work must still meet the difficulty that the header states.
+/// The number of entries is compared with the limit of the protocol.
+base::RuleResult<void> validate_header(const HeaderParent& parent, const BlockToken& block,
+                                       const ledger::Params& params, base::Time now,
+                                       bool params_known = true);
+
+/// After this time without a block, a miner does not have to wait for others (`miner_spacing`).
+inline constexpr std::int64_t kSpacingSeconds = 600;
+/// After this time without a block, witnesses may mine too.  So a network that has lost all miners
+/// can appoint new ones.
+inline constexpr std::int64_t kMinersLostSeconds = 24 * 60 * 60;
+
+/// Returns the wallet of this key if the key may sign the next block on `parent`, with this `iat`.
+/// Refuses with `not_a_miner` or `miner_spacing`.  Miners and the validation of blocks use this
+/// function.
+base::RuleResult<std::shared_ptr<const ledger::Wallet>> may_mine_next(
+    const ValidBlock& parent, const base::KeyId& key, base::Time iat,
+    ledger::ValidationCache& cache);
+
+/// Returns true if a block that broke this rule can pass later.  A block is validated against the
+/// state of its parent, which never changes.  So only a missing parent, the time, a newer program
+/// or the operator can change the result.
+bool may_pass_later(base::Fault fault);
+
+/// Returns true if the block's id proves this fault, so that no other copy of the block can be
+/// valid.
+///
+/// The id commits to the header, and through `entries.root` to the entries.  But anyone can put a
+/// valid header in front of other entries.  So a fault proves nothing if it was found before the
+/// entries were compared with the root.
+bool is_proven_by_id(base::Fault fault);
+
+/// Validates a block and executes it.  Returns the block with the state after it, or the first rule
+/// that it breaks.  This function contains all consensus rules for blocks above block 0.
+base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Block block,
+                                               base::Time now, ledger::ValidationCache& cache);
+
+/// The result of executing entries on a parent block.
+struct ExecutionResult {
+    ledger::State state;
+    std::vector<ledger::Receipt> receipts;
+    std::vector<std::string> entries;  // those that were applied
+    std::int64_t gas = 0;
+};
+enum class OnFault {
+    stop,  // return the fault: for validation
+    skip,  // leave the entry out: for miners, who choose the entries
+};
+/// Applies entries in order to the state of `parent`.
+base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Time time,
+                                          const std::vector<std::string>& entries, OnFault on_fault,
+                                          ledger::ValidationCache& cache);
+
+}  // namespace chain

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Ports that access records.  Their price is already paid, except for the bytes of a record that
+// GET reads.  GET charges for these as soon as it knows their number.
+#include <algorithm>
+#include <string>
+
+#include "contract/port_handler.hpp"
+
+namespace contract {
+
+using base::Json;
+using oisc::PortAnswer;
+
+namespace {
+
+/// 1 to 128 bytes of UTF-8 without control characters.  Nearly all keys are printable ASCII, which
+/// is faster to check.
+bool is_key(std::string_view key) {
+    const auto printable = [](char c) { return c >= 0x20 && c < 0x7F; };
+    return !key.empty() && key.size() <= kKeyBytesMax &&
+           (std::ranges::all_of(key, printable) || (base::is_utf8(key) && !base::has_control(key)));
+}
+
+}  // namespace
+
+PortAnswer PortHandler::access_record(const PortRow& row, Word v, std::int64_t& gas) {
+    const auto* collection = values_.find_string(x_);
+    const auto* key = values_.find_string(row.port == Port::PUT ? y_ : v);
+    if (collection == nullptr) return trap("the name of the collection is not a string");
+    if (key == nullptr) return trap("the record key is not a string");
+    if (!is_key(*key))
+        return trap("the record key does not have 1 to 128 bytes, or has control characters");
+    if (!std::ranges::binary_search(function_.collections, *collection))
+        return trap("the function does not declare this collection");
+    record_key_.collection = *collection;
+    record_key_.key = *key;
+    if (row.port == Port::PUT) return put_record(v);
+    const auto record = find_record();
+    const bool existed = record.has_value();
+    if (existed && row.port == Port::GET) return get_record(row, *record, gas);
+    if (row.port == Port::DEL) diff.insert_or_assign(std::move(record_key_), std::nullopt);
+    return set_result(existed ? 1 : 0);
+}
+
+/// Contracts cannot change the collection `wallets`, so the records before the call are current.
+PortAnswer PortHandler::check_wallet(Word v) {
+    constexpr std::size_t kIdBytes = 43;
+    const std::string* const id = find_string(v);
+    if (id == nullptr) return PortAnswer::trapped;
+    if (id->size() != kIdBytes) return set_result(0);  // the price does not cover a long key
+    const auto record = records_.get({"wallets", *id});
+    // The record is canonical JSON, in which only the member `revoked` after the member `name` can
+    // look like this: in a string, each quotation mark has a backslash before it.  Parsing the
+    // record would take ten times as long.
+    constexpr std::string_view kRevoked = R"(","revoked":)";
+    return set_result(record && !record->contains(kRevoked) ? 1 : 0);
+}
+
+std::optional<std::string_view> PortHandler::find_record() const {
+    if (const auto changed = diff.find(record_key_); changed != diff.end()) return changed->second;
+    return records_.get(record_key_);
+}
+
+/// Charges for the text before parsing it, and then for the value if that has more bytes.
+PortAnswer PortHandler::get_record(const PortRow& row, std::string_view text, std::int64_t& gas) {
+    const auto text_price = row.price.of_bytes(static_cast<std::int64_t>(text.size()));
+    if (!pay(text_price, gas)) return PortAnswer::out_of_gas;
+    auto value = base::parse_json(text);
+    if (!value) return trap("the record is not valid JSON");
+    const auto more = row.price.of_bytes(size_of(*value)) - text_price;
+    if (more > 0 && !pay(more, gas)) return PortAnswer::out_of_gas;
+    return set_result_value(std::move(*value));
+}
+
+PortAnswer PortHandler::put_record(Word v) {
+    const Json* value = find_value(v);
+    if (value == nullptr) return PortAnswer::trapped;
+    if (depth_of(*value) > kDepthMax) return trap("the value is nested deeper than 24 levels");
+    auto text = base::write_json(*value);
+    if (std::ssize(text) > call_.record_bytes_max)
+        return trap("the record has more than " + std::to_string(call_.record_bytes_max) +
+                    " bytes");
+    diff.insert_or_assign(std::move(record_key_), std::move(text));
+    return PortAnswer::ok;
+}
+
+}  // namespace contract

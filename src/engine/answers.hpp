@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+#include <vector>
+
+#include "chain/chain.hpp"
+#include "engine/pool.hpp"
+#include "wire/messages.hpp"
+
+namespace engine {
+
+inline constexpr std::size_t kEntriesBytesMax = 8 << 20;  // of tokens, in all answers to one `get`
+
+/// Returns the token of an entry that is pending or in the best chain, or null.
+const std::string* find_entry(const base::EntryId& id, const Pool& pool, const chain::Chain& chain);
+/// The ids of the votes and transactions that this node could send to a peer.
+wire::Inv list_entries(const Pool& pool, const chain::Chain& chain);
+/// The compact form of a block, as nodes announce it.
+wire::Head announcement_of(const chain::ValidBlock& block);
+
+// Answers to the questions of peers.  Each message is within the size limit.
+std::vector<wire::Entries> answer(const wire::Get& question, const Pool& pool,
+                                  const chain::Chain& chain);
+wire::Headers answer(const wire::GetHeaders& question, const chain::Chain& chain);
+wire::Blocks answer(const wire::GetBlocks& question, const chain::Chain& chain);
+
+}  // namespace engine

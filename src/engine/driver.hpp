@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/engine.hpp"
+#include "wire/swarm.hpp"
+
+namespace engine {
+
+/// Performs the effects of an engine.  The node, the simulator and the tests have one
+/// implementation each. The compiler finds an effect that an implementation forgets.
+class Host {
+  public:
+    virtual ~Host() = default;
+    [[nodiscard]] virtual base::Time now() const = 0;
+
+    virtual void perform(Reply effect) = 0;
+    virtual void perform(SendMessage effect) = 0;
+    virtual void perform(const Disconnect& effect) = 0;
+    virtual void perform(const ExemptPeer& effect) = 0;
+    virtual void perform(const DownloadFile& effect) = 0;
+    virtual void perform(const RemoveFile& effect) = 0;
+    virtual void perform(const ShareFile& effect) = 0;
+    virtual void perform(const RequestDraft& effect) = 0;
+    virtual void perform(StartMining effect) = 0;
+    virtual void perform(const StopMining& effect) = 0;
+    virtual void perform(const StoreBlock& effect) = 0;
+    virtual void perform(PublishView effect) = 0;
+    virtual void perform(const LogLine& effect) = 0;
+    /// Writes to the disk for what the vote is, then signs it.  Returns the token.
+    virtual std::string sign(const SignVote& vote) = 0;
+
+    // Hooks, for the simulator and for tests.
+    /// Called before each effect.  If it returns false, this effect and the rest are not performed:
+    /// the computer has lost its power.
+    virtual bool may_continue() { return true; }
+    /// Called after the effects of an event.
+    virtual void after_step() {}
+    /// Called before our own vote is sent.
+    virtual void before_vote(const std::string& token) { static_cast<void>(token); }
+};
+
+/// Translates what the swarm reports.  Returns nullopt for a complete file, because only the host
+/// can read it: it sends FileBlock and FileEnd to the engine.
+std::optional<Event> event_of(wire::SwarmEvent event);
+
+/// Runs an engine: hands it events and lets the host perform the effects in order.
+class Driver {
+  public:
+    Driver(Options options, chain::ValidBlockPtr genesis, Host& host)
+        : engine_{std::move(options), std::move(genesis)}, host_{host} {}
+
+    void handle(Event event);
+
+  private:
+    /// Returns false if the host cannot continue.
+    bool perform(Effects effects);
+
+    Engine engine_;
+    Host& host_;
+    std::vector<std::string> votes_;  // signed, but not yet given to the engine
+};
+
+}  // namespace engine

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/lost_transactions.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace engine {
+
+namespace {
+
+std::string describe(const RemovalReason& why) {
+    if (const auto* refusal = std::get_if<base::Refusal>(&why)) {
+        const auto& rule = base::rule(refusal->fault);
+        return std::string{rule.text} + " (rule " + std::string{rule.number} + ' ' +
+               std::string{rule.name} + ')';
+    }
+    const auto& receipt = std::get<ledger::Receipt>(why);
+    return "refused by the contract" + (receipt.message.empty() ? "" : ": " + receipt.message);
+}
+
+}  // namespace
+
+base::Hash hash_of_actions(const ledger::Transaction& tx) {
+    return base::sha256(base::write_json(base::Json::Array(tx.actions)));
+}
+
+void LostTransactions::replace(LostList list) {
+    count_by_wallet_.clear();
+    bytes_ = 0;
+    for (const auto& lost : list) {
+        ++count_by_wallet_[lost->wallet];
+        bytes_ += lost->token.size();
+    }
+    list_ = std::make_shared<const LostList>(std::move(list));
+}
+
+void LostTransactions::block_reverted(const base::EntryId& id, base::Height height) {
+    reverted_.insert_or_assign(id, height);
+}
+
+void LostTransactions::add(LostTransaction lost) {
+    reverted_.erase(lost.id);
+    LostList list = *list_;
+    std::erase_if(list, [&](const auto& other) { return other->id == lost.id; });
+    list.push_back(std::make_shared<const LostTransaction>(std::move(lost)));
+    replace(std::move(list));
+    while (list_->size() > kLostMax || bytes_ > kLostBytesMax) {
+        const auto most =
+            std::ranges::max_element(count_by_wallet_, {}, [](const auto& wallet_and_count) {
+                return wallet_and_count.second;
+            });
+        list = *list_;
+        list.erase(std::ranges::find(list, most->first, &LostTransaction::wallet));
+        replace(std::move(list));
+    }
+}
+
+std::vector<std::string> LostTransactions::add_removed(std::vector<RemovedTransaction> removed,
+                                                       const chain::ValidBlock& before,
+                                                       const chain::ValidBlock& tip,
+                                                       ledger::ValidationCache& cache) {
+    std::vector<std::string> lines;
+    for (auto& [token, why] : removed) {
+        const auto tx = ledger::parse_tx(token);
+        if (!tx) continue;
+        const auto sender = cache.wallets.find_by_key(before.state, tx->jws.kid);
+        // Not our time: after a restart, the node reads the same blocks and must get the same
+        // result.
+        auto since = tip.header().iat;
+        const auto* refusal = std::get_if<base::Refusal>(&why);
+        if (refusal != nullptr && refusal->fault == base::Fault::token_expired)
+            since = std::max(since, tx->exp);
+        const auto block = reverted_.find(tx->id);
+        const auto height = block == reverted_.end() ? std::nullopt : std::optional{block->second};
+        LostTransaction lost{.token = token,
+                             .id = tx->id,
+                             .wallet = sender ? sender->id : base::WalletId{},
+                             .seq = tx->seq,
+                             .actions = hash_of_actions(*tx),
+                             .why = std::move(why),
+                             .height = height,
+                             .since = since,
+                             .sent_again = std::nullopt};
+        lines.push_back(
+            "transaction " + tx->id.hex() + " is lost" +
+            (lost.height ? "; it was in block " + std::to_string(lost.height->value) : "") + ": " +
+            describe(lost.why));
+        add(std::move(lost));
+    }
+    return lines;
+}
+
+void LostTransactions::chain_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip,
+                                     base::Time now, ledger::ValidationCache& cache) {
+    clean_up(tip, now);
+    if (empty()) return;
+    for (const auto* block = &tip; block != &common; block = block->parent.get())
+        for (std::size_t i = 0; i < block->receipts.size(); ++i) {
+            if (!ledger::is_transaction(block->receipts[i])) continue;
+            const auto& before = block->parent->state;
+            const auto tx = ledger::verify_tx(block->content.entries[i], before, cache);
+            const auto sender = tx ? cache.wallets.find_by_key(before, (*tx)->jws.kid) : nullptr;
+            if (sender != nullptr) transaction_seen(**tx, sender->id);
+        }
+}
+
+void LostTransactions::transaction_seen(const ledger::Transaction& tx,
+                                        const base::WalletId& wallet) {
+    if (!count_by_wallet_.contains(wallet)) return;
+    LostList list = *list_;
+    if (std::erase_if(list, [&](const auto& lost) { return lost->id == tx.id; }) > 0)
+        return replace(std::move(list));
+    if (std::ranges::any_of(list, [&](const auto& lost) { return lost->sent_again == tx.id; }))
+        return;
+    const auto actions = hash_of_actions(tx);
+    const auto same = std::ranges::find_if(list, [&](const auto& lost) {
+        return lost->wallet == wallet && lost->actions == actions && !lost->sent_again;
+    });
+    if (same == list.end()) return;
+    auto changed = **same;
+    changed.sent_again = tx.id;
+    *same = std::make_shared<const LostTransaction>(std::move(changed));
+    replace(std::move(list));
+}
+
+void LostTransactions::clean_up(const chain::ValidBlock& tip, base::Time now) {
+    std::erase_if(reverted_,
+                  [&](const auto& block) { return tip.find_entry(block.first) != nullptr; });
+    if (empty()) return;
+    LostList list = *list_;
+    const auto removed = std::erase_if(list, [&](const auto& lost) {
+        return lost->since.seconds + kLostSeconds < now.seconds ||
+               tip.find_entry(lost->id) != nullptr;
+    });
+    if (removed > 0) replace(std::move(list));
+}
+
+}  // namespace engine

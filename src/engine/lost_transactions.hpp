@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "chain/valid_block.hpp"
+
+namespace engine {
+
+/// Why a transaction is no longer valid: a rule that it breaks, or the refusal of its contract.
+using RemovalReason = std::variant<base::Refusal, ledger::Receipt>;
+
+/// A transaction that the pool has removed, although the chain does not contain it.
+struct RemovedTransaction {
+    std::string token;
+    RemovalReason why;
+};
+
+/// A transaction that this node had accepted, and that is now neither pending nor in the chain.
+struct LostTransaction {
+    std::string token;
+    base::EntryId id;
+    base::WalletId wallet;
+    std::int64_t seq = 0;
+    base::Hash actions{};  // see hash_of_actions
+    RemovalReason why;
+    std::optional<base::Height> height;  // of the reverted block that contained it, if one did
+    base::Time since;
+    std::optional<base::EntryId> sent_again;  // a later transaction with the same actions
+};
+using LostList = std::vector<std::shared_ptr<const LostTransaction>>;
+
+inline constexpr std::size_t kLostMax = 1'000;
+inline constexpr std::size_t kLostBytesMax = 16 << 20;  // of their tokens
+inline constexpr std::int64_t kLostSeconds = 7 * 24 * 60 * 60;
+
+/// Keeps lost transactions for a week, so that their senders can learn why they were lost and send
+/// the actions again.  When the list is full, the oldest transaction of the wallet with the most
+/// lost transactions is removed, so one wallet cannot displace those of others.
+///
+/// The list is not written to the disk.  The block log still contains the reverted blocks, so a
+/// node loses the same transactions again when it reads the log at its next start.
+class LostTransactions {
+  public:
+    /// Remembers that a block with this transaction was reverted.  The transaction is pending
+    /// again, and may be lost much later.
+    void block_reverted(const base::EntryId& id, base::Height height);
+    void add(LostTransaction lost);
+    /// Adds transactions that the pool has removed.  `before` is the tip after which they were
+    /// valid, `tip` the present one.  Returns a line for the log for each.
+    std::vector<std::string> add_removed(std::vector<RemovedTransaction> removed,
+                                         const chain::ValidBlock& before,
+                                         const chain::ValidBlock& tip,
+                                         ledger::ValidationCache& cache);
+    /// Call this when the chain has new blocks above `common`.  They may contain lost transactions,
+    /// or others with the same actions.
+    void chain_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip,
+                       base::Time now, ledger::ValidationCache& cache);
+    /// Call this when a transaction of `wallet` is pending or in a block.  If it was lost, it is
+    /// removed from the list.  If a lost one of this wallet has the same actions, that one was sent
+    /// again.
+    void transaction_seen(const ledger::Transaction& tx, const base::WalletId& wallet);
+    /// Removes transactions that this chain contains, and those that are older than a week.
+    void clean_up(const chain::ValidBlock& tip, base::Time now);
+
+    [[nodiscard]] bool empty() const { return list_->empty(); }
+    /// Oldest first.  The list is immutable, so all threads may read it.
+    [[nodiscard]] const std::shared_ptr<const LostList>& all() const { return list_; }
+
+  private:
+    void replace(LostList list);
+
+    std::shared_ptr<const LostList> list_ = std::make_shared<const LostList>();
+    std::map<base::EntryId, base::Height> reverted_;  // pending transactions of reverted blocks
+    std::map<base::WalletId, std::size_t> count_by_wallet_;  // in the list
+    std::size_t bytes_ = 0;                                  // of all tokens in the list
+};
+
+/// Returns the SHA-256 hash of the canonical JSON of a transaction's actions.
+base::Hash hash_of_actions(const ledger::Transaction& tx);
+
+}  // namespace engine

@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+// What peers say, and what follows for them.
+//
+// A peer that sends something that no honest node sends is disconnected.  Some faults can happen to
+// an honest node: a parent that we lack, a different clock, a transaction that another block has
+// used up. They have no consequences.  Faults that packet loss could explain are counted.
+#include <utility>
+
+#include "base/work.hpp"
+#include "engine/answers.hpp"
+#include "engine/engine.hpp"
+
+namespace engine {
+
+using base::Fault;
+using base::Refusal;
+
+namespace {
+
+/// Returns true if no honest node sends a token that breaks this rule.
+bool is_hostile(Fault fault) {
+    const auto& rule = base::rule(fault);
+    return rule.retry == base::Retry::never && rule.chapter <= base::Chapter::blocks;
+}
+
+/// Returns true if the time of this new block may show that our clock is wrong.  A miner can sign
+/// any time, so the header must be valid apart from rule 3.13.
+bool may_show_clock_error(const chain::BlockToken& block, const chain::Chain& chain,
+                          base::Time now) {
+    const auto& header = block.header;
+    if (const auto parent = chain.find(header.prev))
+        return parent->contains(*chain.final()) &&
+               chain::validate_header(chain::header_parent(*parent), block, parent->params(),
+                                      header.iat)
+                   .has_value();
+    // If our clock is behind, this node refuses new blocks, so it does not know the parents of
+    // later ones.
+    return header.iat > now && header.difficulty >= chain.tip()->params().difficulty_min &&
+           base::meets_difficulty(block.work_hash, header.difficulty);
+}
+
+}  // namespace
+
+void Engine::on(const PeerUp& event) {
+    peers_.add(event.peer, now_);
+    sync_.add_peer(event.peer);
+    relay_.remove_peer(event.peer);
+    send_hello(event.peer);
+}
+
+void Engine::on(const PeerDown& event) {
+    peers_.remove(event.peer);
+    sync_.remove_peer(event.peer);
+    relay_.remove_peer(event.peer);
+}
+
+void Engine::on(const InvalidMessage& event) { disconnect(event.peer, Fault::bad_message); }
+
+void Engine::on(PeerMessage event) {
+    if (!peers_.contains(event.peer)) return;
+    // `hello` must come first.  It may have been lost, but the peer sends it again.
+    if (peers_.hello(event.peer) == nullptr && !std::holds_alternative<wire::Hello>(event.message))
+        return;
+    std::visit([&](auto&& what) { on_message(event.peer, std::forward<decltype(what)>(what)); },
+               std::move(event.message));
+}
+
+void Engine::disconnect(wire::PeerId peer, Refusal why) {
+    // Under a protocol version that this program does not know, it cannot say who is right.
+    const bool can_decide =
+        chain_.tip()->rules.version == ledger::kProtocolVersion || why.fault == Fault::wrong_chain;
+    if (!can_decide) return remember_refusal(why, "message");
+    if (!peers_.contains(peer)) return;
+    on(PeerDown{peer});
+    remember_refusal(why, "message");
+    effects_.push_back(Disconnect{peer, std::move(why)});
+}
+
+void Engine::punish(wire::PeerId peer, PeerFault fault) {
+    if (!fault.may_be_packet_loss || peers_.count_fault(peer))
+        disconnect(peer, std::move(fault.why));
+}
+
+void Engine::mark_useful(wire::PeerId peer) {
+    if (peers_.mark_useful(peer)) effects_.push_back(ExemptPeer{peer});
+}
+
+void Engine::send(wire::PeerId peer, const wire::Message& message) {
+    effects_.push_back(SendMessage{peer, wire::encode(message)});
+}
+
+void Engine::send_all(const wire::Message& message, std::optional<wire::PeerId> except) {
+    for (const auto peer : peers_.ready())
+        if (peer != except) send(peer, message);
+}
+
+void Engine::send_ids(std::vector<base::EntryId> ids, std::optional<wire::PeerId> except) {
+    if (!ids.empty()) send_all(wire::Inv{std::move(ids)}, except);
+}
+
+void Engine::send_hello(wire::PeerId peer) {
+    const auto& tip = *chain_.tip();
+    const auto* hello = peers_.hello(peer);
+    auto files = files_.offers_for(hello != nullptr ? hello->height : tip.height(), tip.params());
+    peers_.hello_sent(peer, first_segment(files), now_);
+    send(peer,
+         wire::Hello{chain_.genesis()->id(), tip.height(), tip.work(), tip.id(),
+                     chain_.justified()->height(), chain_.final()->height(), std::move(files)});
+}
+
+void Engine::on_message(wire::PeerId from, wire::Hello message) {
+    if (message.network != chain_.genesis()->id()) return disconnect(from, Fault::wrong_chain);
+    const auto height = message.height;
+    peers_.set_hello(from, std::move(message));
+    // A peer that lacks many blocks needs other segments than the newest.
+    const auto offers = files_.offers_for(height, chain_.tip()->params());
+    if (first_segment(offers) != peers_.offered_segment(from)) send_hello(from);
+    // Again after some time, because an announcement may have been lost.
+    if (peers_.take_list_turn(from, now_))
+        if (auto list = list_entries(pool_, chain_); !list.ids.empty()) send(from, list);
+    sync_.consider(from);
+    continue_sync(from);
+}
+
+bool Engine::check_clock(wire::PeerId from, const chain::BlockToken& block) {
+    const auto& miner = block.jws.kid;
+    const auto& header = block.header;
+    if (miner_.key() == miner || sync_.is_catching_up(now_) || !clock_.is_new(miner, header.iat) ||
+        !may_show_clock_error(block, chain_, now_))
+        return true;
+    const auto& tip = *chain_.tip();
+    const auto wallet = cache_.wallets.find_by_key(tip.state, miner);
+    if (wallet == nullptr || wallet->revoked || !wallet->has_role("miner")) return true;
+    if (!cache_.verifier.verify(block.jws, wallet->key))
+        return disconnect(from, Fault::block_signature), false;
+    clock_.add(miner, header.iat, tip.params());
+    return true;
+}
+
+void Engine::on_message(wire::PeerId from, wire::Head message) {
+    auto token = chain::parse_block_token(message.token);
+    if (!token) return disconnect(from, token.error());
+    const auto height = token->header.height;
+    peers_.set_head(from, height, token->id);
+    if (chain_.find(token->id) != nullptr || chain_.was_refused(token->id)) return;
+    if (!check_clock(from, *token)) return;
+    auto result =
+        relay_.receive_head(from, std::move(*token), message.entries, chain_, now_, cache_);
+    if (result.refusal) {
+        if (result.refusal->fault == Fault::time_in_future)
+            remember_refusal(*result.refusal, "block " + std::to_string(height.value));
+        if (!chain::may_pass_later(result.refusal->fault)) disconnect(from, *result.refusal);
+        return;
+    }
+    switch (result.next) {
+        case Relay::Next::nothing: return;
+        case Relay::Next::parents: sync_.want_parents(from); return continue_sync(from);
+        case Relay::Next::headers: sync_.want_headers(from); return continue_sync(from);
+        case Relay::Next::entries: break;
+    }
+    for (const auto& id : message.entries)
+        if (const auto* entry = find_entry(id, pool_, chain_);
+            entry != nullptr && !relay_.add_entry(from, id, *entry))
+            return disconnect(from, Fault::block_too_large);
+    if (auto missing = relay_.missing(from); !missing.empty())
+        return send(from, wire::Get{std::move(missing)});
+    complete_block(from);
+}
+
+void Engine::complete_block(wire::PeerId from) {
+    if (auto block = relay_.take_complete(from)) add_block_of_peer(std::move(*block), from, true);
+}
+
+bool Engine::add_block_of_peer(chain::Block block, wire::PeerId from, bool is_last) {
+    const bool announce = is_last && !sync_.expects_blocks(from);
+    const auto added = add_block(std::move(block), {.peer = from, .announce = announce});
+    if (!added && !chain::may_pass_later(added.fault())) disconnect(from, added.error());
+    return added.has_value();
+}
+
+void Engine::on_message(wire::PeerId from, const wire::Inv& message) {
+    wire::Get wanted;
+    for (const auto& id : message.ids)
+        if (find_entry(id, pool_, chain_) == nullptr && !pool_.has_failed(id, now_))
+            wanted.ids.push_back(id);
+    if (!wanted.ids.empty()) send(from, wanted);
+}
+
+void Engine::on_message(wire::PeerId from, const wire::Get& message) {
+    for (const auto& part : answer(message, pool_, chain_)) send(from, part);
+}
+
+void Engine::on_message(wire::PeerId from, wire::Entries message) {
+    std::vector<base::EntryId> fresh;
+    for (const auto& token : message.tokens) {
+        const base::EntryId id{base::sha256(token)};
+        if (!relay_.add_entry(from, id, token)) return disconnect(from, Fault::block_too_large);
+        if (pool_.has_failed(id, now_)) continue;
+        if (const auto jws = jose::parse_jws(token); jws && jws->typ == jose::Typ::vote) {
+            const auto is_new = add_vote(token);
+            if (!is_new && base::rule(is_new.fault()).retry == base::Retry::never)
+                return disconnect(from, is_new.error());
+            if (is_new && *is_new) fresh.push_back(id);
+            continue;
+        }
+        const auto outcome = pool_.add(token, now_, cache_);
+        if (const auto* why = std::get_if<Refusal>(&outcome); why && is_hostile(why->fault))
+            return disconnect(from, *why);
+        const auto* added = std::get_if<Pool::Added>(&outcome);
+        if (added == nullptr || !added->is_new) continue;
+        fresh.push_back(id);
+        mark_useful(from);
+    }
+    send_ids(std::move(fresh), from);
+    complete_block(from);
+}
+
+void Engine::on_message(wire::PeerId from, const wire::GetHeaders& message) {
+    send(from, answer(message, chain_));
+}
+
+void Engine::on_message(wire::PeerId from, const wire::GetBlocks& message) {
+    send(from, answer(message, chain_));
+}
+
+void Engine::on_message(wire::PeerId from, const wire::Headers& message) {
+    auto result = sync_.receive_headers(from, message, chain_, now_);
+    if (result.refusal) remember_refusal(*result.refusal, "headers");
+    if (result.fault) punish(from, std::move(*result.fault));
+    continue_sync(from);
+}
+
+void Engine::on_message(wire::PeerId from, wire::Blocks message) {
+    auto result = sync_.receive_blocks(from, std::move(message));
+    for (std::size_t i = 0; i < result.blocks.size(); ++i) {
+        const auto old_tip = chain_.tip();
+        const bool is_last = i + 1 == result.blocks.size();
+        if (!add_block_of_peer(std::move(result.blocks[i]), from, is_last)) return sync_.stop(from);
+        if (chain_.tip() != old_tip) sync_.tip_advanced(from, now_);
+        peers_.clear_faults(from);
+    }
+    if (result.fault) punish(from, std::move(*result.fault));
+    continue_sync(from);
+}
+
+void Engine::continue_sync(wire::PeerId peer) {
+    const auto* hello = peers_.hello(peer);
+    if (hello == nullptr) return;
+    auto step = sync_.next_step(peer, *hello, chain_, now_);
+    if (const auto* message = std::get_if<wire::Message>(&step)) send(peer, *message);
+    if (const auto* file = std::get_if<wire::FileOffer>(&step))
+        effects_.push_back(DownloadFile{*file, peer, file_bytes_max(chain_.tip()->params())});
+    if (auto* fault = std::get_if<PeerFault>(&step)) punish(peer, std::move(*fault));
+}
+
+void Engine::continue_sync_with_all() {
+    for (const auto peer : sync_.in_order(peers_.ready())) {
+        if (!peers_.contains(peer)) continue;
+        sync_.consider(peer);
+        continue_sync(peer);
+    }
+}
+
+}  // namespace engine

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "chain/chain.hpp"
+#include "wire/messages.hpp"
+
+namespace engine {
+
+inline constexpr std::int64_t kEntriesSeconds = 5;  // for the missing entries of a new block
+
+/// Completes new blocks that peers announce with the ids of their entries.
+///
+/// A node has most entries already, so a new block costs its header and ids, not all its bytes.
+/// Nothing is kept for a block unless its header is valid and signed by a miner, so strangers
+/// cannot cause any work here.  One block per peer is kept, the newest, and no more bytes of it
+/// than the network allows.  So memory is bounded.  Requires: no list of ids contains an id twice,
+/// which the parser of messages ensures.
+class Relay {
+  public:
+    void remove_peer(wire::PeerId peer) { announced_.erase(peer); }
+
+    enum class Next {
+        nothing,  // the header is invalid, or the peer has announced this block before
+        entries,  // add the entries that are here, then ask for the `missing` ones
+        headers,  // the message does not contain the ids: there are too many
+        parents,  // the block does not connect to our chain
+    };
+    struct HeadResult {
+        Next next = Next::nothing;
+        std::optional<base::Refusal> refusal;  // of the header
+    };
+    /// Requires: the chain does not contain the block.
+    HeadResult receive_head(wire::PeerId peer, chain::BlockToken token,
+                            std::vector<base::EntryId> ids, const chain::Chain& chain,
+                            base::Time now, ledger::ValidationCache& cache);
+    /// Does nothing unless the block of this peer lacks the entry.  Returns false if the block has
+    /// more bytes than the network allows.  Then it is removed.
+    [[nodiscard]] bool add_entry(wire::PeerId peer, const base::EntryId& id,
+                                 const std::string& token);
+    /// The entries that the block of this peer lacks, in the order of the block.
+    [[nodiscard]] std::vector<base::EntryId> missing(wire::PeerId peer) const;
+    /// Removes and returns the block of this peer if no entry is missing.
+    std::optional<chain::Block> take_complete(wire::PeerId peer);
+    [[nodiscard]] bool is_late(wire::PeerId peer, base::Time now) const;
+
+  private:
+    struct Announced {
+        chain::BlockToken token;
+        std::vector<base::EntryId> ids;
+        std::set<base::EntryId> missing;
+        std::map<base::EntryId, std::string> entries;  // those that are here
+        base::Time since;
+        std::int64_t bytes_left = 0;  // for the missing entries
+    };
+    std::map<wire::PeerId, Announced> announced_;
+};
+
+}  // namespace engine

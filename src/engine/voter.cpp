@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/voter.hpp"
+
+#include <algorithm>
+
+namespace engine {
+
+namespace {
+
+bool contains(const std::vector<base::KeyId>& sorted, const base::KeyId& id) {
+    return std::ranges::binary_search(sorted, id);
+}
+
+}  // namespace
+
+const chain::ValidBlock& newest_checkpoint(const chain::Chain& chain) {
+    const auto& tip = *chain.tip();
+    const auto interval = tip.params().checkpoint_interval;
+    return *tip.ancestor({tip.height().value / interval * interval});
+}
+
+void Voter::begin_step(const chain::ValidBlock& tip, base::Time now) {
+    if (!started_) started_ = now;
+    if (now != now_) height_before_ = tip.height();
+    now_ = now;
+}
+
+void Voter::tip_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip) {
+    const auto from = std::min(common.height(), height_before_);
+    const auto& params = tip.params();
+    if (tip.height().value - from.value > params.checkpoint_interval)
+        votes_from_ = {now_.seconds + kSettleIntervals * params.interval_seconds};
+}
+
+void Voter::vote_seen(const ledger::Vote& vote) {
+    if (vote.jws.kid != key_ || !last_vote_) return;
+    last_vote_->source = std::max(last_vote_->source, vote.source.height);
+    last_vote_->target = std::max(last_vote_->target, vote.target.height);
+}
+
+std::optional<SignVote> Voter::next_vote(const chain::Chain& chain, bool is_catching_up,
+                                         ledger::ValidationCache& cache) {
+    if (is_catching_up || now_ < votes_from_) return std::nullopt;
+    const auto& target = newest_checkpoint(chain);
+    const auto& final = *chain.final();
+    if (target.height() <= final.height()) return std::nullopt;
+    if (!last_vote_) {
+        if (final.header().iat <= *started_) return std::nullopt;
+        last_vote_ = VoteMemory{final.height(), final.height()};
+    }
+    if (target.height() <= last_vote_->target) return std::nullopt;
+    const auto source = chain::source_of(target);
+    if (source.height < last_vote_->source) return std::nullopt;
+    const auto own = ledger::find_voting_key(target.state, key_, cache);
+    if (!own) return std::nullopt;
+    // A key whose wallet has just got the role becomes a witness with its first vote.
+    const auto& known = chain.tip()->finality;
+    const bool applies =
+        own->has_role && !contains(known.witnesses, key_) && !contains(known.candidates, key_);
+    if (!contains(chain::voters_of(target), key_) && !applies) return std::nullopt;
+    last_vote_ = VoteMemory{source.height, target.height()};
+    return SignVote{key_, chain::vote_payload(target), source.height, target.height()};
+}
+
+WitnessStatus Voter::status(const chain::Chain& chain) const {
+    if (!contains(chain.tip()->finality.witnesses, key_)) return WitnessStatus::not_active;
+    if (!last_vote_) return WitnessStatus::no_vote_history;
+    return newest_checkpoint(chain).height() < last_vote_->target ? WitnessStatus::waits_for_height
+                                                                  : WitnessStatus::votes;
+}
+
+}  // namespace engine

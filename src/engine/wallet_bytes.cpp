@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/wallet_bytes.hpp"
+
+#include <algorithm>
+
+namespace engine {
+
+void WalletBytes::clear() {
+    bytes_.clear();
+    ranking_.clear();
+    total_ = 0;
+}
+
+std::size_t WalletBytes::of(const base::WalletId& wallet) const {
+    const auto found = bytes_.find(wallet);
+    return found == bytes_.end() ? 0 : found->second;
+}
+
+void WalletBytes::set(const base::WalletId& wallet, std::size_t bytes) {
+    const auto before = of(wallet);
+    total_ = total_ - before + bytes;
+    ranking_.erase({before, wallet});
+    bytes_.erase(wallet);
+    if (bytes == 0) return;
+    ranking_.emplace(bytes, wallet);
+    bytes_.emplace(wallet, bytes);
+}
+
+base::Bucket& WalletAllowance::account(const base::WalletId& wallet, base::Time now) {
+    const auto now_ms = now.seconds * 1'000;
+    if (accounts_.size() >= clean_up_at_) {
+        std::erase_if(accounts_, [&](const auto& entry) { return entry.second.full(now_ms); });
+        clean_up_at_ = std::max(kAccountsKept, 2 * accounts_.size());
+    }
+    return accounts_.try_emplace(wallet, per_second_, burst_, now_ms).first->second;
+}
+
+bool WalletAllowance::covers(const base::WalletId& wallet, std::int64_t amount, base::Time now) {
+    return account(wallet, now).wait_ms(amount, now.seconds * 1'000) == 0;
+}
+
+void WalletAllowance::spend(const base::WalletId& wallet, std::int64_t amount, base::Time now) {
+    account(wallet, now).overdraw(amount, now.seconds * 1'000);
+}
+
+}  // namespace engine

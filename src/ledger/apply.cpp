@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+// Execution of a transaction.
+//
+// There are two kinds of failure.  If a transaction breaks a rule of chapters 1, 2, 4 or 5, no
+// block may contain it, and a miner who includes it loses the block.  If a contract refuses a call,
+// runs out of gas or traps, the transaction can be in a block: it uses up the wallet's `seq`, and
+// its receipt gives the reason, so the sender can prove the refusal to others.
+#include "ledger/apply.hpp"
+
+#include <algorithm>
+
+#include "ledger/actions.hpp"
+#include "ledger/approvals.hpp"
+#include "ledger/functions.hpp"
+#include "ledger/limits.hpp"
+
+namespace ledger {
+
+using base::Fault;
+using base::Json;
+using base::Refusal;
+using contract::Status;
+
+namespace {
+
+/// An action that the sender may use.  Exactly one of the two pointers is set.
+struct CheckedAction {
+    const ProtocolAction* protocol = nullptr;
+    std::shared_ptr<const contract::Function> function;
+};
+
+/// Rules 5.01 and 5.02, and for functions also 5.03.
+base::RuleResult<CheckedAction> check_action(const Json& action, const Wallet& sender,
+                                             const TxContext& context, ValidationCache& cache) {
+    const std::string& name = *action.find("action")->string();
+    if (const auto* protocol = find_protocol_action(name)) {
+        if (!may_use(*protocol, action, sender))
+            return Refusal{Fault::missing_role, name + ": admin"};
+        return CheckedAction{protocol, nullptr};
+    }
+    auto function = find_function(context.before, name, cache);
+    if (function == nullptr)
+        return Refusal{Fault::unknown_action, describe_unknown_function(context.before, name)};
+    if (const auto missing = contract::missing_role(*function, sender.roles))
+        return Refusal{Fault::missing_role, *missing};
+    if (const auto valid = contract::check_arguments(*function, action); !valid)
+        return valid.error();
+    return CheckedAction{nullptr, std::move(function)};
+}
+
+std::string describe_used_seq(std::int64_t seq, const LastSeq& last) {
+    const std::string text = "number " + std::to_string(seq) + " of this wallet was used";
+    return seq == last.seq ? text + " in block " + std::to_string(last.height) : text;
+}
+
+/// Rules 4.03 to 4.07.
+base::RuleResult<void> check_time_and_seq(const Transaction& tx, const Wallet& sender,
+                                          const TxContext& context, const Overlay& changes) {
+    if (tx.exp < tx.iat || tx.exp.seconds - tx.iat.seconds > kTxLifetimeMax)
+        return Fault::lifetime_too_long;
+    if (tx.iat > context.time) return Fault::token_not_yet_valid;
+    if (tx.exp < context.time) return Fault::token_expired;
+    const auto last = last_seq(changes, sender.id);
+    if (tx.seq > last.seq + 1)
+        return Refusal{Fault::seq_gap, "the next number is " + std::to_string(last.seq + 1)};
+    if (tx.seq <= last.seq) return Refusal{Fault::seq_used, describe_used_seq(tx.seq, last)};
+    return {};
+}
+
+/// Copies the reason of a failed call to the receipt.
+void fail(Receipt& receipt, int action, contract::CallResult result) {
+    receipt.status = result.status;
+    receipt.action = action;
+    receipt.pc = result.pc;
+    receipt.message = std::move(result.message);
+    receipt.trap = std::move(result.trap);
+    receipt.events.clear();
+}
+
+/// Executes the actions in order, up to the first that fails.
+base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& sender,
+                                       const std::vector<CheckedAction>& actions,
+                                       const TxContext& context, Overlay& changes, Receipt& receipt,
+                                       ValidationCache& cache) {
+    for (std::size_t i = 0; i < actions.size(); ++i) {
+        if (const auto* protocol = actions[i].protocol) {
+            if (needs_approval(tx.actions[i], context, changes)) return Fault::needs_approval;
+            const auto applied = protocol->apply(tx.actions[i], context, changes, cache);
+            if (!applied) return applied;
+            continue;
+        }
+        const auto& function = *actions[i].function;
+        const auto gas = std::min(context.params.tx_gas_max - receipt.gas, function.gas_max);
+        auto result = contract::call(function,
+                                     {&tx.actions[i], sender.id, sender.roles, context.height,
+                                      context.time, gas, context.params.record_bytes_max},
+                                     changes);
+        receipt.gas += result.gas;
+        if (result.status != Status::applied) {
+            fail(receipt, static_cast<int>(i), std::move(result));
+            return {};
+        }
+        changes.apply(result.diff);
+        for (auto& event : result.events) {
+            event.action = static_cast<int>(i);
+            receipt.events.push_back(std::move(event));
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Json to_json(const Receipt& receipt) {
+    Json::Array events;
+    for (const auto& event : receipt.events)
+        events.push_back(
+            Json::object({{"action", event.action}, {"data", event.data}, {"text", event.text}}));
+    auto json = Json::object({{"events", std::move(events)},
+                              {"gas", receipt.gas},
+                              {"id", receipt.id.hex()},
+                              {"status", static_cast<int>(receipt.status)}});
+    if (receipt.status != Status::applied) {
+        json.set("action", receipt.action);
+        json.set("pc", receipt.pc);
+    }
+    if (receipt.status == Status::refused) json.set("message", receipt.message);
+    return json;
+}
+
+std::string receipt_line(const Receipt& receipt) { return base::write_json(to_json(receipt)); }
+
+base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const State& before,
+                                       ValidationCache& cache) {
+    if (token.size() > kEntryBytesMax) return Fault::token_too_large;
+    const base::EntryId id{base::sha256(token)};
+    if (const auto* cached = cache.transactions.find(id)) return *cached;
+    auto tx = parse_tx(token);
+    if (!tx) return tx.error();
+    const auto sender = cache.wallets.find_by_key(before, tx->jws.kid);
+    if (sender == nullptr && before.get({"keys", base::text(tx->jws.kid)}))
+        return Refusal{Fault::unknown_wallet, "the wallet has replaced this key"};
+    if (sender == nullptr || sender->revoked) return Fault::unknown_wallet;
+    auto verified = VerifiedTx::verify(std::move(*tx), sender->key, cache.verifier);
+    if (!verified) return verified.fault();
+    cache.transactions.add(*verified);
+    return std::move(*verified);
+}
+
+base::RuleResult<Receipt> apply_tx(const VerifiedTx& tx, const TxContext& block, Overlay& changes,
+                                   ValidationCache& cache) {
+    const auto sender = cache.wallets.find_by_key(block.before, tx->jws.kid);
+    if (sender == nullptr || sender->revoked) return Fault::unknown_wallet;
+    TxContext context{block};
+    context.transaction = tx->id;
+    context.sender = sender->id;
+    context.is_only_action = tx->actions.size() == 1;
+    if (tx->network != context.network) return Fault::wrong_network;
+    if (const auto valid = check_time_and_seq(*tx, *sender, context, changes); !valid)
+        return valid.error();
+    const auto bytes = static_cast<std::int64_t>(tx->bytes);
+    Receipt receipt{tx->id, Status::applied, kTxGas + kTokenByteGas * bytes, 0, 0, {}, {}, {}};
+    std::vector<CheckedAction> actions;
+    for (const Json& action : tx->actions) {
+        auto checked = check_action(action, *sender, context, cache);
+        if (!checked) return checked.error();
+        if (checked->protocol != nullptr) receipt.gas += gas_of(*checked->protocol, action);
+        actions.push_back(std::move(*checked));
+    }
+    if (receipt.gas > context.params.tx_gas_max) return Fault::fixed_gas;
+    Overlay tx_changes{&changes};
+    const auto executed =
+        execute_actions(*tx, *sender, actions, context, tx_changes, receipt, cache);
+    if (!executed) return executed.error();
+    if (receipt.status == Status::applied) changes.apply(tx_changes.diff());
+    changes.put({"seqs", base::text(sender->id)},
+                Json::object({{"height", context.height.value}, {"seq", tx->seq}}));
+    return receipt;
+}
+
+}  // namespace ledger

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "contract/contract.hpp"
+#include "jose/jws.hpp"
+#include "ledger/params.hpp"
+#include "ledger/state.hpp"
+#include "ledger/tx.hpp"
+
+namespace ledger {
+
+/// A decoded function, and the texts of the two records from which it was read.  If a state has the
+/// same texts, it has the same function.
+struct CachedFunction {
+    std::string current;  // functions/NAME
+    std::string record;   // functions/NAME@VERSION
+    std::shared_ptr<const contract::Function> function;
+};
+
+/// Saves repeated verification of signatures and decoding of records.  It never changes a result: a
+/// signature that is valid for the key that `kid` names stays valid.
+struct ValidationCache {
+    jose::Verifier verifier;
+    VerifiedTxCache transactions;
+    std::set<base::EntryId> votes;                                 // with a valid signature
+    std::map<std::string, CachedFunction, std::less<>> functions;  // by name
+    WalletCache wallets;
+};
+/// Limits the number of votes in the cache.
+inline constexpr std::size_t kCacheMax = 20'000;
+
+/// The transaction and the block that contains it, as far as an action depends on them.
+struct TxContext {
+    base::NetworkId network;
+    base::Height height;
+    base::Time time;  // the block's iat
+    const Params& params;
+    /// The state before the block.  Keys, roles and functions are read from it; everything else is
+    /// read from the state that includes the entries before this one.
+    const State& before;
+    std::int64_t difficulty = 1;  // of the block
+
+    // The transaction.  apply_tx() sets these members.
+    base::EntryId transaction = {};
+    base::WalletId sender = {};
+    bool is_only_action = false;
+};
+
+/// The result of executing an entry.
+struct Receipt {
+    base::EntryId id;
+    contract::Status status = contract::Status::applied;
+    std::int64_t gas = 0;
+    int action = 0;       // if it failed: index of the action
+    std::int64_t pc = 0;  // if it failed: address of the instruction at which the program stopped
+    std::string message;  // if the contract refused it
+    std::string trap;     // if it trapped: an explanation, which is not part of the receipt's line
+    std::vector<contract::Event> events;
+};
+
+/// Returns false for the receipt of a vote.  Only votes use no gas.
+inline bool is_transaction(const Receipt& receipt) { return receipt.gas > 0; }
+
+/// The receipt as canonical JSON, a leaf of `receipts_root`.
+std::string receipt_line(const Receipt& receipt);
+base::Json to_json(const Receipt& receipt);
+
+/// Parses the transaction and verifies its signature with the wallet's key in `before`.
+base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const State& before,
+                                       ValidationCache& cache);
+
+/// Applies the transaction to `changes`.  If it breaks a rule, it changes nothing and returns the
+/// rule.  If a contract refuses it, this is a result like any other: the transaction uses up its
+/// `seq`, and the receipt contains the reason.
+base::RuleResult<Receipt> apply_tx(const VerifiedTx& tx, const TxContext& block, Overlay& changes,
+                                   ValidationCache& cache);
+
+}  // namespace ledger

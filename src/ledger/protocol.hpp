@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+
+#include "ledger/apply.hpp"
+
+namespace ledger {
+
+/// The protocol version that this program implements.
+inline constexpr std::int64_t kProtocolVersion = 1;
+
+/// The consensus rules for a block: a protocol version and the network's parameters.
+struct Rules {
+    std::int64_t version = kProtocolVersion;
+    Params params;
+};
+
+/// Returns the rules for a block at `height` whose parent has this state: the record `params/now`,
+/// or `params/next` if that applies from this height on.
+Rules rules_at(const contract::RecordView& state, base::Height height);
+
+/// Returns the height up to which a state determines the rules.  Each later block can only plan
+/// rules for heights that are at least kNoticeBlocks above its own.  Requires: `state` is the one
+/// after the block at `height`.
+base::Height rules_known_up_to(const contract::RecordView& state, base::Height height);
+
+/// Writes `params/now`.
+void write_rules(Overlay& changes, const Rules& rules);
+/// Call this before the entries of a block are applied.  Moves `params/next` to `params/now` if
+/// that record applies from this height on.
+void activate_planned_rules(Overlay& changes, base::Height height);
+
+/// The action `set_params` {`after`, `changes`} writes `params/next`.  `changes` names only what
+/// changes, so that a change that was proposed long ago does not revert later ones.  See
+/// ProtocolAction::Apply.
+base::RuleResult<void> set_params(const base::Json& arguments, const TxContext& context,
+                                  Overlay& changes, ValidationCache& cache);
+
+}  // namespace ledger

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/event_queue.hpp"
+
+#include <gtest/gtest.h>
+
+namespace node {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+LoopEvent gossip(std::size_t bytes) {
+    return wire::SwarmEvent{wire::MessageReceived{{1}, std::string(bytes, 'x')}};
+}
+
+}  // namespace
+
+TEST(EventQueue, returns_events_in_order_and_nothing_after_the_timeout) {
+    EventQueue queue;
+    EXPECT_FALSE(queue.pop(milliseconds{1}).has_value());
+    EXPECT_TRUE(queue.push(wire::SwarmEvent{wire::PeerUp{{1}, "a", "n", true, "a"}}));
+    EXPECT_TRUE(queue.push(StopRequest{}));
+    EXPECT_TRUE(std::holds_alternative<wire::SwarmEvent>(*queue.pop(milliseconds{1})));
+    EXPECT_TRUE(std::holds_alternative<StopRequest>(*queue.pop(milliseconds{1})));
+}
+
+TEST(EventQueue, rejects_only_messages_and_commands_when_it_is_full) {
+    EventQueue queue;
+    for (std::size_t i = 0; i < kQueueMax; ++i) ASSERT_TRUE(queue.push(gossip(1)));
+    EXPECT_FALSE(queue.push(gossip(1)));
+    EXPECT_FALSE(queue.push(ApiCommand{api::SubmitToken{"a.b.c"}, {}}));
+    EXPECT_TRUE(queue.push(wire::SwarmEvent{wire::PeerDown{{2}}}));
+    EXPECT_TRUE(queue.push(StopRequest{}));
+    ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
+    ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
+    ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
+    EXPECT_TRUE(queue.push(gossip(1)));
+}
+
+TEST(EventQueue, skips_messages_of_closed_connections) {
+    EventQueue queue;
+    for (int i = 0; i < 100; ++i) ASSERT_TRUE(queue.push(gossip(1)));
+    ASSERT_TRUE(queue.push(wire::SwarmEvent{wire::MessageReceived{{2}, "of another connection"}}));
+    ASSERT_TRUE(queue.push(wire::SwarmEvent{wire::PeerDown{{1}}}));
+    const auto next = [&queue] { return std::get<wire::SwarmEvent>(*queue.pop(milliseconds{1})); };
+    EXPECT_EQ(std::get<wire::MessageReceived>(next()).bytes, "of another connection");
+    EXPECT_TRUE(std::holds_alternative<wire::PeerDown>(next()));
+    EXPECT_FALSE(queue.pop(milliseconds{1}).has_value());
+}
+
+TEST(EventQueue, limits_the_bytes_of_gossip_messages) {
+    EventQueue queue;
+    const std::size_t piece = 32 << 20U;
+    for (std::size_t bytes = 0; bytes + piece <= kQueueBytesMax; bytes += piece)
+        ASSERT_TRUE(queue.push(gossip(piece)));
+    EXPECT_FALSE(queue.push(gossip(1)));
+    ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
+    EXPECT_TRUE(queue.push(gossip(1)));
+}
+
+}  // namespace node

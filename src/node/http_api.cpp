@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/http_api.hpp"
+
+#include <arpa/inet.h>
+#include <ifaddrs.h>
+#include <net/if.h>
+
+#include <array>
+#include <chrono>
+#include <ctime>
+#include <mutex>
+#include <set>
+
+#include "api/limits.hpp"
+#include "api/respond.hpp"
+#include "api/same_origin.hpp"
+#include "api/tracker.hpp"
+#include "base/torrent.hpp"
+#include "node/http_server.hpp"
+#include "node/page.hpp"
+#include "node/shared_responses.hpp"
+
+namespace node {
+
+namespace {
+
+/// Combines lambdas into one visitor for std::visit.
+template <class... Functions>
+struct Overloaded : Functions... {
+    using Functions::operator()...;
+};
+
+}  // namespace
+
+struct HttpApi::Impl {
+    HttpApiOptions options;
+    EventQueue& queue;
+    const Latest<engine::View>& view;
+    const Latest<api::NodeInfo>& info;
+    std::mutex mutex;
+    api::Tracker tracker;  // guarded by mutex
+    api::Limits limits;    // guarded by mutex
+    SharedResponses responses;
+    HttpServer server;
+
+    Impl(HttpApiOptions o, EventQueue& q, const Latest<engine::View>& v,
+         const Latest<api::NodeInfo>& i)
+        : options{std::move(o)},
+          queue{q},
+          view{v},
+          info{i},
+          limits{options.rate},
+          server{{options.address, options.port},
+                 [this](const api::Request& request, const Respond& respond) {
+                     handle(request, respond);
+                 }} {}
+
+    void handle(const api::Request& request, const Respond& respond) {
+        // Before the rate limit, so that a page of another site cannot use up the user's budget.
+        if (auto refusal = api::refuse_foreign_page(request, options.names))
+            return respond(std::move(*refusal));
+        if (const auto seconds = charge(request)) return respond(api::too_many_requests(*seconds));
+        const auto now = view.get();
+        const std::string target = request.path + '?' + request.query;
+        const bool shared = api::depends_only_on_state(request);
+        if (shared)
+            if (auto same = responses.find(now->tip, target)) return respond(std::move(same));
+        auto outcome = api::respond(request, *now, *info.get());
+        std::visit(
+            Overloaded{[&](api::Response& response) {
+                           auto sent = shared ? responses.add(now->tip, target, std::move(response))
+                                              : responses.admit(std::move(response));
+                           respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+                       },
+                       [&](api::Command& command) {
+                           if (!queue.push(ApiCommand{std::move(command), answer_with(respond)}))
+                               respond(busy());
+                       },
+                       [&](api::PageFile file) { respond(page(file, request.if_none_match)); },
+                       [&](api::TrackerRequest) { respond(announce(request)); }},
+            outcome);
+    }
+
+    /// The response may explain why a contract failed.  For this, the source of the contract is
+    /// compiled, which would take too long for the thread of the engine.
+    static std::function<void(engine::Answer)> answer_with(const Respond& respond) {
+        return [respond](engine::Answer answer) {
+            respond(Reply{std::function<api::Response()>{
+                [answer = std::move(answer)] { return api::to_response(answer); }}});
+        };
+    }
+
+    static api::Response busy() {
+        return api::problem(503, "Service Unavailable", "The node is busy. Try again.");
+    }
+
+    static api::Response too_many_responses() {
+        auto response = api::problem(503, "Service Unavailable",
+                                     "Other clients are still reading large responses. Try again.");
+        response.headers.emplace_back("Retry-After", "5");
+        return response;
+    }
+
+    std::optional<std::int64_t> charge(const api::Request& request) {
+        using std::chrono::milliseconds;
+        const auto now = std::chrono::steady_clock::now().time_since_epoch();
+        const std::scoped_lock lock{mutex};
+        return limits.charge(request, std::chrono::duration_cast<milliseconds>(now).count());
+    }
+
+    api::Response announce(const api::Request& request) {
+        std::set<std::string> hashes;
+        for (const auto& [name, text] : info.get()->torrent_files) {
+            const auto facts = base::read_torrent(text);
+            if (facts && facts->v1) hashes.emplace(base::view(*facts->v1));
+            if (facts && facts->v2) hashes.emplace(base::view(facts->v2->hash).substr(0, 20));
+        }
+        const std::scoped_lock lock{mutex};
+        tracker.set_torrents(std::move(hashes));
+        auto host = request.host.substr(0, request.host.rfind(':'));
+        if (host == "localhost") host = "127.0.0.1";  // the tracker returns only addresses
+        return {200,
+                "text/plain",
+                tracker.announce({request.query,
+                                  request.client,
+                                  host,
+                                  options.swarm_port,
+                                  {static_cast<std::int64_t>(std::time(nullptr))}}),
+                {}};
+    }
+};
+
+HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
+                 const Latest<api::NodeInfo>& info)
+    : impl_{std::make_unique<Impl>(std::move(options), queue, view, info)} {}
+HttpApi::~HttpApi() = default;
+int HttpApi::port() const { return impl_->server.port(); }
+
+std::vector<std::string> HttpApi::urls() const {
+    auto urls = addresses_of(impl_->options.address);
+    for (auto& url : urls) url = "http://" + url + ':' + std::to_string(port());
+    return urls;
+}
+
+std::vector<std::string> addresses_of(const std::string& listen) {
+    if (listen != "0.0.0.0") return {listen};
+    std::vector<std::string> addresses;
+    ifaddrs* all = nullptr;
+    if (::getifaddrs(&all) != 0) return {"127.0.0.1"};
+    for (const ifaddrs* at = all; at != nullptr; at = at->ifa_next) {
+        const bool up = (at->ifa_flags & IFF_UP) != 0 && (at->ifa_flags & IFF_LOOPBACK) == 0;
+        if (!up || at->ifa_addr == nullptr || at->ifa_addr->sa_family != AF_INET) continue;
+        std::array<char, INET_ADDRSTRLEN> text{};
+        const auto* in = reinterpret_cast<const sockaddr_in*>(at->ifa_addr);
+        if (::inet_ntop(AF_INET, &in->sin_addr, text.data(), text.size()) != nullptr)
+            addresses.emplace_back(text.data());
+    }
+    ::freeifaddrs(all);
+    if (addresses.empty()) addresses.emplace_back("127.0.0.1");
+    return addresses;
+}
+
+}  // namespace node

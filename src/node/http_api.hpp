@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "api/node_info.hpp"
+#include "engine/view.hpp"
+#include "node/event_queue.hpp"
+#include "node/latest.hpp"
+
+namespace node {
+
+struct HttpApiOptions {
+    std::string address;
+    int port = 0;
+    int swarm_port = 0;     // of this node, which the tracker returns as a peer
+    std::int64_t rate = 0;  // units per second for each address (api/limits.hpp); 0: no limit
+    std::vector<std::string> names = {};  // host names of this machine that browsers may use
+};
+
+/// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the
+/// chain and information about the node, and sends commands to the loop thread.
+class HttpApi {
+  public:
+    HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
+            const Latest<api::NodeInfo>& info);
+    ~HttpApi();
+    [[nodiscard]] int port() const;
+    /// http://ADDRESS:PORT for each address of this machine at which the API is available.
+    [[nodiscard]] std::vector<std::string> urls() const;
+
+  private:
+    struct Impl;
+    std::unique_ptr<Impl> impl_;
+};
+
+/// The addresses at which others reach a service that listens on `listen`.  For 0.0.0.0 these are
+/// the addresses of this machine's network interfaces, or 127.0.0.1 if there is no other.
+std::vector<std::string> addresses_of(const std::string& listen);
+
+}  // namespace node

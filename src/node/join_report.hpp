@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <chrono>
+#include <string>
+#include <vector>
+
+#include "node/logger.hpp"
+#include "swarm/torrent_swarm.hpp"
+
+namespace node {
+
+/// Returns a text for the user that explains why the genesis file has not arrived: the addresses
+/// that the node tried, the result for each, and what to do.
+std::string explain_waiting(const std::vector<swarm::DialAttempt>& attempts);
+
+/// Logs this explanation if the genesis file has not arrived after ten seconds, and then once a
+/// minute.  Only the loop thread may use this class.
+class JoinReport {
+  public:
+    JoinReport(const swarm::TorrentSwarm& torrents, const Logger& log)
+        : torrents_{torrents}, log_{log} {}
+    /// Must be called at least every second while the node waits for the file.
+    void update();
+
+  private:
+    using Clock = std::chrono::steady_clock;
+
+    const swarm::TorrentSwarm& torrents_;
+    const Logger& log_;
+    Clock::time_point next_ = Clock::now() + std::chrono::seconds{10};
+};
+
+}  // namespace node

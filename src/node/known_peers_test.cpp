@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/known_peers.hpp"
+
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace node {
+
+namespace {
+
+struct KnownPeersTest : testing::Test {
+    ~KnownPeersTest() override { std::filesystem::remove_all(folder); }
+    /// Returns the addresses to which a node connects after a restart.
+    [[nodiscard]] std::vector<std::string> saved() const { return KnownPeers{dir}.load(); }
+
+    const std::string folder = testing::TempDir() + "jot_known_peers_" + std::to_string(::getpid());
+    const store::DataDir dir{folder};
+    KnownPeers peers{dir};
+};
+
+std::string address(int port) { return "10.0.0.1:" + std::to_string(port); }
+
+}  // namespace
+
+TEST_F(KnownPeersTest, replaces_useful_peers_only_by_other_useful_peers) {
+    for (int port = 1; port <= 30; ++port) peers.add_useful(address(port));
+    for (int port = 1'001; port <= 1'060; ++port) peers.add(address(port));
+    auto list = saved();
+    ASSERT_EQ(list.size(), 32U);
+    for (int port = 1; port <= 30; ++port)
+        EXPECT_EQ(std::ranges::count(list, address(port)), 1) << port;
+    for (int port = 31; port <= 33; ++port) peers.add_useful(address(port));
+    list = saved();
+    ASSERT_EQ(list.size(), 32U);
+    EXPECT_EQ(list.front(), address(2)) << "only the oldest useful peer is missing";
+    EXPECT_EQ(list.back(), address(33));
+}
+
+TEST_F(KnownPeersTest, remembers_a_useful_peer_that_was_known_before) {
+    peers.add(address(1));
+    peers.add(address(2));
+    peers.add_useful(address(1));
+    EXPECT_EQ(saved(), (std::vector{address(2), address(1)}));
+}
+
+}  // namespace node

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/pending_file.hpp"
+
+#include <map>
+#include <sstream>
+
+#include "engine/pool.hpp"
+
+namespace node {
+
+namespace {
+
+constexpr const char* kName = "pending.txt";
+constexpr std::size_t kPendingBytesMax =
+    engine::kPoolBytesMax + engine::kPoolMax;  // with line ends
+
+}  // namespace
+
+void save_pending(const store::DataDir& dir, const engine::View& view) {
+    std::map<std::uint64_t, const std::string*> tokens;
+    view.pending.for_each([&](const base::Hash&, const engine::PendingTransaction& waiting) {
+        tokens.emplace(waiting.arrival, &waiting.token);
+    });
+    std::string text;
+    for (const auto& [arrival, token] : tokens) text += *token + '\n';
+    dir.write_file(kName, text, 0600);
+}
+
+void load_pending(const store::DataDir& dir,
+                  const std::function<void(engine::TransactionRestored)>& on_transaction) {
+    const auto text = dir.read_file(kName, kPendingBytesMax);
+    if (!text || text->empty()) return;
+    dir.write_file(kName, "", 0600);
+    std::istringstream lines{*text};
+    for (std::string token; std::getline(lines, token);) on_transaction({std::move(token)});
+}
+
+}  // namespace node

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+
+#include "base/id.hpp"
+#include "ledger/vote.hpp"
+#include "store/data_dir.hpp"
+#include "wire/magnet.hpp"
+
+namespace node {
+
+/// `pinned.json`: the pinned block.  The node accepts only chains that contain it.  The operator
+/// has chosen this block, or it was in the magnet link with which the node joined.
+class PinnedBlock {
+  public:
+    /// A file that belongs to another network is ignored.
+    PinnedBlock(const store::DataDir& dir, const base::NetworkId& network)
+        : dir_{dir}, network_{network} {}
+
+    /// Returns nullopt if there is no file.  Throws std::runtime_error if the file is damaged,
+    /// because without it the node could follow the chain that the operator has excluded.
+    [[nodiscard]] std::optional<ledger::Checkpoint> read() const;
+    void write(const ledger::Checkpoint& block) const;
+    /// Pins the final block in the magnet link, if there is one and no block is pinned yet.  A node
+    /// that joins cannot know which of several chains is the right one, so it trusts the link.
+    void set_from_link(const wire::Magnet& link) const;
+
+  private:
+    const store::DataDir& dir_;
+    base::NetworkId network_;
+};
+
+}  // namespace node

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+#include <utility>
+
+#include "node/node.hpp"
+#include "swarm/torrent_swarm.hpp"
+
+namespace node {
+
+/// Returns the options of the swarm.  `node_id` must be 16 random bytes.
+inline swarm::SwarmOptions swarm_options(const Options& options, const base::TorrentId& genesis,
+                                         std::string node_id) {
+    swarm::SwarmOptions to;
+    to.listen = options.listen;
+    to.port = options.swarm_port;
+    to.genesis = genesis;
+    to.node_id = std::move(node_id);
+    to.trackers = options.trackers;
+    to.connections_per_address = options.connections_per_address;
+    to.dht = options.dht;
+    to.lsd = options.lsd;
+    to.upnp = options.upnp;
+    to.upload_limit = options.upload_limit;
+    to.download_limit = options.download_limit;
+    return to;
+}
+
+}  // namespace node

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/vote_store.hpp"
+
+#include <stdexcept>
+
+#include "base/json.hpp"
+
+namespace node {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kVotesBytesMax = 4'096;
+
+}  // namespace
+
+std::optional<engine::VoteMemory> VoteStore::read() const {
+    const auto text = dir_.read_file(file_, kVotesBytesMax);
+    if (!text) return std::nullopt;
+    const auto json = base::parse_json(*text);
+    if (!json || !base::has_members(*json, {"key", "network", "source", "target"}) ||
+        json->find("source")->integer() == nullptr || json->find("target")->integer() == nullptr)
+        throw std::runtime_error{
+            file_ +
+            " in the data directory is damaged. Delete it and start the node again. "
+            "The witness votes again as soon as a block that is newer than the start is final."};
+    if (*json->find("network") != Json{network_.hex()} ||
+        *json->find("key") != Json{base::text(key_)})
+        return std::nullopt;
+    return engine::VoteMemory{{*json->find("source")->integer()},
+                              {*json->find("target")->integer()}};
+}
+
+void VoteStore::write(const engine::VoteMemory& last_vote) const {
+    dir_.write_file(file_,
+                    base::write_json(Json::object({{"key", base::text(key_)},
+                                                   {"network", network_.hex()},
+                                                   {"source", last_vote.source.value},
+                                                   {"target", last_vote.target.value}})),
+                    0600);
+}
+
+}  // namespace node

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/invariants.hpp"
+
+#include <algorithm>
+
+#include "base/assert.hpp"
+#include "ledger/tx.hpp"
+
+namespace sim {
+
+namespace {
+
+constexpr std::size_t kFaultsMax = 8;  // of one simulation: later ones are mostly consequences
+
+std::string short_id(const chain::ValidBlock& block) { return block.id().hex().substr(0, 12); }
+
+/// "Block 7 (0f3a…): "
+std::string in_block(const chain::ValidBlock& block) {
+    return "Block " + std::to_string(block.height().value) + " (" + short_id(block) + "): ";
+}
+
+std::set<std::string> key_texts(const std::vector<base::KeyId>& keys) {
+    std::set<std::string> ids;
+    for (const auto& id : keys) ids.insert(base::text(id));
+    return ids;
+}
+
+}  // namespace
+
+void InvariantChecker::add_fault(std::string text) {
+    if (faults_.size() < kFaultsMax && std::ranges::find(faults_, text) == faults_.end())
+        faults_.push_back(std::move(text));
+}
+
+void InvariantChecker::check(const engine::View& view) {
+    const auto& tip = *view.tip;
+    const std::pair roots{tip.state.state_root(), tip.state.ledger_root()};
+    const auto [known, is_new] = roots_.emplace(tip.id(), roots);
+    if (!is_new && known->second != roots)
+        add_fault(in_block(tip) + "two nodes have different states after it.");
+    check_final(view.final);
+    if (tip.ancestor(view.final->height()) != view.final.get())
+        add_fault(in_block(tip) + "it is the tip of a node, but not on its last final block.");
+    check_new_blocks(tip);
+}
+
+void InvariantChecker::check_final(const chain::ValidBlockPtr& final) {
+    if (final_ == nullptr || final->height() > final_->height()) {
+        if (final_ != nullptr && final->ancestor(final_->height())->id() != final_->id())
+            add_fault(in_block(*final_) + "it was final, but was replaced.");
+        final_ = final;
+    } else if (final_->ancestor(final->height())->id() != final->id()) {
+        add_fault(in_block(*final) + "it is final, but so is another block of this height.");
+    }
+}
+
+void InvariantChecker::check_new_blocks(const chain::ValidBlock& tip) {
+    std::vector<const chain::ValidBlock*> blocks;
+    const chain::ValidBlock* block = &tip;
+    for (; block != nullptr && !histories_.contains(block->id()); block = block->parent.get())
+        blocks.push_back(block);
+    if (blocks.empty()) return;
+    History history = block == nullptr ? History{} : histories_.at(block->id());
+    for (auto next = blocks.rbegin(); next != blocks.rend(); ++next) {
+        read_entries(**next, history);
+        if ((*next)->parent != nullptr) check_finality(**next, history);
+        const auto final = (*next)->finality.final.value;
+        std::erase_if(history.votes, [&](const auto& of) { return of.first < final; });
+        histories_.emplace((*next)->id(), history);
+    }
+}
+
+void InvariantChecker::read_entries(const chain::ValidBlock& block, History& history) {
+    for (const auto& entry : block.content.entries) {
+        if (const auto tx = ledger::parse_tx(entry)) {
+            auto& last = history.seqs[base::text(tx->jws.kid)];
+            if (tx->seq != last + 1)
+                add_fault(in_block(block) + "a wallet used seq " + std::to_string(tx->seq) +
+                          " after " + std::to_string(last) + '.');
+            last = tx->seq;
+            continue;
+        }
+        const auto vote = ledger::parse_vote(entry);
+        if (!vote) {
+            add_fault(in_block(block) + "an entry is neither a transaction nor a vote.");
+            continue;
+        }
+        const auto* target = block.ancestor(vote->target.height);
+        if (target == nullptr || target->id() != vote->target.id ||
+            target->height() <= block.parent->finality.final)
+            add_fault(in_block(block) + "it contains a vote for another chain or a final block.");
+        if (!history.votes[vote->target.height.value].insert(base::text(vote->jws.kid)).second)
+            add_fault(in_block(block) + "it contains a second vote of a witness for a checkpoint.");
+    }
+}
+
+void InvariantChecker::check_finality(const chain::ValidBlock& block, const History& history) {
+    const auto& now = block.finality;
+    const auto& before = block.parent->finality;
+    std::set<std::int64_t> justified;
+    for (const auto& [height, votes] : history.votes) {
+        const auto voters = key_texts(chain::voters_of(*block.ancestor({height})));
+        const auto counted =
+            std::ranges::count_if(votes, [&](const KeyText& key) { return voters.contains(key); });
+        if (3 * static_cast<std::size_t>(counted) >= 2 * voters.size()) justified.insert(height);
+        if (height <= now.final.value) continue;
+        const auto record = block.state.get({"finality", std::to_string(height)});
+        std::vector<base::KeyId> recorded;
+        if (record) {
+            const auto json = base::parse_json(*record);
+            for (const auto& id : *json->find("votes")->array())
+                recorded.push_back(*base::id_from_text<base::KeyId>(*id.string()));
+        }
+        if (recorded.size() != votes.size() || key_texts(recorded) != votes)
+            add_fault(in_block(block) + "the record finality/" + std::to_string(height) +
+                      " has other votes than the chain.");
+    }
+    const auto highest = justified.empty() ? 0 : *justified.rbegin();
+    if (now.justified.value != highest)
+        add_fault(in_block(block) + "it names checkpoint " + std::to_string(now.justified.value) +
+                  " as justified, but the highest one with enough votes is " +
+                  std::to_string(highest) + '.');
+    if (now.final == before.final) return;
+    const auto* next = block.ancestor({now.final.value + block.params().checkpoint_interval});
+    if (next == nullptr || !justified.contains(next->height().value) ||
+        !justified.contains(now.final.value) || next->finality.justified != now.final)
+        add_fault(in_block(block) + "it names checkpoint " + std::to_string(now.final.value) +
+                  " as final without enough votes.");
+}
+
+void InvariantChecker::check_vote(const std::string& token) {
+    const auto vote = ledger::parse_vote(token);
+    JOT_ASSERT(vote.has_value());
+    auto& earlier = honest_votes_[base::text(vote->jws.kid)];
+    for (const auto& other : earlier)
+        if (ledger::is_equivocation(other, *vote))
+            add_fault("An honest witness voted for height " +
+                      std::to_string(vote->target.height.value) +
+                      ", which contradicts its vote for height " +
+                      std::to_string(other.target.height.value) + '.');
+    earlier.push_back(*vote);
+}
+
+std::string describe(const engine::View& view) {
+    return "tip " + short_id(*view.tip) + ", " + std::to_string(view.pending_count) +
+           " pending, final " + std::to_string(view.final->height().value);
+}
+
+}  // namespace sim

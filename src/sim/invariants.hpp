@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/view.hpp"
+#include "ledger/vote.hpp"
+
+namespace sim {
+
+/// Checks what must be true in every simulation, after every step of every node.  It reads
+/// transactions and votes from the blocks and counts the votes itself, so that it also finds errors
+/// in the modules `ledger` and `chain`.
+class InvariantChecker {
+  public:
+    /// Checks that
+    /// - all nodes have the same state after the same block;
+    /// - the `seq` of each wallet increases by one with each transaction;
+    /// - each vote is counted once, and only if it is in the chain;
+    /// - every justified or final block has the votes of two thirds of the witnesses;
+    /// - all final blocks are in one chain, and the node's tip is in it too.
+    void check(const engine::View& view);
+    /// Checks that a vote of an honest witness does not contradict an earlier one.
+    void check_vote(const std::string& token);
+    void add_fault(std::string text);
+
+    /// The highest block that is final at any node.  Null before the first call of `check`.
+    [[nodiscard]] const chain::ValidBlockPtr& final() const { return final_; }
+    [[nodiscard]] const std::vector<std::string>& faults() const { return faults_; }
+
+  private:
+    using KeyText = std::string;
+    /// The transactions and votes of a chain up to a block.
+    struct History {
+        std::map<KeyText, std::int64_t> seqs;             // the last one of each key
+        std::map<std::int64_t, std::set<KeyText>> votes;  // by the target's height
+    };
+
+    void check_final(const chain::ValidBlockPtr& final);
+    void check_new_blocks(const chain::ValidBlock& tip);
+    void read_entries(const chain::ValidBlock& block, History& history);
+    void check_finality(const chain::ValidBlock& block, const History& history);
+
+    std::map<base::BlockId, std::pair<base::Hash, base::Hash>> roots_;
+    std::map<base::BlockId, History> histories_;
+    std::map<KeyText, std::vector<ledger::Vote>> honest_votes_;
+    chain::ValidBlockPtr final_;
+    std::vector<std::string> faults_;
+};
+
+/// The node's tip, the number of pending transactions and the height of the last final block, for
+/// messages.
+std::string describe(const engine::View& view);
+
+}  // namespace sim

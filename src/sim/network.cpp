@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/network.hpp"
+
+#include <algorithm>
+
+namespace sim {
+
+namespace {
+
+constexpr std::int64_t kSilenceMax = 10 * kSeconds;  // then a node closes the connection
+constexpr std::int64_t kDuplicateOneIn = 100;
+constexpr std::int64_t kTotalHashRate = 1'000;  // of all nodes, if no scenario changes it
+
+}  // namespace
+
+SimNetwork::SimNetwork(const Participants& participants, const Genesis& genesis,
+                       const GenesisOptions& options, std::uint64_t seed)
+    : participants_{participants},
+      genesis_{genesis},
+      first_difficulty_{options.difficulty},
+      random_{seed} {
+    net_.set_delivery([this](const auto& from, const auto& to) {
+        return draw_delays(std::stoul(from), std::stoul(to));
+    });
+}
+
+void SimNetwork::schedule(std::int64_t delay, Action action) {
+    scheduled_.emplace(std::pair{net_.now() + delay, next_action_++}, std::move(action));
+}
+
+bool SimNetwork::run_until(std::int64_t end, const std::function<bool()>& done) {
+    while (!done || !done()) {
+        const auto message = net_.next_due();
+        const auto scheduled = scheduled_.empty() ? end + 1 : scheduled_.begin()->first.first;
+        const auto next = message ? std::min(*message, scheduled) : scheduled;
+        if (next > end) {
+            net_.advance_to(end);
+            return false;
+        }
+        net_.advance_to(next);
+        if (message && *message <= scheduled) {
+            net_.deliver();
+            continue;
+        }
+        const auto action = std::move(scheduled_.extract(scheduled_.begin()).mapped());
+        action();
+    }
+    return true;
+}
+
+SimNetwork::NodeIndex SimNetwork::add_node(std::size_t wallet) {
+    const NodeIndex index = nodes_.size();
+    nodes_.push_back(
+        std::make_unique<Node>(net_, genesis_, *participants_.keys[wallet], std::to_string(index)));
+    Node& node = *nodes_.back();
+    node.on_job = [this, index](std::uint64_t job, std::int64_t difficulty) {
+        start_mining(index, job, difficulty);
+    };
+    node.on_step = [this, index] {
+        checker_.check(nodes_[index]->view());
+        if (on_step) on_step(index);
+    };
+    node.on_vote = [this, index](const std::string& token) {
+        if (!may_equivocate_.contains(index)) checker_.check_vote(token);
+    };
+    groups_.push_back(0);
+    hash_rates_.push_back(0);
+    for (auto& rate : hash_rates_) rate = kTotalHashRate / static_cast<std::int64_t>(nodes_.size());
+    schedule(random_.between(0, kSeconds), [this, index] { tick(index); });
+    return index;
+}
+
+void SimNetwork::start(NodeIndex index, std::int64_t connect_within) {
+    nodes_[index]->start();
+    for (NodeIndex other = 0; other < nodes_.size(); ++other)
+        if (other != index)
+            schedule(random_.between(0, connect_within),
+                     [this, index, other] { connect(index, other); });
+}
+
+void SimNetwork::set_hash_rate(NodeIndex index, std::int64_t rate) { hash_rates_[index] = rate; }
+
+void SimNetwork::tick(NodeIndex index) {
+    nodes_[index]->tick();
+    schedule(kSeconds, [this, index] { tick(index); });
+}
+
+/// Draws the time at which the node finds the nonce.  It has a chance every quarter of a second.
+void SimNetwork::start_mining(NodeIndex index, std::uint64_t job, std::int64_t difficulty) {
+    if (hash_rates_[index] == 0) return;
+    const auto interval = genesis_.genesis->params().interval_seconds;
+    const auto mean = std::max<std::int64_t>(1, 4 * interval * kTotalHashRate * difficulty /
+                                                    (first_difficulty_ * hash_rates_[index]));
+    schedule(random_.attempts_for_one_in(mean) * kSeconds / 4,
+             [this, index, job] { nodes_[index]->finish_job(job); });
+}
+
+std::vector<std::int64_t> SimNetwork::draw_delays(NodeIndex from, NodeIndex to) {
+    ++messages;
+    if (groups_[from] != groups_[to] || random_.one_in(loss_one_in_)) {
+        ++lost;
+        return {};
+    }
+    std::vector<std::int64_t> delays{random_.between(5, delay_max_)};
+    if (random_.one_in(kDuplicateOneIn)) {
+        ++duplicated;
+        delays.push_back(random_.between(5, 2'000));
+    }
+    return delays;
+}
+
+void SimNetwork::connect(NodeIndex a, NodeIndex b) {
+    if (nodes_[a]->up() && nodes_[b]->up() && groups_[a] == groups_[b])
+        net_.connect(nodes_[a]->swarm(), nodes_[b]->swarm());
+}
+
+void SimNetwork::disconnect(NodeIndex a, NodeIndex b) {
+    if (nodes_[a]->up() && nodes_[b]->up()) net_.disconnect(nodes_[a]->swarm(), nodes_[b]->swarm());
+}
+
+void SimNetwork::split(std::vector<int> groups) {
+    groups_ = std::move(groups);
+    schedule(kSilenceMax, [this] {
+        for (NodeIndex a = 0; a < nodes_.size(); ++a)
+            for (NodeIndex b = a + 1; b < nodes_.size(); ++b)
+                if (groups_[a] != groups_[b]) disconnect(a, b);
+    });
+}
+
+void SimNetwork::move_to_other_group(NodeIndex index) {
+    const auto other =
+        std::ranges::find_if(groups_, [&](const int group) { return group != groups_[index]; });
+    if (other != groups_.end()) groups_[index] = *other;
+}
+
+void SimNetwork::heal(std::int64_t connect_within) {
+    groups_.assign(nodes_.size(), 0);
+    for (NodeIndex a = 0; a < nodes_.size(); ++a)
+        for (NodeIndex b = a + 1; b < nodes_.size(); ++b)
+            schedule(random_.between(0, connect_within), [this, a, b] { connect(a, b); });
+}
+
+}  // namespace sim

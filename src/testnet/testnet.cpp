@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "testnet/testnet.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+#include "base/assert.hpp"
+#include "base/base64url.hpp"
+#include "base/work.hpp"
+
+namespace testnet {
+
+using base::Json;
+
+std::string sign_tx(jose::Signer& signer, const ledger::TxFields& fields) {
+    return jose::sign_token(signer, jose::Typ::transaction, ledger::tx_payload(fields));
+}
+
+std::string sign_wallet(jose::Signer& signer, std::string_view name, const base::NetworkId* network,
+                        base::Time iat, base::Time exp) {
+    return jose::sign_token(signer, jose::Typ::wallet,
+                            ledger::wallet_payload(name, signer.key(), network, iat, exp));
+}
+
+Json register_function(jose::Signer& author, const Json& payload) {
+    return ledger::register_function_action(
+        jose::sign_token(author, jose::Typ::function, base::write_json(payload)));
+}
+
+Json set_roles(const ledger::State& state, const base::WalletId& wallet,
+               const std::set<std::string>& roles) {
+    const auto found = ledger::find_wallet(state, wallet);
+    std::vector<std::string> now;
+    if (found) now = found->roles;
+    Json::Array give;
+    Json::Array take;
+    std::ranges::set_difference(roles, now, std::back_inserter(give));
+    std::ranges::set_difference(now, roles, std::back_inserter(take));
+    return Json::object({{"action", "set_roles"},
+                         {"give", std::move(give)},
+                         {"take", std::move(take)},
+                         {"wallet", base::text(wallet)}});
+}
+
+std::string sign_vote(jose::Signer& witness, const base::NetworkId& network,
+                      const ledger::Checkpoint& source, const ledger::Checkpoint& target,
+                      const base::Hash& finality) {
+    return jose::sign_token(witness, jose::Typ::vote,
+                            ledger::vote_payload(network, source, target, finality));
+}
+
+std::string sign_vote(jose::Signer& witness, const chain::ValidBlock& target) {
+    return jose::sign_token(witness, jose::Typ::vote, chain::vote_payload(target));
+}
+
+std::string make_block_token(const chain::Header& header, const base::KeyId& miner,
+                             jose::Signer& signer, bool has_work) {
+    // Only the end of the nonce changes between two attempts, so the rest is encoded once.
+    const auto front = chain::payload_before_nonce(header);
+    const auto padded = front + std::string((3 - front.size() % 3) % 3, 'A');
+    const auto fixed = chain::draft_protected_header(miner) + base::base64url(padded);
+    for (std::int64_t n = 100'000'000;; ++n) {
+        const auto input = fixed + base::base64url("AAAAAAA" + std::to_string(n) + "\"}");
+        if (base::meets_difficulty(base::sha256(input), header.difficulty) == has_work)
+            return jose::sign_input(signer, input);
+    }
+}
+
+chain::Block make_block(const chain::Draft& draft, jose::Signer& signer) {
+    auto token = chain::parse_block_token(make_block_token(draft.header, draft.miner, signer));
+    JOT_ASSERT(token.has_value());
+    return {std::move(*token), draft.entries};
+}
+
+chain::ValidBlockPtr make_genesis(const chain::GenesisOptions& options, jose::Signer& founder,
+                                  ledger::ValidationCache& cache) {
+    const chain::Draft draft{{}, founder.key().id(), chain::genesis_header(options), {}};
+    auto genesis = chain::validate_genesis(make_block(draft, founder), cache);
+    JOT_ASSERT(genesis.has_value());
+    return std::move(*genesis);
+}
+
+void mine(chain::Chain& chain, const std::vector<std::string>& entries, base::Time time,
+          jose::Signer& miner, ledger::ValidationCache& cache) {
+    const auto draft = chain::draft_block(chain.tip(), entries, time, miner.key().id(), cache);
+    JOT_ASSERT(draft.entries.size() == entries.size());
+    JOT_ASSERT(chain.add(make_block(draft, miner), time, cache).has_value());
+}
+
+std::unique_ptr<chain::Chain> create_network(const chain::GenesisOptions& options,
+                                             jose::Signer& founder,
+                                             const std::vector<Json>& functions,
+                                             const std::vector<Wallet>& wallets,
+                                             ledger::ValidationCache& cache) {
+    auto chain = std::make_unique<chain::Chain>(make_genesis(options, founder, cache));
+    std::int64_t seq = 0;
+    const auto mine_actions = [&](const std::vector<Json>& actions, base::Time time) {
+        const base::Time exp{time.seconds + kTxSeconds};
+        std::vector<std::string> entries;
+        entries.reserve(actions.size());
+        for (const auto& action : actions)
+            entries.push_back(
+                sign_tx(founder, {chain->genesis()->network, ++seq, time, exp, {action}}));
+        mine(*chain, entries, time, founder, cache);
+    };
+
+    std::vector<Json> actions;
+    for (const auto& payload : functions) actions.push_back(register_function(founder, payload));
+    mine_actions(actions, {options.time.seconds + 1});
+
+    actions.clear();
+    const base::Time time{options.time.seconds + 2};
+    for (const auto& wallet : wallets) {
+        const auto token = sign_wallet(*wallet.signer, wallet.name, nullptr, options.time,
+                                       {time.seconds + kTxSeconds});
+        actions.push_back(ledger::register_wallet_action(token, wallet.roles));
+    }
+    mine_actions(actions, time);
+    return chain;
+}
+
+}  // namespace testnet

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Networks in memory with real signatures and proof of work.  The simulator, the benchmarks, the
+// test vectors and the tests of other modules create their chains with these functions.  Nodes do
+// not use them.
+#pragma once
+#include <cstdint>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/json.hpp"
+#include "chain/chain.hpp"
+#include "chain/draft.hpp"
+#include "chain/genesis.hpp"
+#include "jose/jws.hpp"
+#include "ledger/tx.hpp"
+#include "ledger/vote.hpp"
+
+namespace testnet {
+
+inline constexpr std::int64_t kStart = 1'700'000'000;  // time of block 0
+inline constexpr std::int64_t kTxSeconds = 600;        // for which a transaction is valid
+
+std::string sign_tx(jose::Signer& signer, const ledger::TxFields& fields);
+/// Signs the token with which a wallet asks to be registered.  `network` is null for a wallet that
+/// block 2 registers.
+std::string sign_wallet(jose::Signer& signer, std::string_view name, const base::NetworkId* network,
+                        base::Time iat, base::Time exp);
+/// Signs a function and returns the action that registers it.
+base::Json register_function(jose::Signer& author, const base::Json& payload);
+/// Returns the action that changes the roles of a wallet to these.
+base::Json set_roles(const ledger::State& state, const base::WalletId& wallet,
+                     const std::set<std::string>& roles);
+std::string sign_vote(jose::Signer& witness, const base::NetworkId& network,
+                      const ledger::Checkpoint& source, const ledger::Checkpoint& target,
+                      const base::Hash& finality);
+/// Votes for `target` as an honest witness does.
+std::string sign_vote(jose::Signer& witness, const chain::ValidBlock& target);
+
+/// Finds a nonce for the header and signs the block token.  Tests of wrong blocks can pass a signer
+/// that does not have the key `miner`, and `has_work` = false for a nonce that does not meet the
+/// difficulty.
+std::string make_block_token(const chain::Header& header, const base::KeyId& miner,
+                             jose::Signer& signer, bool has_work = true);
+/// Finds a nonce for the draft and signs it.
+chain::Block make_block(const chain::Draft& draft, jose::Signer& signer);
+/// Makes block 0 and validates it.  Requires: `founder` has the key `options.founder`.
+chain::ValidBlockPtr make_genesis(const chain::GenesisOptions& options, jose::Signer& founder,
+                                  ledger::ValidationCache& cache);
+/// Mines the next block of a chain.  Requires: the block with these entries is valid.
+void mine(chain::Chain& chain, const std::vector<std::string>& entries, base::Time time,
+          jose::Signer& miner, ledger::ValidationCache& cache);
+
+/// A wallet that block 2 registers.
+struct Wallet {
+    jose::Signer* signer = nullptr;
+    std::string name;
+    std::set<std::string> roles;
+};
+/// Creates a network.  The founder registers functions in block 1 and wallets in block 2, each with
+/// a transaction of its own.  The blocks are one second apart.
+std::unique_ptr<chain::Chain> create_network(const chain::GenesisOptions& options,
+                                             jose::Signer& founder,
+                                             const std::vector<base::Json>& functions,
+                                             const std::vector<Wallet>& wallets,
+                                             ledger::ValidationCache& cache);
+
+}  // namespace testnet

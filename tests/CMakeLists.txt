@@ -1,0 +1,82 @@
+set(root ${PROJECT_SOURCE_DIR})
+set(python /usr/bin/python3)
+
+# jot_check(NAME COMMAND…): a test that needs no GoogleTest and no running node.
+function(jot_check name)
+    add_test(NAME ${name} COMMAND ${ARGN})
+    set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 3600)
+endfunction()
+
+# Rules for the sources and documents themselves.
+jot_check(tidy ${root}/scripts/tidy.py ${root})
+jot_check(tidy_catches ${root}/scripts/tidy.py --self-test)
+jot_check(plain_words ${root}/scripts/plain_words.py ${root})
+jot_check(plain_words_catches ${root}/scripts/plain_words.py --self-test)
+jot_check(format ${root}/scripts/format --check)
+jot_check(faults_tested ${root}/scripts/faults_tested.py ${root})
+jot_check(prototype_tested ${root}/scripts/prototype_tested.py ${root} ${CMAKE_BINARY_DIR})
+jot_check(prototype_tested_catches ${root}/scripts/prototype_tested.py --self-test)
+jot_check(missing_implementation ${python} ${root}/tests/modules/missing_implementation.py ${root} ${CMAKE_BINARY_DIR})
+jot_check(add_port ${python} ${root}/tests/modules/add_port.py ${root} ${CMAKE_BINARY_DIR})
+
+# Tests that concern several modules.
+jot_test(torrent_libtorrent_test unit SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
+jot_test(oisc_programs_test unit SOURCES oisc/programs_test.cpp USES lang oisc)
+jot_test(swarm_contract_test unit SOURCES modules/swarm_contract_test.cpp USES swarm wire)
+jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp USES contract)
+
+# Test vectors: the committed files are what the program computes, and a second client agrees with them.
+file(GLOB vector_sources CONFIGURE_DEPENDS vectors/*.cpp)
+add_executable(jotchain_vectors ${vector_sources})
+target_link_libraries(jotchain_vectors PRIVATE chain testnet lang jot_contracts)
+target_include_directories(jotchain_vectors PRIVATE ${root})
+target_compile_definitions(jotchain_vectors PRIVATE JOT_SOURCE_DIR="${root}")
+jot_check(vectors jotchain_vectors --check ${root}/tests/vectors)
+jot_check(second_client_vectors ${python} ${root}/tests/second_client/verify.py --vectors ${root}/tests/vectors)
+jot_check(difficulty_oracle ${python} ${root}/tests/vectors/difficulty_oracle.py
+    --check ${root}/tests/vectors/difficulty.txt)
+
+# The gas that the tests of the built-in contracts use; `jotchain contract gas FILE --write` accepts a change.
+foreach(contract campus nfts proposals)
+    jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
+endforeach()
+
+# Simulated networks, a fixed list of seeds: 60, or 600 with `scripts/test --long`.  The second client validates
+# the chains of the first half.
+option(JOT_LONG_TESTS "simulate more networks" OFF)
+set(simulated ${CMAKE_BINARY_DIR}/simulated)
+set(seeds 30)
+if(JOT_LONG_TESTS)
+    set(seeds 300)
+endif()
+math(EXPR second_half "${seeds} + 1")
+foreach(half first second)
+    set(range --seed 1 --write ${simulated})
+    if(half STREQUAL second)
+        set(range --seed ${second_half})
+    endif()
+    jot_check(simulated_networks_${half} jotchain-sim ${range} --seeds ${seeds} --nodes 5 --hours 2 --partitions 2
+        --deep-at-least 50)
+endforeach()
+set_tests_properties(simulated_networks_first PROPERTIES FIXTURES_SETUP simulated)
+jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate_simulated.py
+    $<TARGET_FILE:jotchain> ${simulated} ${seeds})
+set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
+jot_check(sim_scenarios jotchain-sim --scenario all --seeds 6)
+
+# Scripts that run real nodes on loopback, each in its own folder.  Scripts without `_` in their names are modules that
+# the tests import.  The exit code 77 means that the test could not run, because something that it needs is missing.
+add_executable(jotchain_seeding_peer functional/seeding_peer.cpp)
+target_link_libraries(jotchain_seeding_peer PRIVATE swarm wire)
+foreach(label functional foreign browser)
+    file(GLOB scripts CONFIGURE_DEPENDS ${label}/*_*.py)
+    foreach(script ${scripts})
+        get_filename_component(name ${script} NAME_WE)
+        add_test(NAME ${name} COMMAND ${python} ${script} $<TARGET_FILE:jotchain>)
+        set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 1800 SKIP_RETURN_CODE 77)
+    endforeach()
+endforeach()
+
+# Installs the .deb on a bare Debian 12.  The first run downloads that system.
+add_test(NAME package_installs COMMAND ${python} ${root}/tests/package/package_installs.py)
+set_tests_properties(package_installs PROPERTIES LABELS package TIMEOUT 1800 SKIP_RETURN_CODE 77)

@@ -1,0 +1,44 @@
+"""web/verify.html verifies a proof when it is opened as a file, without a node.  It shows the records, and texts of the
+proof never become HTML.  A changed proof and a wrong network id are refused."""
+import itertools
+import json
+import re
+
+from devtools import Browser, Tab
+from harness import FOLDER, TESTS, wait_for
+
+vectors = json.loads((TESTS / "vectors/proofs.json").read_text())
+valid = next(v for v in vectors if v["rule"] is None and v["trusted"] and v["name"] == "several records")
+numbers = itertools.count()
+tab = Tab(Browser())
+tab.open((TESTS.parent / "web/verify.html").as_uri())
+wait_for("the page", lambda: tab.run("document.readyState") == "complete")
+tab.call("DOM.enable")
+root = tab.call("DOM.getDocument")["root"]["nodeId"]
+chooser = tab.call("DOM.querySelector", nodeId=root, selector="#file")["nodeId"]
+
+
+def verdict(token, known):
+    """Chooses a file with this token, and returns the text of the result."""
+    file = FOLDER / f"{next(numbers)}.proof"  # the browser ignores it if the same file is chosen again
+    file.write_text(token + "\n")
+    tab.run(f"document.querySelector('#known').value = {json.dumps(known)}")
+    tab.run("document.querySelector('#result').replaceChildren()")
+    tab.call("DOM.setFileInputFiles", files=[str(file)], nodeId=chooser)
+    return wait_for("the verdict", lambda: next(
+        (text for text in [tab.run("document.querySelector('#result').innerText")]
+         if re.match("Verified|Not verified", text)), None))
+
+
+# Without an id, the page says what it needs.
+tab.call("DOM.setFileInputFiles", files=[__file__], nodeId=chooser)
+wait_for("the advice", lambda: "Type the id of the network" in tab.run("document.querySelector('#result').innerText"))
+assert tab.run(r"escapeKey('S001\u200b')") == r"S001\u{200b}", "an invisible character is visible"
+
+shown = verdict(valid["token"], valid["network"])
+assert shown.startswith("Verified") and "This rests on the id of the network" in shown, shown
+assert "notes/k" in shown and "There is no such record." in shown, shown
+assert verdict(valid["token"], "0" * 64).startswith("Not verified\n"), "another network"
+assert "HEIGHT.ID" in verdict(valid["token"], "x")
+changed = valid["token"][:-9] + ("A" if valid["token"][-9] != "A" else "B") + valid["token"][-8:]
+assert "The signature of the proof is wrong." in verdict(changed, valid["network"])

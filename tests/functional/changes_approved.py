@@ -1,0 +1,122 @@
+"""In a network with three admins, each with its own node, important changes need two of them.  One alone cannot
+change parameters, revoke a miner or set the key of another wallet."""
+import base64
+import json
+import re
+
+from harness import FOLDER, Node, student, wait_for_same_head
+
+alice, bob, carol, dave = admins_and_miner = [Node(name) for name in ("alice", "bob", "carol", "dave")]
+wallets = []
+for node in admins_and_miner:
+    token = FOLDER / f"{node.name}.token"
+    node.id = json.loads(node.cli("wallet", "new", "--json", "--name", node.name, "--token", token))["id"]
+    if node is not alice:
+        wallets += ["--wallet", f"{token}={'miner,registrar' if node is dave else 'admin'}"]
+alice.cli("network", "create", "--name", "council", "--difficulty", "256", "--interval", "1", *wallets)
+alice.start("--alone")
+for node in (bob, carol):
+    node.start(link=alice.magnet, mine=False)
+admins = [alice, bob, carol]
+
+
+def id_bytes(node):
+    return base64.urlsafe_b64decode(node.id + "=")
+
+
+def propose(admin, *arguments):
+    """Runs a command that needs approval.  Returns the id of the change."""
+    output = admin.cli(*arguments)
+    others = " or ".join(node.name for node in sorted(admins, key=id_bytes) if node is not admin)
+    change = re.search(r"^accepted ([0-9a-f]{64})$", output, re.M)[1]
+    assert output.splitlines()[-1] == (f"Proposed. 1 of 3 admins has approved; 2 must. {others} can approve: "
+                                       f"jotchain approve {change}"), output
+    wait_for_same_head(admins)
+    return change
+
+
+def wallet(node):
+    return alice.get(f"/v1/wallets/{node.id}")
+
+
+# A change of parameters waits for a second admin, who sees what it changes.
+assert carol.cli("changes") == "No change is waiting for approval."
+change = propose(alice, "network", "params", "--set", "interval_seconds=2", "--set", "miner_spacing=3")
+assert "next" not in alice.get("/v1/state/params")
+listed = carol.cli("changes")
+for words in (f"Change {change}", "Change interval_seconds from 1 to 2, 64 blocks after the approval.",
+              "Change miner_spacing from 1 to 3,", "Proposed by alice on ", "Approved by: alice.",
+              "1 of 3 admins has approved; 2 must.", "It ends on "):
+    assert words in listed, (words, listed)
+document, = json.loads(bob.cli("changes", change[:6], "--json"))
+assert (document["id"], document["approvals"], document["needed"]) == (change, 1, 2), document
+assert document["approved_by"] == [alice.id] and document["proposer"] == alice.id, document
+assert "rule 5.21 approved_before" in alice.cli("approve", change, code=1)
+assert "at least the first 6" in bob.cli("approve", change[:5], code=2)
+# Two changes can have the same beginning, so it only shows the change.
+assert f"run `jotchain approve {change}`" in bob.cli("approve", change[:6], code=2)
+output = bob.cli("approve", change)
+assert "Change interval_seconds from 1 to 2" in output, output
+assert "Approved. The change was applied." in output.splitlines(), output
+assert "New parameters of the network apply from block" in output.splitlines()[-1], output
+wait_for_same_head(admins)
+assert alice.get("/v1/state/params")["next"]["params"]["interval_seconds"] == 2
+assert "There is no open change" in carol.cli("approve", change, code=2)
+
+# One admin alone can give and take everyday roles, but cannot revoke a miner.
+assert "in block" in bob.cli("roles", "dave", "--take", "registrar").splitlines()[-1]
+change = propose(bob, "revoke", "dave")
+assert "revoked" not in wallet(dave)
+assert f"Revoke dave ({dave.id}). Its roles: miner." in carol.cli("approve", change)
+wait_for_same_head(admins)
+assert "revoked" in wallet(dave)
+change = propose(carol, "restore", "dave")
+wait_for_same_head(admins)
+assert "1 change waits for your decision as an admin" in alice.cli("status", code=1)
+assert json.loads(alice.cli("approve", change, "--json")) == {"applied": True, "id": change}
+wait_for_same_head(admins)
+assert "revoked" not in wallet(dave) and wallet(dave)["roles"] == ["miner"]
+
+# The key of another wallet.  Only the admin who proposed the change can withdraw it.
+thief = Node("thief")
+thief.cli("wallet", "new")
+token = FOLDER / "thief.token"
+token.write_text(thief.cli("wallet", "token", "--name", "dave", "--network", alice.network))
+change = propose(alice, "wallet", "set-key", "--token", token, "--of", "dave")
+assert wallet(dave)["kid"] == dave.id
+assert "only the admin who proposed the change" in bob.cli("withdraw", change, code=1)
+alice.cli("withdraw", change[:10])
+wait_for_same_head(admins)
+assert "There is no open change" in bob.cli("approve", change, code=2)
+assert wallet(dave)["kid"] == dave.id
+
+# With --json, the command prints what a script needs.
+proposed = json.loads(alice.cli("roles", "dave", "--give", "admin", "--json"))
+assert proposed == {"applied": False, "approvals": 1, "id": proposed["id"], "needed": 2}, proposed
+wait_for_same_head(admins)
+
+# A change that is no longer valid is refused, and remains open.
+alice.cli("roles", "dave", "--give", ",".join(f"role_{i}" for i in range(15)), "--new-role")
+wait_for_same_head(admins)
+assert "bad_role" in bob.cli("approve", proposed["id"], code=1)
+assert len(json.loads(bob.cli("changes", "--json"))) == 1
+
+# Other admins can approve only actions of the protocol.
+mixed = json.dumps([{"action": "retire_function", "name": "register_student"}, json.loads(student(1))])
+assert "Submit register_student in another transaction." in alice.cli("submit", mixed, code=1)
+
+# All actions of a contract are in one change.  Its source can be read before it is approved.
+contract = FOLDER / "notes.jot"
+contract.write_text("""version 1;
+collection notes: int;
+action write_note(text: string(1..9)) { notes[text] = 1; }
+action erase_note(text: string(1..9)) { notes[text] = 0; }
+""")
+change = propose(alice, "contract", "register", contract)
+listed = bob.cli("changes", change, "--source")
+assert "Register the function write_note version 1." in listed, listed
+assert "Register the function erase_note version 1." in listed, listed
+assert listed.count("collection notes: int;") == 1, listed
+bob.cli("approve", change)
+wait_for_same_head(admins)
+assert {"write_note", "erase_note"} <= set(alice.get("/v1/network")["functions"])

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// For LD_PRELOAD: the process kills itself when it is about to sync a block that it has written, if
+// the file that DIE_AT_SYNC names exists.  It removes this file first, so that it can be started again.
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+int fdatasync(int file) {
+    const char* order = getenv("DIE_AT_SYNC");
+    if (order != NULL && unlink(order) == 0) raise(SIGKILL);
+    int (*sync)(int) = (int (*)(int))dlsym(RTLD_NEXT, "fdatasync");
+    return sync(file);
+}

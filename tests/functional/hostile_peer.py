@@ -1,0 +1,180 @@
+"""A client that speaks the gossip extension (SPEC.md, section 9) over a raw BitTorrent connection.
+
+It needs only the magnet link and can send anything, so tests use it as a malicious peer:
+
+    peer = HostilePeer(node)                 # connects, exchanges handshakes, sends `hello`
+    peer.send("get", ids=[entry_id])         # any message, also a malformed one
+    message = peer.receive("entries")        # waits for the next message of that type
+    peer.wait_closed()                       # waits until the node closes the connection
+
+Run as a program, this file is a test: a node accepts the client and answers its messages."""
+import contextlib
+import os
+import queue
+import re
+import socket
+import struct
+import threading
+import time
+
+EXTENDED = 20    # BEP 10: the id of all extension messages
+GOSSIP = 20      # the number under which a jotchain node receives gossip
+HEARTBEAT = 3    # seconds
+
+
+def bencode(value):
+    if isinstance(value, int):
+        return b"i%de" % value
+    if isinstance(value, str):
+        value = value.encode()
+    if isinstance(value, bytes):
+        return b"%d:%s" % (len(value), value)
+    if isinstance(value, dict):
+        keys = sorted(value, key=str.encode)
+        return b"d" + b"".join(bencode(key) + bencode(value[key]) for key in keys) + b"e"
+    return b"l" + b"".join(map(bencode, value)) + b"e"
+
+
+def bdecode(text, at=0):
+    """Returns the value that begins at `at`, and the position after it. Keys of dictionaries become strings."""
+    kind = text[at:at + 1]
+    if kind == b"i":
+        end = text.index(b"e", at)
+        return int(text[at + 1:end]), end + 1
+    if kind in (b"l", b"d"):
+        items, at = [], at + 1
+        while text[at:at + 1] != b"e":
+            item, at = bdecode(text, at)
+            items.append(item)
+        if kind == b"l":
+            return items, at + 1
+        return {key.decode(): value for key, value in zip(items[::2], items[1::2])}, at + 1
+    colon = text.index(b":", at)
+    end = colon + 1 + int(text[at:colon])
+    return text[colon + 1:end], end
+
+
+class HostilePeer:
+    """One connection to a node of harness.py. A thread reads what the node sends and sends
+    heartbeats, so the connection stays open while a test does other things.
+
+    `node_id`  the 16 bytes that the client claims as its id; random by default
+    `source`   the local address to connect from, such as 127.0.0.2
+    `hello`    members of the first message; by default, the client has only block 0"""
+
+    def __init__(self, node, node_id=None, source=None, hello=()):
+        self.torrent = bytes.fromhex(re.search(r"btmh:1220([0-9a-f]{64})", node.magnet)[1])
+        self.network = bytes.fromhex(node.network)
+        self.node_id = node_id or os.urandom(16)
+        self.messages = queue.Queue()
+        self.closed = threading.Event()
+        self.sending = threading.Lock()
+        self.socket = socket.create_connection(
+            ("127.0.0.1", node.port), 30, (source, 0) if source else None)
+        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self.remote_number = None  # the number under which the node receives gossip
+        self._exchange_handshakes()
+        threading.Thread(target=self._read, daemon=True).start()
+        threading.Thread(target=self._keep_alive, daemon=True).start()
+        self.send("hello", **{"network": self.network, "height": 0, "work": bytes(16),
+                              "head": self.network, "justified": 0, "final": 0, "files": [],
+                              **dict(hello)})
+
+    def _exchange_handshakes(self):
+        reserved = bytes([0, 0, 0, 0, 0, 0x10, 0, 0x10])  # extensions (BEP 10), v2 (BEP 52)
+        self.socket.sendall(b"\x13BitTorrent protocol" + reserved + self.torrent[:20] +
+                            b"-HO0001-" + os.urandom(6).hex().encode())
+        self._receive_exactly(68)
+        self._send_extended(0, bencode({
+            "m": {"jc_gossip": GOSSIP},
+            "jc": {"v": 1, "net": self.torrent, "node": self.node_id}}))
+        while self.remote_number is None:
+            number, body = self._receive_frame()
+            if number == 0:
+                self.remote_number = bdecode(body)[0]["m"]["jc_gossip"]
+
+    def send(self, kind, **members):
+        """Sends one gossip message. A list of ids is joined into one string, as SPEC.md says."""
+        for name in {"ids", "locator", "entries"} & members.keys():
+            if isinstance(members[name], (list, tuple)):
+                members[name] = b"".join(members[name])
+        self.send_body(bencode({"t": kind, **members}))
+
+    def send_body(self, body):
+        """Sends any bytes as a gossip message. Raises OSError when the connection is closed."""
+        self._send_extended(self.remote_number, body)
+
+    def receive(self, kind=None, seconds=30):
+        """Returns the next message as a dictionary. Skips messages of other types than `kind`."""
+        until = time.monotonic() + seconds
+        while True:
+            try:
+                message = self.messages.get(timeout=max(0, until - time.monotonic()))
+            except queue.Empty:
+                raise AssertionError(f"{kind or 'a message'} did not arrive within {seconds} s")
+            assert message is not None, f"the node closed the connection before: {kind}"
+            if kind in (None, message["t"].decode()):
+                return message
+
+    def is_open(self):
+        return not self.closed.is_set()
+
+    def wait_closed(self, seconds=30):
+        assert self.closed.wait(seconds), f"the node kept the connection open for {seconds} s"
+
+    def close(self):
+        with contextlib.suppress(OSError):
+            self.socket.shutdown(socket.SHUT_RDWR)
+        self.socket.close()
+        self.closed.set()
+
+    def _send_extended(self, number, body):
+        frame = struct.pack(">IBB", len(body) + 2, EXTENDED, number) + body
+        with self.sending:
+            self.socket.sendall(frame)
+
+    def _receive_exactly(self, count):
+        parts = []
+        while count:
+            part = self.socket.recv(min(count, 1 << 20))
+            if not part:
+                raise ConnectionError("the node closed the connection")
+            parts.append(part)
+            count -= len(part)
+        return b"".join(parts)
+
+    def _receive_frame(self):
+        """Returns number and body of the next extension message. Skips other BitTorrent messages."""
+        while True:
+            frame = self._receive_exactly(struct.unpack(">I", self._receive_exactly(4))[0])
+            if frame[:1] == bytes([EXTENDED]):
+                return frame[1], frame[2:]
+
+    def _read(self):
+        with contextlib.suppress(OSError):
+            self.socket.settimeout(None)
+            while True:
+                number, body = self._receive_frame()
+                if number == GOSSIP and body:
+                    self.messages.put(bdecode(body)[0])
+        self.closed.set()
+        self.messages.put(None)
+
+    def _keep_alive(self):
+        with contextlib.suppress(OSError):
+            while not self.closed.wait(HEARTBEAT):
+                self.send_body(b"")
+        self.closed.set()
+
+
+if __name__ == "__main__":
+    from harness import create_network, wait_for
+
+    node = create_network()[0].start()
+    peer = HostilePeer(node)
+    assert peer.receive("hello")["network"] == bytes.fromhex(node.network)
+    wait_for("the node to count the client", lambda: node.status()["ready_peers"] == 1)
+    peer.send("get_headers", locator=[peer.network])
+    assert peer.receive("headers")["tokens"]
+    peer.send_body(b"not a message")
+    peer.wait_closed()

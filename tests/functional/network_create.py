@@ -1,0 +1,17 @@
+"""Blocks 0 to 2 have a low difficulty, so `network create` is fast on any machine.  From block 3 on, the
+lowest difficulty of the network applies, which is much higher."""
+from harness import Node, claims_of, student
+
+founder = Node("founder")
+founder.cli("wallet", "new")
+founder.cli("network", "create", "--name", "quick", "--single-admin")
+tokens = (founder.home / "registration_blocks.txt").read_text().splitlines()
+blocks = [output for output in map(claims_of, tokens) if "height" in output]
+assert [block["height"] for block in blocks] == [0, 1, 2], blocks
+assert [block["difficulty"] for block in blocks] == [256] * 3, blocks
+lowest = blocks[0]["network"]["params"]["difficulty_min"]
+assert lowest > 100 * 256, lowest
+
+founder.start("--alone")
+founder.cli("submit", student(1))
+assert founder.get("/v1/blocks/3")["difficulty"] == lowest

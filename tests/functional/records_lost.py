@@ -1,0 +1,48 @@
+"""A network splits into two halves, and a wallet submits a transaction in each.  When the halves are connected
+again, one of the transactions is lost.  The log, `status` and `tx` report it, and `resubmit` submits it again."""
+import re
+
+from harness import (Node, create_network, jotchain, student, wait_for, wait_for_same_head,
+                     wait_until_idle)
+
+founder, second = create_network("lost", 2)
+founder.start("--alone")
+second.start(link=founder.magnet)
+wait_for_same_head([founder, second])
+second.kill()
+(second.home / "peers.json").unlink()  # otherwise, the node would connect to the other half
+
+second.start("--alone")
+reader = Node("reader").start(link=second.magnet, mine=False)
+output = second.cli("submit", student(1))
+height = int(re.search(r"^in block (\d+) after", output, re.M)[1])
+lost = re.search(r"^accepted (\w+)", output, re.M)[1]
+
+output = jotchain("submit", "--no-wait", student(2), "--home", second.home, "--node", founder.api)
+entry = output.split()[-1]
+wait_for("the second transaction to be in a block",
+         lambda: founder.get(f"/v1/transactions/{entry}")["status"] == "in_block")
+wait_for("this block to be final", lambda: not founder.status()["finality"]["in_progress"], 60)
+
+second.kill()
+second.start("--peer", f"127.0.0.1:{reader.port}", link=founder.magnet)
+wait_until_idle([founder, second, reader])
+assert "S001" not in founder.get("/v1/state/students")
+for node in (second, reader):
+    known = node.get(f"/v1/transactions/{lost}")
+    assert known["status"] == "lost" and known["was_in_block"] == height, known
+    assert known["rule"] == "4.07" and "number 1 of this wallet was used" in known["reason"], known
+    assert node.status()["lost"]["count"] == 1, node.status()
+    assert any(lost in event.get("text", "") and f"it was in block {height}" in event["text"]
+               for event in node.events()), node.events()
+assert lost in second.cli("status"), second.cli("status")
+
+second.kill()  # after a restart, the node still knows the lost transaction
+second.start(link=founder.magnet)
+assert second.get(f"/v1/transactions/{lost}")["status"] == "lost"
+output = second.cli("resubmit")
+assert output.startswith("in block ") and lost in output, output
+assert wait_for_same_head([founder, second])["state"]["students"]["S001"]
+known = second.get(f"/v1/transactions/{lost}")
+assert known["sent_again"] in output and second.status()["lost"]["count"] == 0, known
+assert "No transaction" in second.cli("resubmit")

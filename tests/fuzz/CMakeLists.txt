@@ -1,0 +1,25 @@
+add_custom_target(fuzz)
+
+# jot_fuzz(NAME USES module… SOURCES file…) adds the target NAME_fuzz, built from NAME_fuzz.cpp.
+function(jot_fuzz name)
+    cmake_parse_arguments(FUZZ "" "" "USES;SOURCES" ${ARGN})
+    add_executable(${name}_fuzz ${name}_fuzz.cpp ${FUZZ_SOURCES})
+    target_include_directories(${name}_fuzz PRIVATE ${PROJECT_SOURCE_DIR})
+    target_link_libraries(${name}_fuzz PRIVATE ${FUZZ_USES} Threads::Threads)
+    target_link_options(${name}_fuzz PRIVATE -fsanitize=fuzzer)
+    target_compile_definitions(${name}_fuzz PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+    add_dependencies(fuzz ${name}_fuzz)
+endfunction()
+
+jot_fuzz(assembler USES lang)
+jot_fuzz(base64url USES base)
+jot_fuzz(block     USES chain)
+jot_fuzz(compiler  USES workbench)
+# Uses two files and not their modules, because `node` depends on libtorrent and most other modules.
+jot_fuzz(http      USES base SOURCES ${PROJECT_SOURCE_DIR}/src/node/http_server.cpp ${PROJECT_SOURCE_DIR}/src/api/request.cpp)
+jot_fuzz(image     USES lang contract)
+jot_fuzz(json      USES base)
+jot_fuzz(magnet    USES wire)
+jot_fuzz(message   USES wire)
+jot_fuzz(token     USES jose)
+jot_fuzz(torrent   USES base)

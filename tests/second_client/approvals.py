@@ -1,0 +1,152 @@
+"""SPEC section 5, Approval: changes that several admins must approve."""
+from actions import ACTIONS, Action, check_arguments
+from encoding import is_hex, require
+from finality import sort_ids
+
+ACTIONS_MAX, OPEN_MAX = 64, 8
+CHANGE_SECONDS, ABSENCE_SECONDS = 120 * 86_400, 90 * 86_400
+FIRST_HEIGHT = 3
+OPERATORS = ("admin", "miner", "witness")
+IMPORTANT = ("register_function", "restore_wallet", "retire_function", "set_params")
+NOT_IN_CHANGES = ("approve_change", "evidence", "propose_change", "withdraw_change")
+
+
+def is_powerful(role):
+    return isinstance(role, str) and (role in OPERATORS or role.startswith("reads_"))
+
+
+def items_of(value):
+    return value if isinstance(value, list) else []
+
+
+def is_important(context, action):
+    """Whether one of several admins cannot use the action alone. Its arguments can be invalid."""
+    name = action["action"]
+    if name == "register_wallet":
+        return any(map(is_powerful, items_of(action.get("roles"))))
+    if name == "set_roles":
+        return (any(map(is_powerful, items_of(action.get("give"))))
+                or any(role in OPERATORS for role in items_of(action.get("take"))))
+    if name == "revoke_wallet":
+        wallet = action.get("wallet")
+        found = context.now.get("wallets", wallet) if isinstance(wallet, str) else None
+        return (found is not None and "revoked" not in found
+                and any(role in OPERATORS for role in found["roles"]))
+    if name == "set_key":
+        return action.get("wallet") != context.sender
+    return name in IMPORTANT
+
+
+def admins(context):
+    return context.now.get("roles", "admin")["wallets"]
+
+
+def check_approval(context, action):
+    """Rule 5.19."""
+    require(context.height < FIRST_HEIGHT or len(admins(context)) == 1
+            or not is_important(context, action), "5.19")
+
+
+def apply_all(context, actions):
+    for action in actions:
+        ACTIONS[action["action"]].apply(context, action)
+
+
+def is_approved(context, change):
+    """Whether more than half of the current admins have approved the change."""
+    current = admins(context)
+    return 2 * len(set(change["approvals"]) & set(current)) > len(current)
+
+
+def has_ended(context, change):
+    return context.iat - change["iat"] > CHANGE_SECONDS
+
+
+def open_changes(context, admin):
+    record = context.now.get("open_changes", admin)
+    return record["changes"] if record else []
+
+
+def set_open_changes(context, admin, changes):
+    if changes:
+        context.now.set("open_changes", admin, {"changes": changes})
+    else:
+        context.now.delete("open_changes", admin)
+
+
+def is_proposable(action):
+    name = action.get("action") if isinstance(action, dict) else None
+    return isinstance(name, str) and name in ACTIONS and name not in NOT_IN_CHANGES
+
+
+def propose_change(context, action):
+    check_arguments(action, actions=list)
+    proposed = action["actions"]
+    require(1 <= len(proposed) <= ACTIONS_MAX and all(map(is_proposable, proposed)), "5.03",
+            "/actions")
+    require(context.is_only_action, "5.03")
+    change = {"actions": proposed, "approvals": [context.sender], "height": context.height,
+              "iat": context.iat, "proposer": context.sender}
+    before, applies_now = context.now.copy(), is_approved(context, change)
+    apply_all(context, proposed)
+    if applies_now:
+        return
+    context.now.restore(before)
+    still_open = []
+    for other in open_changes(context, context.sender):
+        if has_ended(context, context.now.get("changes", other)):
+            context.now.delete("changes", other)
+        else:
+            still_open.append(other)
+    require(len(still_open) < OPEN_MAX, "5.22")
+    set_open_changes(context, context.sender, [*still_open, context.transaction])
+    context.now.set("changes", context.transaction, change)
+
+
+def find_change(context, action):
+    check_arguments(action, change=str)
+    require(is_hex(action["change"]), "5.03", "/change")
+    change = context.now.get("changes", action["change"])
+    require(change is not None and not has_ended(context, change), "5.20")
+    return change
+
+
+def remove_change(context, change_id, proposer):
+    set_open_changes(context, proposer, [other for other in open_changes(context, proposer)
+                                         if other != change_id])
+    context.now.delete("changes", change_id)
+
+
+def are_others_absent(context, change):
+    """Whether the change is old, and only its proposer has sent transactions since."""
+    last = [context.now.get("seqs", admin) for admin in admins(context)
+            if admin != change["proposer"]]
+    return (context.iat - change["iat"] >= ABSENCE_SECONDS
+            and all(record is None or record["height"] <= change["height"] for record in last))
+
+
+def approve_change(context, action):
+    change = find_change(context, action)
+    require(context.is_only_action, "5.03")
+    is_first = context.sender not in change["approvals"]
+    if is_first:
+        change = {**change, "approvals": sort_ids([*change["approvals"], context.sender])}
+    is_alone = (not is_first and context.sender == change["proposer"]
+                and are_others_absent(context, change))
+    if is_approved(context, change) or is_alone:
+        remove_change(context, action["change"], change["proposer"])
+        apply_all(context, change["actions"])
+        return
+    require(is_first, "5.21")
+    context.now.set("changes", action["change"], change)
+
+
+def withdraw_change(context, action):
+    change = find_change(context, action)
+    require(change["proposer"] == context.sender, "5.02")
+    remove_change(context, action["change"], change["proposer"])
+
+
+ACTIONS |= {"approve_change": Action(4_000, approve_change),
+            "propose_change": Action(4_000, propose_change),
+            "withdraw_change": Action(4_000, withdraw_change)}
