@@ -2,7 +2,7 @@
 const jose = require('jose');
 const { network, proposal } = JSON.parse(require('fs').readFileSync(0));
 (async () => {
-  const { privateKey, publicKey } = await jose.generateKeyPair('RS256', { modulusLength: 2048 });
+  const { privateKey, publicKey } = require('./new_key.cjs');
   const { kty, n, e } = await jose.exportJWK(publicKey);
   const kid = await jose.calculateJwkThumbprint({ kty, n, e });
   const claims = (payload) =>

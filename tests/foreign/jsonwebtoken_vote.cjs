@@ -2,7 +2,7 @@
 const crypto = require('crypto');
 const jwt = require('jsonwebtoken');
 const { network, proposal } = JSON.parse(require('fs').readFileSync(0));
-const { privateKey, publicKey } = crypto.generateKeyPairSync('rsa', { modulusLength: 2048 });
+const { privateKey, publicKey } = require('./new_key.cjs');
 const { kty, n, e } = publicKey.export({ format: 'jwk' });
 const keyid = crypto.createHash('sha256').update(JSON.stringify({ e, kty, n })).digest('base64url');
 const options = (typ) => ({ algorithm: 'RS256', keyid, header: { typ }, expiresIn: 600 });
