@@ -6,7 +6,7 @@ option(JOT_PCH "precompile the standard headers" ON)
 set(standard_headers <algorithm> <array> <chrono> <cstddef> <cstdint> <deque> <expected> <functional> <map> <memory>
     <mutex> <optional> <ranges> <set> <span> <sstream> <string> <string_view> <utility> <variant> <vector>)
 file(WRITE ${CMAKE_BINARY_DIR}/empty.cpp "")
-set(hot $<$<CONFIG:Release>:-O3>)
+set(hot $<$<CONFIG:Release>:-O3> $<$<CONFIG:RelWithDebInfo>:-O2>)
 if(JOT_PCH)
     foreach(pch jot_pch jot_hot_pch)  # g++ crashes if the headers were compiled with another -O
         add_library(${pch} OBJECT ${CMAKE_BINARY_DIR}/empty.cpp)
@@ -35,7 +35,7 @@ endfunction()
 # jot_module(NAME [PURE] [HOT] USES module… LINKS library… TESTS_USE module…)
 # The library is src/NAME/*.cpp, its test program NAME_test is src/NAME/*_test.cpp.  USES lists the modules
 # whose headers it may include; scripts/tidy.py checks that.  TESTS_USE adds modules for the tests alone.
-# HOT modules validate, hash and sign.  A release build optimises only them fully: that takes twice the time.
+# HOT modules validate, hash and sign.  Only they are optimised fully: that takes twice the time.
 function(jot_module name)
     cmake_parse_arguments(MODULE "PURE;HOT" "" "USES;LINKS;TESTS_USE" ${ARGN})
     file(GLOB sources CONFIGURE_DEPENDS ${name}/*.cpp)
