@@ -51,6 +51,15 @@ base::Json to_json(const Proof& proof);
 /// Adds the signer and the time.  Returns the payload that the private key of `signer` must sign.
 std::string proof_payload(const base::Json& proof, const jose::PublicKey& signer, base::Time iat);
 
+/// The payload of a `proof+jwt`.
+struct SignedProof {
+    Proof proof;
+    base::KeyId iss;
+    base::Time iat;
+};
+/// Checks only the form of the payload.  Refuses with rules of chapters 1 and 2.
+base::RuleResult<SignedProof> read_proof(const jose::Jws& jws);
+
 /// Proves the values or the absence of records after the block `at`.  Returns nullopt if the block
 /// is not final, or if no succession leads from `start` to it.  Requires: both blocks are in the
 /// chain of `tip`, and `start` is final.
@@ -62,10 +71,7 @@ std::optional<Proof> prove(const ValidBlock& tip, const ValidBlock& start, const
 
 /// A valid proof.  It proves something to those who know the block `start`: anyone can make a valid
 /// proof in a network of their own.
-struct CheckedProof {
-    Proof proof;
-    base::KeyId iss;
-    base::Time iat;
+struct CheckedProof : SignedProof {
     ledger::Checkpoint start;
     BlockToken block;  // that the facts are about
     BlockToken final;  // the last block of the proof

@@ -12,8 +12,8 @@
 // after T, which the votes name by its hash.  These checks are necessary:
 // 1.  Two thirds of the known witnesses signed.  Otherwise anyone could invent the next ones.
 // 2.  Two thirds of the voters in T's own state signed too.  Otherwise two honest witnesses of an
-// old
-//     list of three could prove a branch that lost: the present witnesses voted for another one.
+//     old list of three could prove a branch that lost, although the present witnesses voted for
+//     another one.
 // 3.  `restarts` is that of the start.  If the network was split for longer than
 //     `finality_timeout_blocks`, each side has replaced its list, and both could be proven.
 // 4.  T lies exactly one interval above S.  Other votes do not make S final.
@@ -155,7 +155,7 @@ std::optional<SuccessionStep> find_step(const ValidBlock& tip, Height height) {
     const auto* target = tip.ancestor({source->height().value + interval});
     SuccessionStep step{{source->height(), source->id()},
                         {target->height(), target->id()},
-                        std::string{*target->state.get({"finality", "now"})},
+                        std::string{*target->state.get(ledger::kFinalityKey)},
                         {}};
     // Some witnesses vote a little later.  Their votes may be needed for the known list.
     const auto end = std::min(tip.height().value, last->height().value + interval);

@@ -23,7 +23,6 @@ using KeyIds = std::vector<KeyId>;
 
 /// Block 2 registers the wallets of the first witnesses.
 constexpr Height kFirstRoleHeight{2};
-const RecordKey kFinalityKey{"finality", "now"};
 RecordKey votes_key(Height checkpoint) { return {"finality", std::to_string(checkpoint.value)}; }
 
 bool contains(const KeyIds& sorted, const KeyId& id) {

@@ -10,6 +10,8 @@
 
 namespace ledger {
 
+inline const RecordKey kFinalityKey{"finality", "now"};
+
 /// The record `finality/now`: what the votes in a chain have decided.  Heights suffice, because
 /// within a chain a height identifies a block.
 ///
