@@ -28,7 +28,8 @@ Change read_change(const std::string& id, const Json& record) {
             list_of(record, "actions"),
             text_of(record, "proposer"),
             texts_of(record, "approvals"),
-            {number_of(record, "iat")}};
+            {number_of(record, "iat")},
+            {number_of(record, "height")}};
 }
 
 bool is_open(const Change& change) {
@@ -181,9 +182,9 @@ void OpenChanges::describe_action(const Json& action, std::vector<std::string>& 
             fmt::format("Restore {}, which was revoked. Its roles: {}.", subject(), roles()));
     else if (name == "set_key") {
         const auto token = jose::parse_jws(text_of(action, "token"));
-        sentences.push_back(fmt::format(
-            "Replace the key of {} with the key {}. Who has that key can then act as this wallet.",
-            subject(), token ? base::text(token->kid) : "unknown"));
+        sentences.push_back(fmt::format("Replace the key of {} with the key {}. Anyone who has "
+                                        "that key can then act as this wallet.",
+                                        subject(), token ? base::text(token->kid) : "unknown"));
     } else if (name == "register_function")
         sentences.push_back(describe_register_function(action));
     else if (name == "retire_function")
@@ -217,6 +218,14 @@ std::string OpenChanges::describe_approvals(const Change& change) const {
     // An admin who had not approved may have lost the role since the last approval.
     if (approved >= needed) return text + "Any admin can apply the change now: " + command;
     return text + join_with_or(others) + " can approve: " + command;
+}
+
+bool OpenChanges::is_acknowledged(const Change& change) const {
+    return std::ranges::any_of(admins_, [&](const std::string& admin) {
+        if (admin == change.proposer) return false;
+        const auto last = programs::find(url_, "/v1/state/seqs/" + admin);
+        return last && number_of(*last, "height") > change.height.value;
+    });
 }
 
 bool report_change(const std::string& url, const std::string& id, const std::string& done,

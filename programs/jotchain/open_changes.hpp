@@ -17,6 +17,7 @@ struct Change {
     std::string proposer;                // id of a wallet
     std::vector<std::string> approvals;  // ids of the wallets that have approved, with the proposer
     base::Time proposed;                 // time of its block
+    base::Height height;                 // of its block
 };
 
 /// How many of the present admins have approved a change.
@@ -44,6 +45,8 @@ class OpenChanges {
     [[nodiscard]] ApprovalCount count_approvals(const Change& change) const;
     /// Says how many admins have approved, how many must, and who can.
     [[nodiscard]] std::string describe_approvals(const Change& change) const;
+    /// Returns true if another admin than the proposer has sent a transaction since the proposal.
+    [[nodiscard]] bool is_acknowledged(const Change& change) const;
     /// The name of a wallet.  If several wallets have this name, its id follows.
     [[nodiscard]] std::string name_of(const std::string& wallet) const;
 

@@ -101,13 +101,22 @@ base::Json key_document(const jose::PublicKey& key) {
 }
 
 std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
-                              const base::NetworkId* network) {
+                              const base::NetworkId* network, const base::WalletId* new_key_of) {
     check_name(name);
     // The clock of the miner who adds the token to a block may be a minute behind ours.
     const base::Time from{now().seconds - 60};
     return jose::sign_token(signer, jose::Typ::wallet,
                             ledger::wallet_payload(name, signer.key(), network, from,
-                                                   {from.seconds + kWalletTokenSeconds}));
+                                                   {from.seconds + kWalletTokenSeconds},
+                                                   new_key_of));
+}
+
+base::WalletId parse_wallet_id(const std::string& text) {
+    const auto id = base::id_from_text<base::WalletId>(text);
+    if (!id)
+        throw UsageError{text +
+                         " is not the id of a wallet. `jotchain wallet list` shows the ids."};
+    return *id;
 }
 
 std::string read_wallet_token(const std::string& file) {

@@ -44,9 +44,13 @@ void check_name(const std::string& name);
 base::Json key_document(const jose::PublicKey& key);
 
 /// Returns a wallet token: with it, an admin can register the key in the network under this name.
-/// A token without a network is valid only in block 2, so only `network create` takes it.
+/// A token without a network is valid only in block 2, so only `network create` takes it.  A token
+/// with `new_key_of` can only replace the key of that wallet.
 std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
-                              const base::NetworkId* network);
+                              const base::NetworkId* network,
+                              const base::WalletId* new_key_of = nullptr);
+/// Throws UsageError if the text is not the id of a wallet.
+base::WalletId parse_wallet_id(const std::string& text);
 /// Reads a wallet token from a file.  Throws UsageError if the file does not contain a token.
 std::string read_wallet_token(const std::string& file);
 

@@ -321,8 +321,7 @@ TEST(Respond, finds_a_wallet_by_its_id_and_by_its_current_key) {
     const auto bob = base::text(node.net.key("bob").id());
     const auto dave = base::text(node.net.key("dave").id());
     EXPECT_EQ(node.get("/v1/wallets/" + dave).status, 404);
-    const auto action = Json::object(
-        {{"action", "set_key"}, {"token", node.net.wallet_token("dave", true)}, {"wallet", bob}});
+    const auto action = node.net.set_key("bob", "dave");
     ASSERT_TRUE(node.net.mine({node.net.tx("bob", 2, {action})}).has_value());
     node.restore(*node.net.chain->tip());
     const auto answer = base::parse_json(node.get("/v1/wallets/" + dave).body);

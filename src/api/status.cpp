@@ -213,32 +213,23 @@ std::string finality_advice(const engine::View& view, const NodeInfo& info) {
            "finality recover WALLET`.";
 }
 
-/// Changes that wait for the admin whose node this is.  Without this advice, an admin who only runs
-/// a node would not notice them.
+/// Changes that were proposed since the last transaction of the admin whose node this is.  Without
+/// this advice, an admin who only runs a node would not notice them.
 std::string approval_advice(const engine::View& view, const NodeInfo& info) {
     const auto& state = view.tip->state;
     const auto key = base::id_from_text<base::KeyId>(info.wallet);
     const auto own = key ? ledger::find_wallet_by_key(state, *key) : std::nullopt;
     if (!own || own->revoked || !own->has_role("admin")) return {};
-    int waiting = 0;
-    for (const auto& admin : ledger::wallets_with_role(state, "admin")) {
-        const auto open = state.get({"open_changes", base::text(admin)});
-        if (!open) continue;
-        const auto list = base::parse_json(*open);
-        for (const Json& id : *list->find("changes")->array()) {
-            const auto change = base::parse_json(*state.get({"changes", *id.string()}));
-            const auto& approvals = *change->find("approvals")->array();
-            const auto age = view.now.seconds - *change->find("iat")->integer();
-            if (age <= ledger::kChangeSeconds &&
-                std::ranges::find(approvals, Json{base::text(own->id)}) == approvals.end())
-                ++waiting;
-        }
-    }
+    const auto last_seen = ledger::last_seq(state, own->id).height;
+    const auto waiting = std::ranges::count_if(
+        ledger::find_open_changes(state, view.now), [&](const ledger::Change& change) {
+            return change.proposer != own->id && change.height.value >= last_seen;
+        });
     if (waiting == 0) return {};
     return std::to_string(waiting) + (waiting == 1 ? " change waits" : " changes wait") +
-           " for your decision as an admin. `jotchain changes` shows what would change. If you "
-           "never "
-           "send a transaction, the admin who proposed a change can apply it alone after 90 days.";
+           " for your decision as an admin. `jotchain changes` shows what would change. If you do "
+           "not agree, run `jotchain changes --acknowledge`. Otherwise the admin who proposed a "
+           "change can apply it alone after 90 days.";
 }
 
 }  // namespace
@@ -327,39 +318,40 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
                                           {"peers", done.peers}}));
     Json::Array files;
     for (const auto& file : view.files) files.push_back(file_document(file));
-    auto document =
-        Json::object({{"advice", Json::Array(sentences.begin(), sentences.end())},
-                      {"api_port", info.api_port},
-                      {"attempts", info.attempts},
-                      {"attempts_per_second", info.attempts_per_second},
-                      {"best_peer_height", view.best_peer_height.value},
-                      {"clock_error", view.clock_error},
-                      {"connected_nodes", static_cast<std::int64_t>(nodes.size())},
-                      {"difficulty",
-                       chain::next_difficulty(chain::header_parent(*view.tip), view.tip->params())},
-                      {"difficulty_min", view.tip->params().difficulty_min},
-                      {"disk_free", info.disk_free},
-                      {"downloads", std::move(downloads)},
-                      {"fetching", view.is_downloading},
-                      {"finality", finality_document(view)},
-                      {"files", std::move(files)},
-                      {"ready_peers", static_cast<std::int64_t>(view.ready_peers)},
-                      {"head", view.tip->id().hex()},
-                      {"head_age", view.now.seconds - view.tip->header().iat.seconds},
-                      {"height", view.tip->height().value},
-                      {"lost", lost_summary(view)},
-                      {"may_mine", view.may_mine},
-                      {"mining", view.is_mining},
-                      {"name", chain::network_name(*view.genesis)},
-                      {"network", view.genesis->id().hex()},
-                      {"peers", std::move(peers)},
-                      {"started", info.started.seconds},
-                      {"state_root", base::hex(view.tip->state.state_root())},
-                      {"swarm_port", info.swarm_port},
-                      {"torrents", std::move(torrents)},
-                      {"version", info.version},
-                      {"pending", static_cast<std::int64_t>(view.pending_count)},
-                      {"wallet", info.wallet}});
+    auto document = Json::object(
+        {{"advice", Json::Array(sentences.begin(), sentences.end())},
+         {"api_port", info.api_port},
+         {"attempts", info.attempts},
+         {"attempts_per_second", info.attempts_per_second},
+         {"best_peer_height", view.best_peer_height.value},
+         {"clock_error", view.clock_error},
+         {"connected_nodes", static_cast<std::int64_t>(nodes.size())},
+         {"difficulty",
+          chain::next_difficulty(chain::header_parent(*view.tip), view.tip->params())},
+         {"difficulty_min", view.tip->params().difficulty_min},
+         {"disk_free", info.disk_free},
+         {"downloads", std::move(downloads)},
+         {"fetching", view.is_downloading},
+         {"finality", finality_document(view)},
+         {"files", std::move(files)},
+         {"ready_peers", static_cast<std::int64_t>(view.ready_peers)},
+         {"head", view.tip->id().hex()},
+         {"head_age", view.now.seconds - view.tip->header().iat.seconds},
+         {"height", view.tip->height().value},
+         {"lost", lost_summary(view)},
+         {"may_mine", view.may_mine},
+         {"mining", view.is_mining},
+         {"name", chain::network_name(*view.genesis)},
+         {"network", view.genesis->id().hex()},
+         {"open_changes", std::ssize(ledger::find_open_changes(view.tip->state, view.now))},
+         {"peers", std::move(peers)},
+         {"started", info.started.seconds},
+         {"state_root", base::hex(view.tip->state.state_root())},
+         {"swarm_port", info.swarm_port},
+         {"torrents", std::move(torrents)},
+         {"version", info.version},
+         {"pending", static_cast<std::int64_t>(view.pending_count)},
+         {"wallet", info.wallet}});
     if (view.last_refusal) {
         auto last = rule_document(view.last_refusal->why);
         last.set("age", view.now.seconds - view.last_refusal->when.seconds);

@@ -43,9 +43,7 @@ struct TestNode {
     std::string wallet(const char* name) { return base::text(net.key(name).id()); }
     /// Replaces the key of the only witness with that of `name`.
     void replace_key_of_founder(const char* name) {
-        const auto action = base::Json::object({{"action", "set_key"},
-                                                {"token", net.wallet_token(name, true)},
-                                                {"wallet", wallet("founder")}});
+        const auto action = net.set_key("founder", name);
         const auto seq = ledger::last_seq(net.chain->tip()->state, {net.key("founder").id().hash});
         ASSERT_TRUE(net.mine({net.tx("founder", seq.seq + 1, {action})}, "alice").has_value());
         view.tip = net.chain->tip();

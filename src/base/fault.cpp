@@ -169,6 +169,8 @@ constexpr std::array kRules{
          "This admin has already approved the change"),
     RULE(too_many_changes, "5.22", actions, entry, 422,
          "This admin already has 8 open changes. Withdraw one first"),
+    RULE(registration_wallet, "5.23", actions, never, 422,
+         "The wallet token was made for another purpose"),
 
     // 6 finality
     RULE(vote_target, "6.01", finality, entry, 422,

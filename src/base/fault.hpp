@@ -93,6 +93,7 @@ enum class Fault : std::uint8_t {
     no_such_change,
     approved_before,
     too_many_changes,
+    registration_wallet,
     // 6 finality
     vote_target,
     vote_source,

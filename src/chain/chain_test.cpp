@@ -102,9 +102,7 @@ TEST(Chain, refuses_two_blocks_in_a_row_from_one_miner_if_miner_spacing_is_2) {
 
 TEST(Chain, a_miner_cannot_avoid_miner_spacing_with_another_key) {
     auto net = network_with_three_miners(2);
-    const auto set_key = base::Json::object({{"action", "set_key"},
-                                             {"token", net.wallet_token("carol", true)},
-                                             {"wallet", base::text(net.key("alice").id())}});
+    const auto set_key = net.set_key("alice", "carol");
     ASSERT_TRUE(net.mine({net.tx("alice", 1, {set_key})}, "alice").has_value());
     EXPECT_EQ(net.mine({}, "carol").fault(), Fault::miner_spacing);
 }

@@ -205,9 +205,7 @@ TEST(Finality, votes_of_a_replaced_key_still_prove_equivocation) {
     const ledger::Checkpoint zero{{0}, net.network()};
     const auto one = net.vote("alice", zero, {{4}, at(net, 4).id()});
     const auto two = net.vote("alice", zero, {{4}, at(net, 3).id()});
-    auto set_key = Json::object({{"action", "set_key"},
-                                 {"token", net.wallet_token("carol", true)},
-                                 {"wallet", base::text(id_of(net, "alice"))}});
+    auto set_key = net.set_key("alice", "carol");
     ASSERT_EQ((*net.mine({net.tx("alice", 1, {std::move(set_key)})}))->receipts.size(), 1U);
     const auto block = net.mine({net.tx(
         "bob", 1, {Json::object({{"action", "evidence"}, {"votes", Json::Array{one, two}}})})});
@@ -219,9 +217,7 @@ TEST(Finality, a_stolen_key_that_can_no_longer_vote_cannot_remove_its_witness) {
     TestNetwork net;
     set_roles_of(net, "alice", {"witness"});
     const ledger::Checkpoint zero{{0}, net.network()};
-    auto set_key = Json::object({{"action", "set_key"},
-                                 {"token", net.wallet_token("carol", true)},
-                                 {"wallet", base::text(id_of(net, "alice"))}});
+    auto set_key = net.set_key("alice", "carol");
     ASSERT_TRUE(net.mine({net.tx("alice", 1, {std::move(set_key)})}).has_value());
     const auto one = net.vote("alice", zero, {{4}, at(net, 4).id()});
     const auto two = net.vote("alice", zero, {{4}, at(net, 3).id()});
@@ -234,9 +230,7 @@ namespace {
 /// Replaces the key of the wallet `who`.
 void replace_key(TestNetwork& net, const std::string& who, const std::string& key) {
     const auto seq = ledger::last_seq(net.chain->tip()->state, id_of(net, who)).seq;
-    const auto action = Json::object({{"action", "set_key"},
-                                      {"token", net.wallet_token(key, true)},
-                                      {"wallet", base::text(id_of(net, who))}});
+    const auto action = net.set_key(who, key);
     ASSERT_EQ((*net.mine({net.tx(who, seq + 1, {action})}))->receipts.size(), 1U);
 }
 

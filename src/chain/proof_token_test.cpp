@@ -148,9 +148,7 @@ TEST(ProofToken, verifies_records_of_three_eras_although_all_witnesses_were_repl
     fixture.submit("founder", net.set_roles("founder", {"admin", "miner"}));
     wait_for_witness("alice");
     // The second replacement is a new key of the same wallet.
-    fixture.submit("alice", Json::object({{"action", "set_key"},
-                                          {"token", net.wallet_token("carol", true)},
-                                          {"wallet", base::text(net.key("alice").id())}}));
+    fixture.submit("alice", net.set_key("alice", "carol"));
     wait_for_witness("carol");
     for (const auto height : eras)
         for (const std::int64_t start : {std::int64_t{0}, fixture.final()}) {

@@ -100,6 +100,10 @@ class TestNetwork {
     base::Json set_roles(const std::string& who, std::set<std::string> roles) {
         return testnet::set_roles(chain->tip()->state, {key(who).id().hash}, std::move(roles));
     }
+    /// The action that replaces the key of the wallet `who` with the key named `new_key`.
+    base::Json set_key(const std::string& who, const std::string& new_key) {
+        return testnet::set_key({key(who).id().hash}, signer(new_key), network(), {kStart});
+    }
     base::RuleResult<ValidBlockPtr> add(Block block) {
         return chain->add(std::move(block), now, cache);
     }

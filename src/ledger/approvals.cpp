@@ -21,15 +21,6 @@ namespace {
 
 constexpr base::Height kFirstApprovalHeight{3};
 
-/// A record changes/ID.
-struct Change {
-    Json::Array actions;
-    std::vector<WalletId> approvals;  // sorted
-    base::Height height;              // of the block that contains the proposal
-    base::Time iat;                   // of that block
-    WalletId proposer;
-};
-
 RecordKey change_key(const std::string& id) { return {"changes", id}; }
 RecordKey open_key(const WalletId& admin) { return {"open_changes", base::text(admin)}; }
 
@@ -80,8 +71,8 @@ void remove_change(Overlay& changes, const std::string& id, const WalletId& prop
     changes.erase(change_key(id));
 }
 
-bool has_ended(const Change& change, const TxContext& context) {
-    return context.time.seconds - change.iat.seconds > kChangeSeconds;
+bool has_ended(const Change& change, base::Time time) {
+    return time.seconds - change.iat.seconds > kChangeSeconds;
 }
 
 /// Returns true for a role that one admin alone cannot give.
@@ -174,11 +165,20 @@ base::RuleResult<std::pair<std::string, Change>> open_change(const Json& argumen
     const auto& id = *arguments.find("change")->string();
     if (!base::hash_from_hex(id)) return Refusal{Fault::bad_arguments, "/change"};
     auto change = find_change(state, id);
-    if (!change || has_ended(*change, context)) return Refusal{Fault::no_such_change, id};
+    if (!change || has_ended(*change, context.time)) return Refusal{Fault::no_such_change, id};
     return std::pair{id, std::move(*change)};
 }
 
 }  // namespace
+
+std::vector<Change> find_open_changes(const contract::RecordView& state, base::Time time) {
+    std::vector<Change> open;
+    for (const auto& admin : wallets_with_role(state, "admin"))
+        for (const Json& id : open_changes(state, admin))
+            if (auto change = find_change(state, *id.string()); !has_ended(*change, time))
+                open.push_back(std::move(*change));
+    return open;
+}
 
 bool needs_approval(const Json& action, const TxContext& context,
                     const contract::RecordView& state) {
@@ -213,7 +213,7 @@ base::RuleResult<void> propose_change(const Json& arguments, const TxContext& co
     }
     auto open = open_changes(changes, context.sender);
     std::erase_if(open, [&](const Json& id) {
-        const bool ended = has_ended(*find_change(changes, *id.string()), context);
+        const bool ended = has_ended(*find_change(changes, *id.string()), context.time);
         if (ended) changes.erase(change_key(*id.string()));
         return ended;
     });

@@ -18,6 +18,18 @@ inline constexpr std::size_t kOpenChangesMax = 8;                   // of an adm
 inline constexpr std::int64_t kChangeSeconds = 120 * 24 * 60 * 60;  // until a change ends
 inline constexpr std::int64_t kAbsenceSeconds = 90 * 24 * 60 * 60;  // see approve_change
 
+/// A record changes/ID.
+struct Change {
+    base::Json::Array actions;
+    std::vector<base::WalletId> approvals;  // sorted
+    base::Height height;                    // of the block that contains the proposal
+    base::Time iat;                         // of that block
+    base::WalletId proposer;
+};
+
+/// Returns the changes of the present admins that have not ended at this time.
+std::vector<Change> find_open_changes(const contract::RecordView& state, base::Time time);
+
 /// Returns true if one admin alone may not use the action, because the network has several.  The
 /// transactions in blocks 1 and 2 need no approval.
 bool needs_approval(const base::Json& action, const TxContext& context,

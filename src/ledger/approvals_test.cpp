@@ -75,11 +75,7 @@ Json raise_interval() {
 }  // namespace
 
 TEST_F(Admins, one_admin_alone_can_neither_stop_the_network_nor_act_for_others) {
-    const auto new_key = [&] {
-        auto action = on_wallet("set_key", "alice");
-        action.set("token", net.wallet_token("carol", true));
-        return action;
-    }();
+    const auto new_key = net.set_key("alice", "carol");
     const auto register_miner = register_wallet_action(net.wallet_token("carol", true), {"miner"});
     const auto register_reader =
         register_wallet_action(net.wallet_token("carol", true), {"reads_grades"});
@@ -102,9 +98,7 @@ TEST_F(Admins, one_admin_alone_can_register_and_revoke_a_clerk) {
 }
 
 TEST_F(Admins, a_wallet_replaces_its_own_key_without_approval) {
-    auto action = on_wallet("set_key", "alice");
-    action.set("token", net.wallet_token("carol", true));
-    apply("alice", action);
+    apply("alice", net.set_key("alice", "carol"));
 }
 
 TEST_F(Admins, a_change_runs_when_more_than_half_of_the_admins_have_approved) {

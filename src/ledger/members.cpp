@@ -36,7 +36,25 @@ struct Registration {
     std::string name;
 };
 
-base::RuleResult<Registration> check_wallet_token(const Json& token, const TxContext& context,
+/// Rule 5.23.  Everyone can read a wallet token while it waits for a block or for approval. Without
+/// this rule, any wallet could take the key for itself with `set_key`.
+base::RuleResult<void> check_purpose(const Json* sub, const base::WalletId* new_key_of) {
+    if (new_key_of == nullptr) {
+        if (sub == nullptr) return {};
+        return Refusal{Fault::registration_wallet, "it is the new key of an existing wallet"};
+    }
+    const auto id = base::text(*new_key_of);
+    if (sub != nullptr && *sub == Json{id}) return {};
+    return Refusal{Fault::registration_wallet,
+                   "the owner of the new key can make the right one with `jotchain wallet token "
+                   "--network ID --new-key-of " +
+                       id + '`'};
+}
+
+/// `new_key_of` is null if the token registers a new wallet.
+base::RuleResult<Registration> check_wallet_token(const Json& token,
+                                                  const base::WalletId* new_key_of,
+                                                  const TxContext& context,
                                                   ValidationCache& cache) {
     const auto* text = token.string();
     if (text == nullptr) return Refusal{Fault::bad_arguments, "/token"};
@@ -44,7 +62,7 @@ base::RuleResult<Registration> check_wallet_token(const Json& token, const TxCon
     if (!jws) return Refusal{jws.fault(), "wallet token"};
     const auto payload = base::parse_json(jws->payload);
     if (!payload) return Refusal{payload.fault(), "wallet token"};
-    if (!base::has_members(*payload, {"exp", "iat", "jwk", "name"}, {"aud"}))
+    if (!base::has_members(*payload, {"exp", "iat", "jwk", "name"}, {"aud", "sub"}))
         return Refusal{Fault::payload_members, "wallet token"};
     const auto key = jose::PublicKey::from_jwk(*payload->find("jwk"));
     if (!key) return Refusal{key.fault(), "wallet token: jwk"};
@@ -70,6 +88,8 @@ base::RuleResult<Registration> check_wallet_token(const Json& token, const TxCon
                        "the token does not name a network. Its owner can make another one with "
                        "`jotchain wallet token --network ID`"};
     if (aud != nullptr && *aud != Json{context.network.hex()}) return Fault::registration_network;
+    if (const auto valid = check_purpose(payload->find("sub"), new_key_of); !valid)
+        return valid.error();
     return Registration{*key, *name};
 }
 
@@ -172,7 +192,7 @@ base::RuleResult<void> register_wallet(const Json& arguments, const TxContext& c
         return Refusal{Fault::bad_arguments, "register_wallet takes the arguments roles and token"};
     const auto roles = parse_roles(*arguments.find("roles"));
     if (!roles) return roles.error();
-    const auto registration = check_wallet_token(*arguments.find("token"), context, cache);
+    const auto registration = check_wallet_token(*arguments.find("token"), nullptr, context, cache);
     if (!registration) return registration.error();
     const auto key = base::text(registration->key.id());
     if (changes.get({"keys", key})) return Refusal{Fault::key_used, key};
@@ -238,7 +258,8 @@ base::RuleResult<void> set_key(const Json& arguments, const TxContext& context, 
         return Refusal{Fault::bad_arguments, "set_key takes the arguments token and wallet"};
     const auto wallet = find_active_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
-    const auto registration = check_wallet_token(*arguments.find("token"), context, cache);
+    const auto registration =
+        check_wallet_token(*arguments.find("token"), &wallet->id, context, cache);
     if (!registration) return registration.error();
     const auto id = base::text(wallet->id);
     const auto key = base::text(registration->key.id());

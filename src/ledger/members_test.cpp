@@ -24,13 +24,6 @@ Json set_roles_of(TestNetwork& net, const std::string& who, std::set<std::string
     return net.set_roles(who, std::move(roles));
 }
 
-/// Replaces the key of the wallet `who` with the key named `key`.
-Json set_key_of(TestNetwork& net, const std::string& who, const std::string& key) {
-    auto action = wallet_action(net, "set_key", who);
-    action.set("token", net.wallet_token(key, true));
-    return action;
-}
-
 /// Returns the rule that this action breaks if the founder sends it.
 Fault founder_fault(TestNetwork& net, Json action) {
     const auto seq = last_seq(net.chain->tip()->state, id_of(net, "founder")).seq;
@@ -114,7 +107,7 @@ TEST(Members, a_wallet_keeps_its_id_and_seq_when_it_replaces_its_key) {
     ASSERT_TRUE(net.mine({net.tx("bob", 1, {note("old key")})}).has_value());
     const auto id = id_of(net, "bob");
     // The old key can sign until the end of the block.
-    ASSERT_TRUE(net.mine({net.tx("bob", 2, {set_key_of(net, "bob", "carol")}),
+    ASSERT_TRUE(net.mine({net.tx("bob", 2, {net.set_key("bob", "carol")}),
                           net.tx("bob", 3, {note("last with the old key")})})
                     .has_value());
     EXPECT_EQ(net.chain->tip()->receipts.size(), 2U);
@@ -127,12 +120,12 @@ TEST(Members, a_wallet_keeps_its_id_and_seq_when_it_replaces_its_key) {
     EXPECT_FALSE(find_wallet_by_key(state, net.key("bob").id()).has_value());
     EXPECT_EQ(wallets_with_role(state, "witness").size(), 2U);
     // A key can be registered only once.
-    EXPECT_EQ(founder_fault(net, set_key_of(net, "alice", "bob")), Fault::key_used);
+    EXPECT_EQ(founder_fault(net, net.set_key("alice", "bob")), Fault::key_used);
     EXPECT_EQ(founder_fault(net, register_wallet_action(net.wallet_token("bob", true), {})),
               Fault::key_used);
-    EXPECT_EQ(net.entry_fault(net.tx("carol", 5, {set_key_of(net, "alice", "dave")})),
+    EXPECT_EQ(net.entry_fault(net.tx("carol", 5, {net.set_key("alice", "dave")})),
               Fault::missing_role);
-    mine_founder_action(net, set_key_of(net, "alice", "dave"));
+    mine_founder_action(net, net.set_key("alice", "dave"));
     EXPECT_TRUE(net.mine({}, "dave").has_value());
 }
 
@@ -214,6 +207,18 @@ TEST(Members, refuses_blocks_with_an_unknown_protocol_version) {
     while (net.chain->tip()->height().value < from - 1) ASSERT_TRUE(net.mine({}).has_value());
     EXPECT_EQ(net.mine({}).fault(), Fault::unknown_protocol);
     EXPECT_TRUE(may_pass_later(Fault::unknown_protocol));
+}
+
+TEST(Members, a_wallet_token_serves_only_the_purpose_for_which_it_was_made) {
+    TestNetwork net;
+    const base::WalletId bob{net.key("bob").id().hash};
+    const auto for_new_wallet = net.wallet_token("carol", true);
+    const auto for_alice = *net.set_key("alice", "carol").find("token")->string();
+    for (const auto& token : {for_new_wallet, for_alice})
+        EXPECT_EQ(net.entry_fault(net.tx("bob", 1, {set_key_action(bob, token)})),
+                  Fault::registration_wallet);
+    EXPECT_EQ(founder_fault(net, register_wallet_action(for_alice, {})),
+              Fault::registration_wallet);
 }
 
 }  // namespace ledger

@@ -104,11 +104,18 @@ Json register_function_action(std::string_view function_token) {
     return Json::object({{"action", "register_function"}, {"token", function_token}});
 }
 
+Json set_key_action(const base::WalletId& wallet, std::string_view wallet_token) {
+    return Json::object(
+        {{"action", "set_key"}, {"token", wallet_token}, {"wallet", base::text(wallet)}});
+}
+
 std::string wallet_payload(std::string_view name, const jose::PublicKey& key,
-                           const base::NetworkId* network, base::Time iat, base::Time exp) {
+                           const base::NetworkId* network, base::Time iat, base::Time exp,
+                           const base::WalletId* new_key_of) {
     auto payload = Json::object(
         {{"exp", exp.seconds}, {"iat", iat.seconds}, {"jwk", jose::to_jwk(key)}, {"name", name}});
     if (network != nullptr) payload.set("aud", network->hex());
+    if (new_key_of != nullptr) payload.set("sub", base::text(*new_key_of));
     return base::write_json(payload);
 }
 

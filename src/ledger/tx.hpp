@@ -81,11 +81,15 @@ base::Json register_wallet_action(std::string_view wallet_token,
                                   const std::set<std::string>& roles);
 /// Returns {"action":"register_function","token":…}.
 base::Json register_function_action(std::string_view function_token);
+/// Returns {"action":"set_key","token":…,"wallet":…}.
+base::Json set_key_action(const base::WalletId& wallet, std::string_view wallet_token);
 
 /// Returns the payload of a `wallet+jwt`.  If `network` is null, the token is only valid in
-/// block 2.
+/// block 2.  With `new_key_of`, it is only valid as the new key of that wallet; without, it only
+/// registers a new wallet.
 std::string wallet_payload(std::string_view name, const jose::PublicKey& key,
-                           const base::NetworkId* network, base::Time iat, base::Time exp);
+                           const base::NetworkId* network, base::Time iat, base::Time exp,
+                           const base::WalletId* new_key_of = nullptr);
 
 /// Returns true if the name has 1 to 64 code points and no control characters.
 bool is_label(std::string_view name);

@@ -47,14 +47,12 @@ std::vector<std::string> MaliciousAdmin::attack(Node& honest, const base::Wallet
                                    {"changes", base::Json::object({{name, value}})}});
     };
     const auto tip = honest.view().tip;
-    const auto token = testnet::sign_wallet(node_.signer(), "thief", &tip->network,
-                                            tip->header().iat, {honest.now().seconds + 600});
     std::vector<std::string> accepted;
     for (const auto& action :
          {take("admin"), take("miner"), take("witness"), set_param("protocol_version", 2),
           set_param("block_entries_max", 1), set_param("interval_seconds", 3'600),
           base::Json::object({{"action", "revoke_wallet"}, {"wallet", id}}),
-          base::Json::object({{"action", "set_key"}, {"token", token}, {"wallet", id}}),
+          testnet::set_key(victim, node_.signer(), tip->network, tip->header().iat),
           base::Json::object({{"action", "retire_function"}, {"name", "register_student"}})}) {
         ++attacks_;
         const auto wallet = ledger::find_wallet_by_key(tip->state, node_.signer().key().id());

@@ -22,6 +22,14 @@ std::string sign_wallet(jose::Signer& signer, std::string_view name, const base:
                             ledger::wallet_payload(name, signer.key(), network, iat, exp));
 }
 
+base::Json set_key(const base::WalletId& wallet, jose::Signer& new_key,
+                   const base::NetworkId& network, base::Time iat) {
+    const base::Time exp{iat.seconds + 30 * 24 * 60 * 60};
+    const auto payload =
+        ledger::wallet_payload("new key", new_key.key(), &network, iat, exp, &wallet);
+    return ledger::set_key_action(wallet, jose::sign_token(new_key, jose::Typ::wallet, payload));
+}
+
 Json register_function(jose::Signer& author, const Json& payload) {
     return ledger::register_function_action(
         jose::sign_token(author, jose::Typ::function, base::write_json(payload)));

@@ -28,6 +28,9 @@ std::string sign_tx(jose::Signer& signer, const ledger::TxFields& fields);
 /// block 2 registers.
 std::string sign_wallet(jose::Signer& signer, std::string_view name, const base::NetworkId* network,
                         base::Time iat, base::Time exp);
+/// Returns the action that gives a wallet this key.  It is valid for 30 days from `iat` on.
+base::Json set_key(const base::WalletId& wallet, jose::Signer& new_key,
+                   const base::NetworkId& network, base::Time iat);
 /// Signs a function and returns the action that registers it.
 base::Json register_function(jose::Signer& author, const base::Json& payload);
 /// Returns the action that changes the roles of a wallet to these.

@@ -73,6 +73,12 @@ assert "revoked" in wallet(dave)
 change = propose(carol, "restore", "dave")
 wait_for_same_head(admins)
 assert "1 change waits for your decision as an admin" in alice.cli("status", code=1)
+# An admin who does not agree shows that they are still there, so that the proposer cannot act alone later.
+assert "carol can apply it alone" in alice.cli("changes")
+alice.cli("changes", "--acknowledge")
+assert "alone" not in alice.cli("changes")
+status = alice.status()
+assert status["open_changes"] == 1 and "your decision" not in str(status["advice"]), status
 assert json.loads(alice.cli("approve", change, "--json")) == {"applied": True, "id": change}
 wait_for_same_head(admins)
 assert "revoked" not in wallet(dave) and wallet(dave)["roles"] == ["miner"]
@@ -81,7 +87,7 @@ assert "revoked" not in wallet(dave) and wallet(dave)["roles"] == ["miner"]
 thief = Node("thief")
 thief.cli("wallet", "new")
 token = FOLDER / "thief.token"
-token.write_text(thief.cli("wallet", "token", "--name", "dave", "--network", alice.network))
+token.write_text(thief.cli("wallet", "token", "--name", "dave", "--network", alice.network, "--new-key-of", dave.id))
 change = propose(alice, "wallet", "set-key", "--token", token, "--of", "dave")
 assert wallet(dave)["kid"] == dave.id
 assert "only the admin who proposed the change" in bob.cli("withdraw", change, code=1)

@@ -105,6 +105,9 @@ third = Node("third")
 third.cli("wallet", "new")
 token = FOLDER / "third.token"
 token.write_text(third.cli("wallet", "token", "--name", "Bob", "--network", founder.network))
+output = founder.cli("wallet", "set-key", "--token", token, "--of", second.id, code=1)
+assert "rule 5.23" in output and f"--new-key-of {second.id}" in output, output
+token.write_text(third.cli("wallet", "token", "--name", "Bob", "--network", founder.network, "--new-key-of", second.id))
 assert "rule 5.02" in member.cli("wallet", "set-key", "--token", token, "--of", second.id, code=1)
 founder.cli("wallet", "set-key", "--token", token, "--of", second.id)
 assert wallet(second)["kid"] == json.loads(third.cli("wallet", "show", "--json"))["id"]

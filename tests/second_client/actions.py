@@ -69,13 +69,14 @@ def update_role_records(context, wallet_id, roles):
         context.now.set("roles", role, {"wallets": after})
 
 
-def check_registration(context, text):
+def check_registration(context, text, new_key_of=None):
     """Checks a wallet token, and rule 5.06 for its key. Returns the name and the key."""
     token, key = open_wallet_token(text, context.params["key_bits_max"])
     payload = token.payload
     require(payload["iat"] <= context.iat <= payload["exp"]
             and payload["exp"] - payload["iat"] <= REGISTRATION_SECONDS_MAX, "5.07")
     require(payload["aud"] == context.network if "aud" in payload else context.height == 2, "5.08")
+    require(payload.get("sub") == new_key_of if new_key_of else "sub" not in payload, "5.23")
     require(context.now.get("keys", key.kid) is None, "5.06")
     return payload["name"], key
 
@@ -119,7 +120,7 @@ def restore_wallet(context, action):
 def set_key(context, action):
     check_arguments(action, wallet=str, token=str)
     wallet = find_active_wallet(context, action["wallet"])
-    _, key = check_registration(context, action["token"])
+    _, key = check_registration(context, action["token"], action["wallet"])
     old = key_of_modulus(wallet["jwk"]["n"])
     context.now.set("keys", old.kid, {"jwk": old.jwk, "wallet": action["wallet"]})
     context.now.set("keys", key.kid, {"wallet": action["wallet"]})

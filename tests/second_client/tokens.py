@@ -159,7 +159,7 @@ def open_wallet_token(text, bits_max):
     """Checks everything about a wallet token that does not depend on the state."""
     token = open_token(text, ("wallet+jwt",))
     payload = token.payload
-    check_members(payload, ("name", "jwk", "iat", "exp"), ("aud",))
+    check_members(payload, ("name", "jwk", "iat", "exp"), ("aud", "sub"))
     key = read_key(payload["jwk"], bits_max)
     require(is_label(payload["name"]), "2.06", "/name")
     require(is_integer(payload["iat"]), "2.06", "/iat")

@@ -78,9 +78,7 @@ void add_wallets(VectorFiles& out) {
           wallet_action("set_key", "alice", Json::object({{"token", token}}))},
          {"set_key, not a token", "2.02",
           wallet_action("set_key", "founder", Json::object({{"token", "x"}}))},
-         {"set_key, the same key", "5.06",
-          wallet_action("set_key", "founder",
-                        Json::object({{"token", net.wallet_token("founder")}}))}});
+         {"set_key, the same key", "5.06", set_key(net, "founder", "founder")}});
 }
 
 void add_functions(VectorFiles& out) {

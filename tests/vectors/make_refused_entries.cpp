@@ -55,9 +55,8 @@ void add_former_wallets(VectorFiles& out) {
     Network net;
     net.mine({net.tx("founder", {net.admit("alice", {}), net.admit("bob", {}),
                                  register_function(note_payload())})});
-    const auto carol = Json::object({{"token", net.wallet_token("carol")}});
-    net.mine({net.tx("founder", {wallet_action("revoke_wallet", "alice"),
-                                 wallet_action("set_key", "bob", carol)})});
+    net.mine({net.tx("founder",
+                     {wallet_action("revoke_wallet", "alice"), set_key(net, "bob", "carol")})});
     auto restored = net;
     restored.mine({restored.tx("founder", {wallet_action("restore_wallet", "alice")})});
     add_refused_entry(out, "a wallet restored twice", "5.14", restored,
@@ -73,11 +72,17 @@ void add_former_wallets(VectorFiles& out) {
     };
     by_founder("roles for a revoked wallet", "5.14", set_roles("alice", {}));
     by_founder("a wallet revoked twice", "5.14", wallet_action("revoke_wallet", "alice"));
-    by_founder(
-        "a key for a revoked wallet", "5.14",
-        wallet_action("set_key", "alice", Json::object({{"token", net.wallet_token("dave")}})));
+    by_founder("a key for a revoked wallet", "5.14", set_key(net, "alice", "dave"));
     by_founder("a replaced key is registered again", "5.06", net.admit("bob", {}));
-    by_founder("a key that another wallet has", "5.06", wallet_action("set_key", "bob", carol));
+    by_founder("a key that another wallet has", "5.06", set_key(net, "bob", "carol"));
+    const base::WalletId founder{key("founder").id().hash};
+    const auto for_bob = *set_key(net, "bob", "dave").find("token")->string();
+    by_founder("set_key with the token of a new wallet", "5.23",
+               ledger::set_key_action(founder, net.wallet_token("dave")));
+    by_founder("set_key with the new key of another wallet", "5.23",
+               ledger::set_key_action(founder, for_bob));
+    by_founder("register_wallet with the new key of a wallet", "5.23",
+               ledger::register_wallet_action(for_bob, {}));
     by_founder("a wallet token without aud at height 3", "5.08",
                ledger::register_wallet_action(net.wallet_token("dave", false), {}));
     by_founder("a function signed with a replaced key", "2.08",
@@ -103,8 +108,7 @@ void add_calls_of(VectorFiles& out) {
     add("an action with an invalid name", "5.01", "alice", {text("note@3", "x")});
     add("a reserved action", "5.01", "founder", {text("rotate_epoch", "x")});
     add("the role admin is missing", "5.02", "alice", {set_roles("alice", {"admin"})});
-    add("set_key for another wallet", "5.02", "alice",
-        {wallet_action("set_key", "founder", Json::object({{"token", net.wallet_token("bob")}}))});
+    add("set_key for another wallet", "5.02", "alice", {set_key(net, "founder", "bob")});
     add("a role of the function is missing", "5.02", "founder", {text("limited", "x")});
     add("an argument of another type", "5.03", "alice", {text("note", 1)});
     add("an argument is missing", "5.03", "alice", {Json::object({{"action", "note"}})});

@@ -185,7 +185,8 @@ Json set_roles(const std::string& who, Json::Array give, Json::Array take) {
 }
 
 Json set_key(const Network& net, const std::string& who, const std::string& new_key) {
-    return wallet_action("set_key", who, Json::object({{"token", net.wallet_token(new_key)}}));
+    return testnet::set_key({key(who).id().hash}, signer(new_key), net.id(),
+                            net.at(0).header().iat);
 }
 
 Json register_function(const Json& payload, const std::string& author) {

@@ -10,6 +10,8 @@
 #include "programs/jotchain/common_options.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/wallet_files.hpp"
 
 namespace programs {
 
@@ -21,6 +23,7 @@ struct ChangesOptions {
     CommonOptions common;
     std::string change;  // empty: all
     bool source = false;
+    bool acknowledge = false;
 };
 
 std::string format_date(std::int64_t time) {
@@ -50,9 +53,11 @@ void print_change(const OpenChanges& changes, const Change& change) {
                       format_date(change.proposed.seconds), approved));
     print("  " + changes.describe_approvals(change));
     print("  It ends on " + format_date(change.proposed.seconds + ledger::kChangeSeconds) + '.');
-    if (now().seconds - change.proposed.seconds >= ledger::kAbsenceSeconds)
-        print("  If no other admin has sent a transaction since it was proposed, " +
-              changes.name_of(change.proposer) + " can approve it alone.");
+    if (!changes.is_acknowledged(change))
+        print(fmt::format("  If no other admin sends a transaction before {}, {} can apply it "
+                          "alone. To prevent this, run `jotchain changes --acknowledge`.",
+                          format_date(change.proposed.seconds + ledger::kAbsenceSeconds),
+                          changes.name_of(change.proposer)));
 }
 
 /// Prints the source of the functions that the change registers.  Usually all have the same.
@@ -67,6 +72,18 @@ void print_sources(const Change& change) {
         if (source == nullptr || source->string() == nullptr) continue;
         if (printed.insert(*source->string()).second) print(*source->string());
     }
+}
+
+/// Any transaction shows that an admin has not left.  This one changes nothing.
+void acknowledge(const CommonOptions& common) {
+    const auto signer = open_wallet(common);
+    const auto wallet = get(node_url(common), "/v1/wallets/" + base::text(signer->key().id()));
+    submit_actions(common, *signer,
+                   {Json::object({{"action", "set_roles"},
+                                  {"give", Json::Array{}},
+                                  {"take", Json::Array{}},
+                                  {"wallet", text_of(wallet, "id")}})});
+    if (!common.json) print("No other admin can apply one of the open changes alone.");
 }
 
 void show_changes(const ChangesOptions& options) {
@@ -96,12 +113,19 @@ void add_changes(CommandLine& line) {
              "changes. Other commands, such as `jotchain roles`, propose them when necessary.",
          .example = "jotchain changes"});
     auto& options = command.make_options<ChangesOptions>();
-    command.add_text("change", options.change,
-                     "id of the change to show, or at least its first 6 characters (default: all)");
+    const auto change = command.add_text(
+        "change", options.change,
+        "id of the change to show, or at least its first 6 characters (default: all)");
     command.add_flag("--source", options.source,
                      "also print the source of the functions that the change registers");
-    add_common_options(command, options.common, {.node = true});
-    command.set_action([&options] { show_changes(options); });
+    command
+        .add_flag("--acknowledge", options.acknowledge,
+                  "record that you have seen the open changes, without approving them. If no other "
+                  "admin reacts for 90 days, the proposer of a change can apply it alone.")
+        .excludes(change);
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action(
+        [&options] { options.acknowledge ? acknowledge(options.common) : show_changes(options); });
 }
 
 }  // namespace programs

@@ -137,6 +137,8 @@ void print_status(const Json& status) {
     print_row("peers", describe_peers(status));
     print_row("pending", count(number_of(status, "pending"), "transaction"));
     for (const auto& line : describe_lost(status)) print_row("lost", line);
+    if (const auto open = number_of(status, "open_changes"); open > 0)
+        print_row("changes", fmt::format("{} open; `jotchain changes` shows the details", open));
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);

@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "ledger/tx.hpp"
 #include "node/vote_store.hpp"
 #include "programs/jotchain/background.hpp"
 #include "programs/jotchain/client.hpp"
@@ -28,11 +29,12 @@ struct WalletSetKeyOptions {
 
 /// Signs a wallet token with the new key, which proves that its owner agrees.
 std::string sign_token_of(const CommonOptions& common, const std::string& key_file,
-                          const std::string& name, const std::string& url) {
+                          const Json& wallet, const std::string& url) {
     if (!std::filesystem::exists(key_file)) throw UsageError{key_file + " does not exist."};
     const auto signer = open_key_file(common, key_file);
     const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
-    return sign_wallet_token(*signer, name, &network);
+    const auto id = parse_wallet_id(text_of(wallet, "id"));
+    return sign_wallet_token(*signer, text_of(wallet, "name"), &network, &id);
 }
 
 /// How the node of this data directory gets the new key.
@@ -114,8 +116,7 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
         throw RefusedError{
             "This wallet has replaced its key before, and that old key still votes. Wait until "
             "`jotchain wallet list` no longer says so, and try again."};
-    submit_actions(common, signer,
-                   {Json::object({{"action", "set_key"}, {"token", token}, {"wallet", id}})});
+    submit_actions(common, signer, {ledger::set_key_action(parse_wallet_id(id), token)});
     if (!common.json) print("From the next block on, wallet " + id + " signs with the new key.");
     if (options.key_file.empty()) return;
     // A node votes only with wallet.jwe and previous.jwe.
@@ -145,10 +146,10 @@ void set_key(const WalletSetKeyOptions& options) {
     if (!options.new_passphrase_file.empty()) for_new.passphrase_file = options.new_passphrase_file;
     const auto token = options.key_file.empty()
                            ? read_wallet_token(options.token_file)
-                           : sign_token_of(for_new, options.key_file, text_of(wallet, "name"), url);
+                           : sign_token_of(for_new, options.key_file, wallet, url);
     if (other.empty()) return set_own_key(options, *signer, url, id, token);
-    const bool is_applied = submit_actions(
-        common, *signer, {Json::object({{"action", "set_key"}, {"token", token}, {"wallet", id}})});
+    const bool is_applied =
+        submit_actions(common, *signer, {ledger::set_key_action(parse_wallet_id(id), token)});
     if (is_applied && !common.json)
         print("From the next block on, wallet " + id + " signs with the new key.");
 }
@@ -168,7 +169,8 @@ void add_wallet_set_key(CommandLine& line) {
                                        "wallet file with the new key, from `jotchain wallet new`");
     command
         .add_text("--token FILE", options.token_file,
-                  "wallet token of the new key, if the key is on another machine")
+                  "wallet token of the new key, if the key is on another machine: the output of "
+                  "`jotchain wallet token --new-key-of`")
         .excludes(file);
     command
         .add_text("--new-passphrase-file FILE", options.new_passphrase_file,

@@ -12,6 +12,7 @@ struct WalletTokenOptions {
     CommonOptions common;
     std::string name;
     std::string network;
+    std::string new_key_of;
 };
 
 void print_wallet_token(const WalletTokenOptions& options) {
@@ -19,7 +20,10 @@ void print_wallet_token(const WalletTokenOptions& options) {
     if (name.empty()) throw UsageError{"This wallet has no name yet. Pass one with --name."};
     std::optional<base::NetworkId> network;
     if (!options.network.empty()) network = parse_network_id(options.network);
-    print(sign_wallet_token(*open_wallet(options.common), name, network ? &*network : nullptr));
+    std::optional<base::WalletId> wallet;
+    if (!options.new_key_of.empty()) wallet = parse_wallet_id(options.new_key_of);
+    print(sign_wallet_token(*open_wallet(options.common), name, network ? &*network : nullptr,
+                            wallet ? &*wallet : nullptr));
 }
 
 }  // namespace
@@ -31,11 +35,17 @@ void add_wallet_token(CommandLine& line) {
          .details = "The token contains the name and the public key. It is valid for 30 days.",
          .example = "jotchain wallet token --name Alice --network 0000003f… > alice.token"});
     auto& options = command.make_options<WalletTokenOptions>();
-    command.add_text("--network ID", options.network,
-                     "id of the network (default: none, for `jotchain network create`)");
+    const auto network =
+        command.add_text("--network ID", options.network,
+                         "id of the network (default: none, for `jotchain network create`)");
     command.add_text("--name NAME", options.name,
                      "name under which the network shows the wallet (default: the name from "
                      "`jotchain wallet new`)");
+    command
+        .add_text("--new-key-of ID", options.new_key_of,
+                  "make a token for `jotchain wallet set-key` instead, which replaces the key of "
+                  "the wallet with this id")
+        .needs(network);
     add_common_options(command, options.common, {.wallet = true});
     command.set_action([&options] { print_wallet_token(options); });
 }
