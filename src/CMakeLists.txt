@@ -13,7 +13,7 @@ jot_module(engine    PURE     USES base ledger chain wire            TESTS_USE t
 jot_module(api       PURE     USES base ledger chain engine lang     TESTS_USE testnet)
 jot_module(sim       PURE     USES base jose ledger chain testnet wire engine)
 jot_module(store              USES base)
-jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent Threads::Threads)
+jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
 jot_module(node               USES base jose ledger chain wire engine api store swarm miner

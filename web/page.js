@@ -426,11 +426,12 @@ function showVotes(proposals) {
 function showSwarm() {
   const {status, network} = page;
   const peers = status.peers.map((peer) => ({
-    key: peer.node + peer.address + peer.outgoing, text: peer.address + " " + peer.node,
+    key: peer.node + peer.address + peer.outgoing, text: JSON.stringify(peer),
     cells: () => [rowHead(peer.address),
-      make("td", {}, make("code", {title: peer.node}, shorten(peer.node))),
+      make("td", {}, peer.wallet ? make("bdi", {title: peer.wallet}, peer.name)
+        : make("span", {class: "count"}, "none (stranger)")),
       make("td", {}, peer.outgoing ? "outgoing" : "incoming")]}));
-  tableCard(byId("swarm-cards"), "peers", "Peers", ["Address", "Node", "Connection"], peers,
+  tableCard(byId("swarm-cards"), "peers", "Peers", ["Address", "Wallet", "Connection"], peers,
     "No peer is connected.");
   const number = (text) => make("td", {class: "figure"}, text);
   const torrents = status.torrents.map((torrent) => ({

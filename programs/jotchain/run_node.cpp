@@ -63,6 +63,9 @@ void add_node_options(Command& command, NodeOptions& options) {
     command.add_number("--threads NUMBER", node.mining_threads, {1, 1024},
                        "number of threads that mine");
     command.add_flag("--vote", node.vote, "vote as a witness without mining");
+    command.add_flag("--member", node.member,
+                     "prove the wallet to peers, which then serve this node before strangers; "
+                     "--mine and --vote include this");
     command.add_flag(
         "--vote-without-history", node.vote_without_history,
         "vote at once although votes.json is lost. A witness whose new vote contradicts "
@@ -92,8 +95,8 @@ void add_node_options(Command& command, NodeOptions& options) {
         "to everyone");
     command.add_flag("--upnp", node.upnp, "ask the router to forward the port for peers");
     command.add_number("--connections-per-address NUMBER", node.connections_per_address, {1, 400},
-                       "maximum number of peers with the same IP address that have not yet sent a "
-                       "valid block or transaction. Increase it for test networks on one machine.");
+                       "maximum number of peers with the same IP address that have not proved a "
+                       "wallet. Increase it for test networks on one machine.");
     command.add_number("--upload-limit RATE", node.upload_limit, {0, kRateMax},
                        "maximum upload rate in KiB/s; 0: no limit");
     command.add_number("--download-limit RATE", node.download_limit, {0, kRateMax},
@@ -125,7 +128,7 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     options.node.log = common.json ? node::Logger::Style::json : node::Logger::Style::text;
     // The node in the background has no terminal to ask for the passphrase.
     const bool signs = options.node.mine || options.node.vote;
-    auto signer = signs ? open_wallet(common) : nullptr;
+    auto signer = signs || options.node.member ? open_wallet(common) : nullptr;
     if (signer != nullptr && !options.node.vote_without_history)
         options.node.vote_without_history = is_unused_key(common.home, signer->key().id());
     const auto previous = common.home + "/previous.jwe";

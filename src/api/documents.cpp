@@ -25,13 +25,17 @@ std::string decimal(base::uint128 number) {
     return {digits.rbegin(), digits.rend()};
 }
 
-/// Whether the last block of another peer is this block or a descendant of it, or no other wallet
-/// may mine.  Otherwise the block may exist only on this node, and another one may replace it.
+/// Whether no other wallet may mine, or the block is final, or another member has it: as the miner
+/// of this block or of the tip, or by its own word.  Otherwise the block may exist only on this
+/// node, and another one may replace it.  What strangers claim does not count.
 bool is_shared(const engine::View& view, const chain::ValidBlock& block) {
-    return view.is_only_miner || std::ranges::any_of(view.peer_heads, [&](const auto& id) {
-               const auto* head = view.blocks.find(id.hash);
-               return head != nullptr && (*head)->ancestor(block.height()) == &block;
-           });
+    if (view.is_only_miner || block.height() <= view.final->height()) return true;
+    if (block.content.token.jws.kid != view.miner || view.tip->content.token.jws.kid != view.miner)
+        return true;
+    return std::ranges::any_of(view.members, [&](const auto& member) {
+        const auto* head = view.blocks.find(member.second.head.hash);
+        return head != nullptr && (*head)->ancestor(block.height()) == &block;
+    });
 }
 
 }  // namespace

@@ -13,6 +13,7 @@ struct PeerInfo {
     std::string address;
     std::string node;  // hex
     bool outgoing = false;
+    std::uint64_t connection = 0;  // wire::PeerId
 };
 
 struct TorrentInfo {

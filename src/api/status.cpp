@@ -232,6 +232,17 @@ std::string approval_advice(const engine::View& view, const NodeInfo& info) {
            "change can apply it alone after 90 days.";
 }
 
+Json peer_document(const PeerInfo& peer, const engine::View& view) {
+    auto document =
+        Json::object({{"address", peer.address}, {"node", peer.node}, {"outgoing", peer.outgoing}});
+    const auto member = view.members.find({peer.connection});
+    if (member == view.members.end()) return document;
+    document.set("wallet", base::text(member->second.wallet));
+    if (const auto wallet = ledger::find_wallet(view.tip->state, member->second.wallet))
+        document.set("name", wallet->name);
+    return document;
+}
+
 }  // namespace
 
 Json finality_document(const engine::View& view) {
@@ -305,8 +316,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     std::set<std::string_view> nodes;  // two nodes that dialled each other have two connections
     for (const auto& peer : info.peers) {
         nodes.insert(peer.node);
-        peers.push_back(Json::object(
-            {{"address", peer.address}, {"node", peer.node}, {"outgoing", peer.outgoing}}));
+        peers.push_back(peer_document(peer, view));
     }
     Json::Array torrents;
     for (const auto& torrent : info.torrents) torrents.push_back(torrent_document(torrent));

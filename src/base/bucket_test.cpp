@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/buckets.hpp"
+
 namespace base {
 
 TEST(Bucket, starts_full_and_then_allows_only_its_rate) {
@@ -45,6 +47,15 @@ TEST(Bucket, stays_within_its_limits_when_the_clock_jumps) {
     EXPECT_FALSE(bucket.take(1, -5'000));
     EXPECT_TRUE(bucket.take(1'000'000'000, INT64_MAX / 2));
     EXPECT_FALSE(bucket.take(1'000'000'000, 0));
+}
+
+TEST(Buckets, forgets_full_buckets_first_and_never_has_too_many) {
+    Buckets buckets{1, 1};
+    ASSERT_TRUE(buckets.of("used", 0).take(1, 0));
+    for (int i = 0; i < 10'000; ++i) buckets.of(std::to_string(i), 0);
+    EXPECT_FALSE(buckets.of("used", 0).take(1, 0));
+    for (int i = 0; i < 10'000; ++i) buckets.of(std::to_string(i), 0).take(1, 0);
+    EXPECT_LE(buckets.size(), Buckets::kNamesMax);
 }
 
 }  // namespace base

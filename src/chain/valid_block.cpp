@@ -237,6 +237,15 @@ base::RuleResult<std::shared_ptr<const ledger::Wallet>> may_mine_next(
     return miner;
 }
 
+base::RuleResult<void> validate_signed_header(const ValidBlock& parent, const BlockToken& block,
+                                              base::Time now, ledger::ValidationCache& cache) {
+    if (const auto valid = validate_header(header_parent(parent), block, parent.params(), now);
+        !valid)
+        return valid;
+    if (const auto miner = validate_signature(parent, block, cache); !miner) return miner.error();
+    return {};
+}
+
 bool may_pass_later(Fault fault) { return base::rule(fault).retry == base::Retry::block; }
 
 bool is_proven_by_id(Fault fault) {

@@ -100,6 +100,9 @@ std::int64_t next_difficulty(const HeaderParent& parent, const ledger::Params& p
 base::RuleResult<void> validate_header(const HeaderParent& parent, const BlockToken& block,
                                        const ledger::Params& params, base::Time now,
                                        bool params_known = true);
+/// Also checks that a miner has signed the header, which needs the state of the parent.
+base::RuleResult<void> validate_signed_header(const ValidBlock& parent, const BlockToken& block,
+                                              base::Time now, ledger::ValidationCache& cache);
 
 /// After this time without a block, a miner does not have to wait for others (`miner_spacing`).
 inline constexpr std::int64_t kSpacingSeconds = 600;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/driver.hpp"
 
-#include <type_traits>
 #include <utility>
 
 namespace engine {
@@ -15,40 +14,61 @@ struct Overloaded : Handlers... {
 
 }  // namespace
 
-std::optional<Event> event_of(wire::SwarmEvent event) {
-    using Result = std::optional<Event>;
-    return std::visit(
-        Overloaded{
-            [](const wire::PeerUp& up) { return Result{PeerUp{up.peer}}; },
-            [](const wire::PeerDown& down) { return Result{PeerDown{down.peer}}; },
-            [](const wire::MessageReceived& received) {
-                auto message = wire::decode(received.bytes);
-                if (!message) return Result{InvalidMessage{received.peer}};
-                return Result{PeerMessage{received.peer, std::move(*message)}};
-            },
-            [](const wire::FileFetched&) { return Result{}; },
-            [](const wire::FetchFailed& file) { return Result{DownloadFailed{file.id}}; },
-        },
-        std::move(event));
+void Driver::handle(Event event) { perform(engine_.step(std::move(event), host_.now())); }
+
+void Driver::receive(wire::SwarmEvent event) {
+    std::visit(Overloaded{
+                   [this](wire::PeerUp& up) {
+                       scheduler_.add_peer(up.peer, std::move(up.address_group));
+                       handle(PeerUp{up.peer, up.tls_key});
+                   },
+                   [this](wire::PeerDown& down) {
+                       scheduler_.remove_peer(down.peer);
+                       handle(PeerDown{down.peer});
+                   },
+                   [this](wire::MessageReceived& message) { scheduler_.push(std::move(message)); },
+                   [this](wire::MessageProgress& progress) { handle(progress); },
+                   [](wire::FileFetched&) {},
+                   [this](wire::FetchFailed& file) { handle(DownloadFailed{file.id}); },
+               },
+               event);
 }
 
-bool Driver::perform(Effects effects) {
+std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from) {
+    const auto received = scheduler_.pop(from, host_.steady_ms());
+    if (!received) return std::nullopt;
+    const auto peer = received->peer;
+    auto message = wire::decode(received->bytes);
+    auto effects =
+        engine_.step(message ? Event{PeerMessage{peer, std::move(*message)}} : InvalidMessage{peer},
+                     host_.now());
+    auto work = engine_.last_work();
+    work.received_bytes = std::ssize(received->bytes);
+    for (const auto& effect : effects)
+        if (const auto* sent = std::get_if<SendMessage>(&effect); sent && sent->peer == peer)
+            work.sent_bytes += std::ssize(sent->bytes);
+    scheduler_.charge(work.price(), host_.steady_ms());
+    perform(std::move(effects));
+    return MessageReport{peer, work};
+}
+
+void Driver::perform(Effects effects) {
     for (auto& effect : effects) {
-        if (!host_.may_continue()) return false;
-        std::visit(
-            [this](auto& what) {
-                if constexpr (std::is_same_v<std::decay_t<decltype(what)>, SignVote>)
-                    votes_.push_back(host_.sign(what));
-                else
-                    host_.perform(std::move(what));
-            },
-            effect);
+        if (!host_.may_continue()) return;
+        std::visit(Overloaded{
+                       [this](SignVote& vote) { votes_.push_back(host_.sign(vote)); },
+                       [this](SetPeerWallet& change) {
+                           scheduler_.set_wallet(change.peer, change.wallet);
+                           host_.perform(change);
+                       },
+                       [this](Disconnect& disconnect) {
+                           scheduler_.remove_peer(disconnect.peer);
+                           host_.perform(disconnect);
+                       },
+                       [this](auto& other) { host_.perform(std::move(other)); },
+                   },
+                   effect);
     }
-    return true;
-}
-
-void Driver::handle(Event event) {
-    if (!perform(engine_.step(std::move(event), host_.now()))) return;
     host_.after_step();
     // Each vote of this step is an event of its own.
     for (auto& vote : std::exchange(votes_, {})) {

@@ -15,11 +15,13 @@ class Host {
   public:
     virtual ~Host() = default;
     [[nodiscard]] virtual base::Time now() const = 0;
+    /// Milliseconds of a clock that is never set, for the budgets of peers.
+    [[nodiscard]] virtual std::int64_t steady_ms() const = 0;
 
     virtual void perform(Reply effect) = 0;
     virtual void perform(SendMessage effect) = 0;
     virtual void perform(const Disconnect& effect) = 0;
-    virtual void perform(const ExemptPeer& effect) = 0;
+    virtual void perform(const SetPeerWallet& effect) = 0;
     virtual void perform(const DownloadFile& effect) = 0;
     virtual void perform(const RemoveFile& effect) = 0;
     virtual void perform(const ShareFile& effect) = 0;
@@ -42,10 +44,6 @@ class Host {
     virtual void before_vote(const std::string& token) { static_cast<void>(token); }
 };
 
-/// Translates what the swarm reports.  Returns nullopt for a complete file, because only the host
-/// can read it: it sends FileBlock and FileEnd to the engine.
-std::optional<Event> event_of(wire::SwarmEvent event);
-
 /// Runs an engine: hands it events and lets the host perform the effects in order.
 class Driver {
   public:
@@ -53,12 +51,25 @@ class Driver {
         : engine_{std::move(options), std::move(genesis)}, host_{host} {}
 
     void handle(Event event);
+    /// Handles what the swarm reports.  A message only enters the queue of its peer.  FileFetched
+    /// is ignored, because only the host can read the file: it sends FileBlock and FileEnd.
+    void receive(wire::SwarmEvent event);
+
+    struct MessageReport {
+        wire::PeerId peer;
+        Work work;
+    };
+    /// Handles the message that the Scheduler chooses.  Returns nullopt if all must wait.
+    std::optional<MessageReport> handle_message(Scheduler::From from = Scheduler::From::anyone);
+    /// Returns the milliseconds until there is a message to handle, or nullopt if none waits.
+    std::optional<std::int64_t> wait_ms() { return scheduler_.wait_ms(host_.steady_ms()); }
+    [[nodiscard]] const Engine& engine() const { return engine_; }
 
   private:
-    /// Returns false if the host cannot continue.
-    bool perform(Effects effects);
+    void perform(Effects effects);
 
     Engine engine_;
+    Scheduler scheduler_;
     Host& host_;
     std::vector<std::string> votes_;  // signed, but not yet given to the engine
 };

@@ -52,6 +52,9 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
 
 Effects Engine::step(Event event, base::Time now) {
     now_ = now;
+    work_ = {};
+    const auto signatures = cache_.verifier.count();
+    const auto old_tip = chain_.tip();
     for (auto& voter : voters_) voter.begin_step(*chain_.tip(), now);
     clock_.begin_step(now);
     const auto* block = std::get_if<FileBlock>(&event);
@@ -60,6 +63,12 @@ Effects Engine::step(Event event, base::Time now) {
                     (file && !file->download);
     is_reading_file_ = is_restoring_ || block || file;
     std::visit([this](auto&& what) { on(std::forward<decltype(what)>(what)); }, std::move(event));
+    add_downloaded_blocks();
+    if (chain_.tip() != old_tip)
+        for (const auto peer : peers_.all()) update_wallet(peer);
+    continue_sync();
+    work_.signatures = cache_.verifier.count() - signatures;
+    work_.failed_gas = pool_.take_failed_gas();
     // While the node starts, its own segments are read last.  None may be written again before
     // that.
     if (!is_restoring_) seed_final_segment();
@@ -198,7 +207,6 @@ void Engine::on(const FileEnd& event) {
         effects_.push_back(RemoveFile{*event.download});
     else
         seed({*file, ShareFile::Source::download, {}}, event.bytes);
-    continue_sync_with_all();
 }
 
 void Engine::refuse_file(const Refusal& why) {
@@ -213,7 +221,6 @@ void Engine::end_failed_file() {
     const auto failed = sync_.end_file(true);
     file_check_ = {};
     peers_.remove_offer(failed.offer());
-    continue_sync_with_all();
 }
 
 void Engine::on(const DraftAllowed& event) {
@@ -230,6 +237,8 @@ void Engine::on(const DraftAllowed& event) {
 void Engine::on(const Tick&) {
     keep_lost(pool_.expire(now_, cache_), *chain_.tip());
     lost_.clean_up(*chain_.tip(), now_);
+    sync_.check_speed(now_);
+    for (const auto peer : peers_.all()) update_wallet(peer);  // link tokens expire
     std::vector<wire::PeerId> late;
     std::vector<wire::PeerId> silent;
     for (const auto peer : peers_.all()) {
@@ -239,10 +248,9 @@ void Engine::on(const Tick&) {
         else if (peers_.needs_new_hello(peer, now_))
             send_hello(peer);
         // The peer that announced the block may no longer have its entries, if its tip has changed.
-        if (relay_.is_late(peer, now_) && !sync_.is_asking(peer)) {
+        if (relay_.is_late(peer, now_)) {
             relay_.remove_peer(peer);
             sync_.want_headers(peer);
-            continue_sync(peer);
         }
     }
     for (const auto peer : silent)
@@ -259,10 +267,8 @@ void Engine::on(const Tick&) {
 
 base::RuleResult<chain::ValidBlockPtr> Engine::add_block(chain::Block block, const Source& source) {
     const auto old_tip = chain_.tip();
-    const bool is_new = chain_.find(block.token.id) == nullptr;
     auto added = add_single_block(std::move(block), source.from_disk);
     if (!added) return added;
-    if (source.peer && is_new) mark_useful(*source.peer);
     while (auto next = detached_.take_next())
         static_cast<void>(add_single_block(std::move(*next), true));
     if (chain_.tip() != old_tip) tip_changed(old_tip, source);
@@ -280,7 +286,11 @@ base::RuleResult<chain::ValidBlockPtr> Engine::add_single_block(chain::Block blo
         remember_refusal(added.error(), name);
         return added;
     }
-    if (!from_disk) effects_.push_back(StoreBlock{chain::block_text((*added)->content)});
+    if (!from_disk) {
+        auto lines = chain::block_text((*added)->content);
+        work_.useful_bytes += std::ssize(lines);
+        effects_.push_back(StoreBlock{std::move(lines)});
+    }
     for (const auto& receipt : (*added)->receipts)
         if (const auto vote = chain_.votes().find(receipt.id); vote != chain_.votes().end())
             vote_seen(vote->second.vote);
@@ -401,18 +411,7 @@ void Engine::publish_view(const MinerPolicy::Situation& now_situation) {
     view->pending_count = pool_.size();
     view->lost = lost_.all();
     view->next_seq = pool_.next_seq_by_wallet();
-    for (const auto peer : peers_.ready()) {
-        const auto& hello = *peers_.hello(peer);
-        ++view->ready_peers;
-        view->best_peer_height = std::max(view->best_peer_height, hello.height);
-        view->peer_heads.push_back(hello.head);
-    }
-    // Nobody has proved these heights.  A chain that continues ours has at most one block per
-    // second.
-    const auto seconds = now_.seconds + tip.params().future_seconds_max - tip.header().iat.seconds;
-    view->best_peer_height =
-        std::min(view->best_peer_height,
-                 base::Height{tip.height().value + std::max<std::int64_t>(seconds, 0)});
+    describe_peers(*view);
     view->pending_since = pool_.empty() ? now_ : std::max(tip.header().iat, pool_.pending_since());
     const auto& checkpoint = newest_checkpoint(chain_);
     view->final = chain_.final();
@@ -433,6 +432,7 @@ void Engine::publish_view(const MinerPolicy::Situation& now_situation) {
         if (voter.last_vote()) view->last_voted_height = voter.last_vote()->target;
     }
     const auto& allowed = miner_.permission(tip, now_, cache_);
+    view->miner = miner_.key();
     view->may_mine = allowed.may_sign;
     view->is_only_miner = allowed.is_only_miner;
     view->is_mining = miner_.is_mining();

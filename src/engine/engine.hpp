@@ -13,9 +13,11 @@
 #include "engine/lost_transactions.hpp"
 #include "engine/miner_policy.hpp"
 #include "engine/peer_fault.hpp"
+#include "engine/peer_wallets.hpp"
 #include "engine/peers.hpp"
 #include "engine/pool.hpp"
 #include "engine/relay.hpp"
+#include "engine/scheduler.hpp"
 #include "engine/sync.hpp"
 #include "engine/voter.hpp"
 
@@ -42,12 +44,18 @@ class Engine {
     /// Handles one event.  The effects must be performed in order: a block is on the disk before
     /// any peer hears of it, and a client that gets a reply finds the change in the view.
     Effects step(Event event, base::Time now);
+    /// The signatures, failed gas and useful bytes of the last step.
+    [[nodiscard]] const Work& last_work() const { return work_; }
+    /// The memory for headers and blocks of peers that are not in the chain yet.
+    [[nodiscard]] std::int64_t download_bytes() const { return sync_.bytes() + relay_.bytes(); }
 
   private:
     void on(const TokenSubmitted& event);
     void on(BlockMined event);
     void on(const VoteSigned& event);
+    void on(LinkSigned event);
     void on(PeerMessage event);
+    void on(const wire::MessageProgress& event);
     void on(const InvalidMessage& event);
     void on(const PeerUp& event);
     void on(const PeerDown& event);
@@ -61,6 +69,7 @@ class Engine {
     void on(const DraftAllowed& event);
     void on(const Tick& event);
 
+    void on_message(wire::PeerId from, const wire::Identity& message);
     void on_message(wire::PeerId from, wire::Hello message);
     void on_message(wire::PeerId from, const wire::Inv& message);
     void on_message(wire::PeerId from, const wire::Get& message);
@@ -80,8 +89,9 @@ class Engine {
     /// Adds a block, and those from the disk that waited for it.
     base::RuleResult<chain::ValidBlockPtr> add_block(chain::Block block, const Source& source);
     base::RuleResult<chain::ValidBlockPtr> add_single_block(chain::Block block, bool from_disk);
-    /// Returns false if the block was refused.  Then the peer is disconnected if it is to blame.
-    bool add_block_of_peer(chain::Block block, wire::PeerId from, bool is_last);
+    /// Disconnects the peer if the block is refused and the peer is to blame.
+    base::RuleResult<void> add_block_of_peer(chain::Block block, wire::PeerId from, bool announce);
+    void add_downloaded_blocks();
     /// Returns true if the vote is new.
     base::RuleResult<bool> add_vote(const std::string& token);
     base::RuleResult<bool> keep_early_vote(ledger::Vote vote);
@@ -92,8 +102,7 @@ class Engine {
     void mine(const MinerPolicy::Situation& now_situation);
     void seed_final_segment();
     void complete_block(wire::PeerId from);
-    void continue_sync(wire::PeerId peer);
-    void continue_sync_with_all();
+    void continue_sync();
     void end_failed_file();
     void refuse_file(const base::Refusal& why);
     /// Returns false if the block's signature is forged.  Then the peer is disconnected.
@@ -107,12 +116,13 @@ class Engine {
                   std::optional<wire::PeerId> except = std::nullopt);
     void punish(wire::PeerId peer, PeerFault fault);
     void disconnect(wire::PeerId peer, base::Refusal why);
-    void mark_useful(wire::PeerId peer);
+    void update_wallet(wire::PeerId peer);
     void log(std::string text) { effects_.push_back(LogLine{std::move(text)}); }
     /// Keeps transactions that the pool has removed.  `before` is the tip for which they were
     /// valid.
     void keep_lost(std::vector<RemovedTransaction> removed, const chain::ValidBlock& before);
     void remember_refusal(const base::Refusal& why, std::string what);
+    void describe_peers(View& view) const;
     void publish_view(const MinerPolicy::Situation& now_situation);
 
     ledger::ValidationCache cache_;
@@ -120,6 +130,7 @@ class Engine {
     Pool pool_;
     LostTransactions lost_;
     Peers peers_;
+    PeerWallets wallets_;
     Relay relay_;
     Sync sync_;
     Files files_;
@@ -133,6 +144,8 @@ class Engine {
     bool is_restoring_ = false;     // this event brings something from the disk at start
     bool is_reading_file_ = false;  // the same, or a block of a file that a peer offered
     std::optional<LastRefusal> last_refusal_;
+    std::string link_token_;  // empty if this node has no wallet
+    Work work_;
     base::Time now_;
     Effects effects_;
     Effects replies_;  // performed last

@@ -87,8 +87,10 @@ class TestNode final : public Host {
     [[nodiscard]] wire::MemorySwarm& swarm() { return swarm_; }
 
     std::optional<chain::Draft> draft;  // for which the miner searches a nonce
+    std::int64_t received_bytes = 0;    // of messages from the swarm
 
     [[nodiscard]] base::Time now() const override { return now_; }
+    [[nodiscard]] std::int64_t steady_ms() const override { return now_.seconds * 1'000; }
     void perform(Reply effect) override { keep(std::move(effect)); }
     void perform(SendMessage effect) override {
         swarm_.send(effect.peer, effect.bytes);
@@ -99,7 +101,7 @@ class TestNode final : public Host {
         swarm_.disconnect(effect.peer);
         keep(effect);
     }
-    void perform(const ExemptPeer& effect) override { keep(effect); }
+    void perform(const SetPeerWallet& effect) override { keep(effect); }
     void perform(const DownloadFile& effect) override {
         swarm_.fetch({effect.offer.id, effect.offer.name, folder_, "",
                       static_cast<std::size_t>(effect.bytes_max), effect.from});
@@ -164,7 +166,9 @@ class TestNode final : public Host {
             swarm_.forget(fetched->id);  // a node does not seed the file before it is validated
             read_file(fetched->name, *files_.read(fetched->folder, fetched->name), fetched->id);
         } else {
-            handle(*event_of(std::move(event)));
+            driver_.receive(std::move(event));
+            while (const auto report = driver_.handle_message())
+                received_bytes += report->work.received_bytes;
         }
     }
 

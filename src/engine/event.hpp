@@ -32,6 +32,10 @@ struct BlockMined {
 struct VoteSigned {
     std::string token;
 };
+/// The node has signed a new link token (see LinkSigner).
+struct LinkSigned {
+    std::string token;
+};
 /// A peer has sent a message.
 struct PeerMessage {
     wire::PeerId peer;
@@ -44,6 +48,7 @@ struct InvalidMessage {
 /// A connection to a peer is open.
 struct PeerUp {
     wire::PeerId peer;
+    base::Hash tls_key = {};  // see wire::PeerUp
 };
 /// The connection to a peer is closed.
 struct PeerDown {
@@ -91,9 +96,10 @@ struct DraftAllowed {
 };
 /// Happens once per second.
 struct Tick {};
-using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, PeerMessage, InvalidMessage,
-                           PeerUp, PeerDown, DownloadProgress, DownloadFailed, FileBlock, FileEnd,
-                           BlockRestored, TransactionRestored, ExportRequested, DraftAllowed, Tick>;
+using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
+                           wire::MessageProgress, InvalidMessage, PeerUp, PeerDown,
+                           DownloadProgress, DownloadFailed, FileBlock, FileEnd, BlockRestored,
+                           TransactionRestored, ExportRequested, DraftAllowed, Tick>;
 
 // Answers to requests.
 
@@ -131,10 +137,10 @@ struct Disconnect {
     wire::PeerId peer;
     base::Refusal why;
 };
-/// No longer count this peer for the limit of connections per address, because it has delivered a
-/// valid block or transaction that was missing here.
-struct ExemptPeer {
+/// Treat the peer as a member with this wallet from now on, or as a stranger.
+struct SetPeerWallet {
     wire::PeerId peer;
+    std::optional<base::WalletId> wallet;
 };
 /// Download a file, then read its blocks to the engine (FileBlock, FileEnd).  It must not replace a
 /// file of this node before ShareFile.
@@ -192,7 +198,7 @@ struct LogLine {
     std::string text;
 };
 using Effect =
-    std::variant<Reply, SendMessage, Disconnect, ExemptPeer, DownloadFile, RemoveFile, ShareFile,
+    std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile, ShareFile,
                  RequestDraft, StartMining, StopMining, SignVote, StoreBlock, PublishView, LogLine>;
 /// The node performs effects in order.
 using Effects = std::vector<Effect>;

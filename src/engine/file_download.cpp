@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/file_download.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace engine {
@@ -15,7 +16,7 @@ void FileDownload::bytes_arrived(std::int64_t bytes, base::Time now) {
 }
 
 void FileDownload::block_read(base::Time now) {
-    bytes_ = 0;
+    bytes_ = std::max<std::int64_t>(bytes_, 0);
     progress_at_ = now;
 }
 
@@ -26,7 +27,9 @@ bool FileDownload::is_stuck(base::Time now) const {
 bool FileDownload::is_worth_waiting(base::Height own_height, base::Height peer_height,
                                     base::Time now) const {
     const bool is_near = peer_height.value <= own_height.value + kNearBlocks;
-    return now.seconds <= started_.seconds + (is_near ? kMetadataSeconds : kFileWaitSeconds);
+    const auto seconds =
+        is_near ? kMetadataSeconds : kFileWaitSeconds + bytes_ / kFileBytesPerSecond;
+    return now.seconds <= started_.seconds + seconds;
 }
 
 }  // namespace engine

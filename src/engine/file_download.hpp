@@ -12,6 +12,8 @@ inline constexpr std::int64_t kMetadataSeconds = 8;  // from the offer to the to
 inline constexpr std::int64_t kStallSeconds = 20;
 inline constexpr std::int64_t kStallBytes = 256 * 1024;
 inline constexpr std::int64_t kFileWaitSeconds = 120;  // before peers are asked for the same blocks
+/// The node waits one more second for each of these that have arrived.
+inline constexpr std::int64_t kFileBytesPerSecond = 64 * 1024;
 /// If a peer is ahead by at most this number of blocks, the node waits only kMetadataSeconds.
 inline constexpr std::int64_t kNearBlocks = 32;
 

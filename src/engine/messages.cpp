@@ -4,6 +4,7 @@
 // A peer that sends something that no honest node sends is disconnected.  Some faults can happen to
 // an honest node: a parent that we lack, a different clock, a transaction that another block has
 // used up. They have no consequences.  Faults that packet loss could explain are counted.
+#include <algorithm>
 #include <utility>
 
 #include "base/work.hpp"
@@ -45,13 +46,27 @@ void Engine::on(const PeerUp& event) {
     peers_.add(event.peer, now_);
     sync_.add_peer(event.peer);
     relay_.remove_peer(event.peer);
+    wallets_.add_peer(event.peer, event.tls_key);
+    if (!link_token_.empty()) send(event.peer, wire::Identity{link_token_});
     send_hello(event.peer);
 }
 
 void Engine::on(const PeerDown& event) {
     peers_.remove(event.peer);
+    wallets_.remove_peer(event.peer);
     sync_.remove_peer(event.peer);
     relay_.remove_peer(event.peer);
+}
+
+void Engine::on(LinkSigned event) {
+    link_token_ = std::move(event.token);
+    for (const auto peer : peers_.all()) send(peer, wire::Identity{link_token_});
+}
+
+void Engine::on(const wire::MessageProgress& event) {
+    if (!peers_.contains(event.peer)) return;
+    sync_.receive_progress(event.peer, event.bytes, now_);
+    relay_.receive_progress(event.peer, now_);
 }
 
 void Engine::on(const InvalidMessage& event) { disconnect(event.peer, Fault::bad_message); }
@@ -59,7 +74,9 @@ void Engine::on(const InvalidMessage& event) { disconnect(event.peer, Fault::bad
 void Engine::on(PeerMessage event) {
     if (!peers_.contains(event.peer)) return;
     // `hello` must come first.  It may have been lost, but the peer sends it again.
-    if (peers_.hello(event.peer) == nullptr && !std::holds_alternative<wire::Hello>(event.message))
+    if (peers_.hello(event.peer) == nullptr &&
+        !std::holds_alternative<wire::Hello>(event.message) &&
+        !std::holds_alternative<wire::Identity>(event.message))
         return;
     std::visit([&](auto&& what) { on_message(event.peer, std::forward<decltype(what)>(what)); },
                std::move(event.message));
@@ -81,8 +98,38 @@ void Engine::punish(wire::PeerId peer, PeerFault fault) {
         disconnect(peer, std::move(fault.why));
 }
 
-void Engine::mark_useful(wire::PeerId peer) {
-    if (peers_.mark_useful(peer)) effects_.push_back(ExemptPeer{peer});
+void Engine::on_message(wire::PeerId from, const wire::Identity& message) {
+    const auto valid = wallets_.receive(from, message.token, chain_.genesis()->id());
+    if (!valid) return disconnect(from, valid.error());
+    update_wallet(from);
+}
+
+void Engine::update_wallet(wire::PeerId peer) {
+    const auto has_changed = wallets_.update(peer, chain_.tip()->state, now_, cache_);
+    if (!has_changed) return disconnect(peer, has_changed.fault());
+    if (!*has_changed) return;
+    const auto wallet = wallets_.wallet_of(peer);
+    sync_.set_member(peer, wallet.has_value());
+    effects_.push_back(SetPeerWallet{peer, wallet});
+}
+
+void Engine::describe_peers(View& view) const {
+    base::Height of_members;
+    base::Height of_strangers;
+    for (const auto peer : peers_.ready()) {
+        const auto& hello = *peers_.hello(peer);
+        const auto wallet = wallets_.wallet_of(peer);
+        ++view.ready_peers;
+        if (wallet) view.members.emplace(peer, View::Member{*wallet, hello.head});
+        auto& best = wallet ? of_members : of_strangers;
+        best = std::max(best, hello.height);
+    }
+    // Nobody has proved these heights.  A chain that continues ours has at most one block per
+    // second.
+    const auto& tip = *chain_.tip();
+    const auto seconds = now_.seconds + tip.params().future_seconds_max - tip.header().iat.seconds;
+    const base::Height possible{tip.height().value + std::max<std::int64_t>(seconds, 0)};
+    view.best_peer_height = std::min(view.members.empty() ? of_strangers : of_members, possible);
 }
 
 void Engine::send(wire::PeerId peer, const wire::Message& message) {
@@ -119,7 +166,6 @@ void Engine::on_message(wire::PeerId from, wire::Hello message) {
     if (peers_.take_list_turn(from, now_))
         if (auto list = list_entries(pool_, chain_); !list.ids.empty()) send(from, list);
     sync_.consider(from);
-    continue_sync(from);
 }
 
 bool Engine::check_clock(wire::PeerId from, const chain::BlockToken& block) {
@@ -154,8 +200,8 @@ void Engine::on_message(wire::PeerId from, wire::Head message) {
     }
     switch (result.next) {
         case Relay::Next::nothing: return;
-        case Relay::Next::parents: sync_.want_parents(from); return continue_sync(from);
-        case Relay::Next::headers: sync_.want_headers(from); return continue_sync(from);
+        case Relay::Next::parents: return sync_.want_parents(from);
+        case Relay::Next::headers: return sync_.want_headers(from);
         case Relay::Next::entries: break;
     }
     for (const auto& id : message.entries)
@@ -168,14 +214,16 @@ void Engine::on_message(wire::PeerId from, wire::Head message) {
 }
 
 void Engine::complete_block(wire::PeerId from) {
-    if (auto block = relay_.take_complete(from)) add_block_of_peer(std::move(*block), from, true);
+    if (auto block = relay_.take_complete(from))
+        static_cast<void>(add_block_of_peer(std::move(*block), from, true));
 }
 
-bool Engine::add_block_of_peer(chain::Block block, wire::PeerId from, bool is_last) {
-    const bool announce = is_last && !sync_.expects_blocks(from);
+base::RuleResult<void> Engine::add_block_of_peer(chain::Block block, wire::PeerId from,
+                                                 bool announce) {
     const auto added = add_block(std::move(block), {.peer = from, .announce = announce});
-    if (!added && !chain::may_pass_later(added.fault())) disconnect(from, added.error());
-    return added.has_value();
+    if (added) return {};
+    if (!chain::may_pass_later(added.fault())) disconnect(from, added.error());
+    return added.error();
 }
 
 void Engine::on_message(wire::PeerId from, const wire::Inv& message) {
@@ -200,7 +248,9 @@ void Engine::on_message(wire::PeerId from, wire::Entries message) {
             const auto is_new = add_vote(token);
             if (!is_new && base::rule(is_new.fault()).retry == base::Retry::never)
                 return disconnect(from, is_new.error());
-            if (is_new && *is_new) fresh.push_back(id);
+            if (!is_new || !*is_new) continue;
+            fresh.push_back(id);
+            work_.useful_bytes += std::ssize(token);
             continue;
         }
         const auto outcome = pool_.add(token, now_, cache_);
@@ -209,7 +259,7 @@ void Engine::on_message(wire::PeerId from, wire::Entries message) {
         const auto* added = std::get_if<Pool::Added>(&outcome);
         if (added == nullptr || !added->is_new) continue;
         fresh.push_back(id);
-        mark_useful(from);
+        work_.useful_bytes += std::ssize(token);
     }
     send_ids(std::move(fresh), from);
     complete_block(from);
@@ -224,40 +274,39 @@ void Engine::on_message(wire::PeerId from, const wire::GetBlocks& message) {
 }
 
 void Engine::on_message(wire::PeerId from, const wire::Headers& message) {
-    auto result = sync_.receive_headers(from, message, chain_, now_);
+    auto result = sync_.receive_headers(from, message, chain_, now_, cache_);
     if (result.refusal) remember_refusal(*result.refusal, "headers");
     if (result.fault) punish(from, std::move(*result.fault));
-    continue_sync(from);
 }
 
 void Engine::on_message(wire::PeerId from, wire::Blocks message) {
-    auto result = sync_.receive_blocks(from, std::move(message));
-    for (std::size_t i = 0; i < result.blocks.size(); ++i) {
+    if (auto fault = sync_.receive_blocks(from, std::move(message)))
+        punish(from, std::move(*fault));
+}
+
+void Engine::add_downloaded_blocks() {
+    while (auto next = sync_.take_block(chain_)) {
+        const auto id = next->block.token.id;
         const auto old_tip = chain_.tip();
-        const bool is_last = i + 1 == result.blocks.size();
-        if (!add_block_of_peer(std::move(result.blocks[i]), from, is_last)) return sync_.stop(from);
-        if (chain_.tip() != old_tip) sync_.tip_advanced(from, now_);
-        peers_.clear_faults(from);
+        const auto added = add_block_of_peer(std::move(next->block), next->from, sync_.is_last(id));
+        if (!added) {
+            sync_.block_refused(id, next->from, added.fault());
+            continue;
+        }
+        if (chain_.tip() != old_tip) sync_.tip_advanced(next->from, now_);
+        peers_.clear_faults(next->from);
     }
-    if (result.fault) punish(from, std::move(*result.fault));
-    continue_sync(from);
 }
 
-void Engine::continue_sync(wire::PeerId peer) {
-    const auto* hello = peers_.hello(peer);
-    if (hello == nullptr) return;
-    auto step = sync_.next_step(peer, *hello, chain_, now_);
-    if (const auto* message = std::get_if<wire::Message>(&step)) send(peer, *message);
-    if (const auto* file = std::get_if<wire::FileOffer>(&step))
-        effects_.push_back(DownloadFile{*file, peer, file_bytes_max(chain_.tip()->params())});
-    if (auto* fault = std::get_if<PeerFault>(&step)) punish(peer, std::move(*fault));
-}
-
-void Engine::continue_sync_with_all() {
-    for (const auto peer : sync_.in_order(peers_.ready())) {
-        if (!peers_.contains(peer)) continue;
-        sync_.consider(peer);
-        continue_sync(peer);
+void Engine::continue_sync() {
+    for (const auto peer : sync_.take_due_peers()) {
+        const auto* hello = peers_.hello(peer);
+        if (hello == nullptr) continue;
+        auto step = sync_.next_step(peer, *hello, chain_, now_);
+        if (const auto* message = std::get_if<wire::Message>(&step)) send(peer, *message);
+        if (const auto* file = std::get_if<wire::FileOffer>(&step))
+            effects_.push_back(DownloadFile{*file, peer, file_bytes_max(chain_.tip()->params())});
+        if (auto* fault = std::get_if<PeerFault>(&step)) punish(peer, std::move(*fault));
     }
 }
 

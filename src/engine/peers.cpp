@@ -74,9 +74,4 @@ bool Peers::count_fault(wire::PeerId peer) { return ++peers_.at(peer).faults >= 
 
 void Peers::clear_faults(wire::PeerId peer) { peers_.at(peer).faults = 0; }
 
-bool Peers::mark_useful(wire::PeerId peer) {
-    const auto found = peers_.find(peer);
-    return found != peers_.end() && !std::exchange(found->second.is_useful, true);
-}
-
 }  // namespace engine

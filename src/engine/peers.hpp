@@ -18,7 +18,7 @@ inline constexpr std::int64_t kListSeconds = 10;  // between two lists of all pe
 ///
 /// A connection costs a stranger nothing.  So a peer that does not send `hello` within
 /// kHelloSeconds is disconnected, and so is one that causes kFaultsMax faults.  Everything here
-/// ends with the connection; limits that must survive a reconnection are in Budgets.
+/// ends with the connection; limits that must survive a reconnection are in Scheduler.
 class Peers {
   public:
     void add(wire::PeerId peer, base::Time now);
@@ -52,9 +52,6 @@ class Peers {
     [[nodiscard]] bool count_fault(wire::PeerId peer);
     /// The peer delivered a valid block.
     void clear_faults(wire::PeerId peer);
-    /// The peer delivered a block or transaction that was missing here.  Returns true the first
-    /// time.
-    bool mark_useful(wire::PeerId peer);
 
   private:
     struct Peer {
@@ -64,7 +61,6 @@ class Peers {
         base::Time listed;
         std::int64_t offered_segment = -1;
         int faults = 0;
-        bool is_useful = false;
     };
     std::map<wire::PeerId, Peer> peers_;
 };

@@ -43,14 +43,6 @@ TEST(Peers, an_invalid_file_is_removed_from_the_offers_of_all_peers) {
     EXPECT_EQ(peers.hello({2})->files, std::vector{good});
 }
 
-TEST(Peers, tells_only_once_that_a_peer_has_become_useful) {
-    Peers peers;
-    EXPECT_FALSE(peers.mark_useful({1})) << "it is not connected";
-    peers.add({1}, {100});
-    EXPECT_TRUE(peers.mark_useful({1}));
-    EXPECT_FALSE(peers.mark_useful({1}));
-}
-
 TEST(Peers, sends_the_list_of_pending_entries_at_most_every_ten_seconds) {
     Peers peers;
     peers.add({1}, {100});

@@ -2,8 +2,10 @@
 #include "engine/pool.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "ledger/limits.hpp"
+#include "ledger/members.hpp"
 
 namespace engine {
 
@@ -11,6 +13,9 @@ using base::Fault;
 using base::Refusal;
 
 namespace {
+
+constexpr std::int64_t kAdminShare =
+    10;  // admins go first in one of this number of parts of a block
 
 constexpr const char* kAllowanceUsedUp =
     "a wallet without roles can store 8 MiB at once, then 1 MiB per hour";
@@ -61,6 +66,7 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     // For a transaction that was executed and is not kept.
     const auto charge_and_remember = [&](std::int64_t gas) {
         if (is_charged) failed_.charge(sender->id, gas, now);
+        failed_gas_ += gas;
         failed_.add(id, now);
     };
     const bool is_limited = sender->roles.empty() && is_charged;
@@ -178,21 +184,34 @@ std::vector<RemovedTransaction> Pool::expire(base::Time now, ledger::ValidationC
 }
 
 std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max) const {
+    using Position = std::map<std::int64_t, base::EntryId>::const_iterator;
+    std::map<base::WalletId, std::pair<Position, Position>> queues;
+    for (const auto& [wallet, queue] : wallets_) queues[wallet] = {queue.begin(), queue.end()};
     std::vector<std::string> tokens;
-    using Queue = std::map<std::int64_t, base::EntryId>;
-    std::vector<std::pair<Queue::const_iterator, Queue::const_iterator>> queues;
-    for (const auto& [wallet, queue] : wallets_) queues.emplace_back(queue.begin(), queue.end());
     std::int64_t gas = 0;
-    while (!queues.empty()) {
-        for (auto& [next, end] : queues) {
-            const auto& transaction = *pending_.find(next->second.hash);
-            gas += transaction.gas;
-            if (gas > gas_max) return tokens;
-            tokens.push_back(transaction.token);
-            ++next;
+    std::int64_t bytes = 0;
+    const auto take_in_turns = [&](std::vector<base::WalletId> wallets, const auto& has_space) {
+        while (!wallets.empty()) {
+            std::erase_if(wallets, [&](const auto& wallet) { return !queues.contains(wallet); });
+            for (const auto& wallet : wallets) {
+                auto& [next, end] = queues.at(wallet);
+                const auto& transaction = *pending_.find(next->second.hash);
+                if (gas + transaction.gas > gas_max || !has_space()) return;
+                gas += transaction.gas;
+                bytes += std::ssize(transaction.token);
+                tokens.push_back(transaction.token);
+                if (++next == end) queues.erase(wallet);
+            }
         }
-        std::erase_if(queues, [](const auto& queue) { return queue.first == queue.second; });
-    }
+    };
+    const auto& params = tip_->params();
+    take_in_turns(ledger::wallets_with_role(tip_->state, "admin"), [&] {
+        return gas < std::min(gas_max, params.block_gas_max) / kAdminShare &&
+               bytes < params.block_bytes_max / kAdminShare &&
+               std::ssize(tokens) < params.block_entries_max / kAdminShare;
+    });
+    const auto rest = std::views::keys(queues);
+    take_in_turns({rest.begin(), rest.end()}, [] { return true; });
     return tokens;
 }
 

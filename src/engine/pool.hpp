@@ -6,6 +6,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -55,6 +56,9 @@ class Pool {
     /// Returns the tokens for the next block in the order in which a miner takes them.  Wallets
     /// take turns, and each wallet's transactions are in the order of `seq`.  Together they use at
     /// most `gas_max`.
+    ///
+    /// Admins go first, up to a tenth of a block.  So they can always revoke wallets that fill the
+    /// blocks.
     [[nodiscard]] std::vector<std::string> transactions_for_next_block(
         std::int64_t gas_max = std::numeric_limits<std::int64_t>::max()) const;
     /// Returns the gas that all pending transactions use.
@@ -64,6 +68,8 @@ class Pool {
     [[nodiscard]] bool has_failed(const base::EntryId& id, base::Time now) const {
         return failed_.contains(id, now);
     }
+    /// Returns the gas of the transactions that were executed and not kept since the last call.
+    std::int64_t take_failed_gas() { return std::exchange(failed_gas_, 0); }
     /// Returns null if the transaction is not pending.
     [[nodiscard]] const PendingTransaction* find(const base::EntryId& id) const;
     [[nodiscard]] const ledger::Trie<PendingTransaction>& all() const { return pending_; }
@@ -99,6 +105,7 @@ class Pool {
     std::size_t transactions_max_;
     std::uint64_t next_arrival_ = 0;
     std::int64_t gas_ = 0;
+    std::int64_t failed_gas_ = 0;
     WalletBytes bytes_;
     ByteAllowance allowance_;
     FailedTransactions failed_;

@@ -38,6 +38,21 @@ TEST(Pool, limits_the_transactions_of_one_wallet_and_removes_expired_ones) {
     EXPECT_TRUE(pool.empty());
 }
 
+TEST(Pool, admins_go_first_in_a_tenth_of_the_block) {
+    TestNetwork net{{.block_entries_max = 256}};
+    Pool pool{net.chain->tip()};
+    std::vector<std::string> of_admin;
+    for (std::int64_t i = 0; i < 30; ++i) {
+        of_admin.push_back(net.tx("founder", 5 + i, {note("x")}));
+        for (const auto& token : {net.tx("bob", 1 + i, {note("x")}), of_admin.back()})
+            ASSERT_TRUE(is_added(pool.add(token, net.next_time(), net.cache)));
+    }
+    const auto tokens = pool.transactions_for_next_block();
+    ASSERT_EQ(tokens.size(), 60U);
+    EXPECT_TRUE(std::equal(tokens.begin(), tokens.begin() + 25, of_admin.begin()));
+    EXPECT_NE(tokens[26], of_admin[26]) << "then wallets take turns";
+}
+
 TEST(Pool, does_not_keep_a_transaction_that_a_contract_refuses) {
     TestNetwork net;
     Pool pool{net.chain->tip()};

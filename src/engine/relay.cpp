@@ -12,13 +12,8 @@ Relay::HeadResult Relay::receive_head(wire::PeerId peer, chain::BlockToken token
     if (known != announced_.end() && known->second.token.id == token.id) return {};
     const auto parent = chain.find(token.header.prev);
     if (parent == nullptr) return {Next::parents, {}};
-    const auto good =
-        chain::validate_header(chain::header_parent(*parent), token, parent->params(), now);
-    if (!good) return {Next::nothing, good.error()};
-    const auto miner = chain::may_mine_next(*parent, token.jws.kid, token.header.iat, cache);
-    if (!miner) return {Next::nothing, miner.error()};
-    if (!cache.verifier.verify(token.jws, (*miner)->key))
-        return {Next::nothing, base::Fault::block_signature};
+    if (const auto valid = chain::validate_signed_header(*parent, token, now, cache); !valid)
+        return {Next::nothing, valid.error()};
     if (static_cast<std::int64_t>(ids.size()) != token.header.entries_count)
         return {Next::headers, {}};
     std::set<base::EntryId> missing{ids.begin(), ids.end()};
@@ -59,6 +54,20 @@ std::optional<chain::Block> Relay::take_complete(wire::PeerId peer) {
     for (const auto& id : ids) block.entries.push_back(std::move(entries.at(id)));
     announced_.erase(found);
     return block;
+}
+
+void Relay::receive_progress(wire::PeerId peer, base::Time now) {
+    if (const auto block = announced_.find(peer); block != announced_.end())
+        block->second.since = now;
+}
+
+std::int64_t Relay::bytes() const {
+    std::int64_t sum = 0;
+    for (const auto& [peer, block] : announced_) {
+        sum += std::ssize(block.ids) * std::ssize(base::Hash{});
+        for (const auto& [id, entry] : block.entries) sum += std::ssize(entry);
+    }
+    return sum;
 }
 
 bool Relay::is_late(wire::PeerId peer, base::Time now) const {

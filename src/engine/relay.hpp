@@ -47,6 +47,10 @@ class Relay {
     [[nodiscard]] std::vector<base::EntryId> missing(wire::PeerId peer) const;
     /// Removes and returns the block of this peer if no entry is missing.
     std::optional<chain::Block> take_complete(wire::PeerId peer);
+    /// A long message of this peer is arriving, so its entries are not late.
+    void receive_progress(wire::PeerId peer, base::Time now);
+    /// The memory for ids and entries of incomplete blocks.
+    [[nodiscard]] std::int64_t bytes() const;
     [[nodiscard]] bool is_late(wire::PeerId peer, base::Time now) const;
 
   private:

@@ -2,7 +2,7 @@
 #include "engine/sync.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <tuple>
 #include <utility>
 
 #include "ledger/limits.hpp"
@@ -20,11 +20,6 @@ PeerFault packet_loss(const char* what) { return {{Fault::bad_message, what}, tr
 /// Returns true if the peer's chain may be preferred to ours.
 bool may_be_better(const wire::Hello& hello, const chain::Chain& chain) {
     return hello.justified > chain.justified()->height() || hello.work >= chain.tip()->work();
-}
-
-/// The number of lines of an incomplete block that have arrived: its token and entries.
-std::int64_t count_lines(const std::optional<chain::Block>& block) {
-    return block ? static_cast<std::int64_t>(block->entries.size()) + 1 : 0;
 }
 
 /// Ids of our best chain from the tip back, with growing distances, and block 0 last.
@@ -45,35 +40,71 @@ std::vector<base::BlockId> locator_of(const chain::Chain& chain) {
 
 }  // namespace
 
-std::int64_t Sync::HeaderChain::block_bytes_max(base::Height height) const {
-    return height <= params_known_up_to ? params.block_bytes_max : ledger::kBlockBytesCeiling;
+void Sync::HeaderChain::add(const chain::BlockToken& token) {
+    const auto& header = token.header;
+    const auto bytes_max =
+        header.height <= params_known_up_to ? params.block_bytes_max : ledger::kBlockBytesCeiling;
+    last = chain::header_parent(last, token);
+    missing.push_back({token.id, header.height, header.entries_count, bytes_max});
 }
 
-void Sync::set_plan(wire::PeerId peer, Download::Plan plan) {
-    auto& download = downloads_.at(peer);
-    if (download.open == Download::Question::none) download.plan = plan;
+/// Known blocks are the first ones, because the chain contains the parent of each of its blocks.
+void Sync::HeaderChain::skip_known(const chain::Chain& chain) {
+    while (!missing.empty() && chain.find(missing.front().id) != nullptr) missing.pop_front();
 }
 
-void Sync::consider(wire::PeerId peer) { set_plan(peer, Download::Plan::consider); }
+void Sync::remove_peer(wire::PeerId peer) {
+    downloads_.erase(peer);
+    blocks_.remove_peer(peer);
+    has_changed_ = true;
+}
 
-void Sync::want_headers(wire::PeerId peer) { set_plan(peer, Download::Plan::headers); }
+void Sync::set_member(wire::PeerId peer, bool is_member) {
+    downloads_.at(peer).is_member = is_member;
+    has_changed_ = true;
+}
 
-void Sync::want_parents(wire::PeerId peer) { set_plan(peer, Download::Plan::parents); }
+void Sync::consider(wire::PeerId peer) { has_changed_ = downloads_.at(peer).reasons.hello = true; }
+
+void Sync::want_headers(wire::PeerId peer) {
+    has_changed_ = downloads_.at(peer).reasons.incomplete_block = true;
+}
+
+void Sync::want_parents(wire::PeerId peer) {
+    has_changed_ = downloads_.at(peer).reasons.unknown_parent = true;
+}
 
 void Sync::stop(wire::PeerId peer) {
-    const auto download = downloads_.find(peer);
-    if (download == downloads_.end()) return;
-    const bool file_failed = download->second.file_failed;
-    download->second = {};
-    download->second.file_failed = file_failed;
+    const auto found = downloads_.find(peer);
+    if (found == downloads_.end()) return;
+    auto& download = found->second;
+    download.open.reset();
+    download.chain.reset();
+    download.locator.clear();
+    download.is_leader = false;
+    download.lacks_blocks = true;
+    blocks_.remove_peer(peer);
+    has_changed_ = true;
+}
+
+void Sync::block_refused(const base::BlockId& id, wire::PeerId from, Fault fault) {
+    stop(from);
+    // Another peer may have the right entries.
+    if (!chain::is_proven_by_id(fault) && !chain::may_pass_later(fault)) return;
+    for (const auto& [peer, download] : downloads_)
+        if (download.chain && std::ranges::count(download.chain->missing, id, &WantedBlock::id) > 0)
+            stop(peer);
 }
 
 base::RuleResult<Sync::HeaderChain> Sync::begin_chain(const chain::BlockToken& first,
-                                                      const chain::Chain& chain) {
+                                                      const chain::Chain& chain, base::Time now,
+                                                      ledger::ValidationCache& cache) {
     const auto parent = chain.find(first.header.prev);
     if (parent == nullptr) return Fault::unknown_parent;
     if (!parent->contains(*chain.final()))
         return Refusal{Fault::below_final, "block " + std::to_string(first.header.height.value)};
+    if (const auto valid = chain::validate_signed_header(*parent, first, now, cache); !valid)
+        return valid.error();
     return HeaderChain{chain::header_parent(*parent),
                        {},
                        parent->params(),
@@ -82,183 +113,204 @@ base::RuleResult<Sync::HeaderChain> Sync::begin_chain(const chain::BlockToken& f
 }
 
 Sync::HeadersResult Sync::receive_headers(wire::PeerId peer, const wire::Headers& message,
-                                          const chain::Chain& chain, base::Time now) {
+                                          const chain::Chain& chain, base::Time now,
+                                          ledger::ValidationCache& cache) {
     auto& download = downloads_.at(peer);
-    if (download.open != Download::Question::headers)
+    if (!download.open || download.open->kind != Question::Kind::headers)
         return {packet_loss("headers that this node did not ask for"), {}};
-    download.open = Download::Question::none;
+    download.open.reset();
+    has_changed_ = true;
     auto& headers = download.chain;
-    bool more = message.more;
+    if (headers) headers->has_more = false;
+    const auto refuse = [&](const Refusal& why) -> HeadersResult {
+        // The headers before this one are valid.
+        if (why.fault == Fault::time_in_future || why.fault == Fault::below_final) return {{}, why};
+        // The peer may have changed its chain since its last answer.
+        if (std::exchange(headers, std::nullopt) && chain::may_pass_later(why.fault)) return {};
+        return {PeerFault{why}, {}};
+    };
     for (const auto& text : message.tokens) {
         const auto token = chain::parse_block_token(text);
-        if (!token) return {PeerFault{token.error()}, {}};
+        if (!token) return refuse(token.error());
         if (!headers) {
             if (chain.find(token->id) != nullptr) continue;
-            auto begun = begin_chain(*token, chain);
-            if (!begun && begun.fault() == Fault::below_final) return {{}, begun.error()};
-            if (!begun) return {PeerFault{begun.error()}, {}};
+            auto begun = begin_chain(*token, chain, now, cache);
+            if (!begun) return refuse(begun.error());
             headers = std::move(*begun);
         }
-        const auto good =
+        const auto valid =
             chain::validate_header(headers->last, *token, headers->params, now,
                                    token->header.height <= headers->params_known_up_to);
-        if (!good && good.fault() == Fault::time_in_future) {
-            // The headers before this one are valid.
-            download.plan = Download::Plan::compare;
-            return {{}, good.error()};
-        }
-        if (!good) {
-            headers.reset();
-            if (chain::may_pass_later(good.fault())) return {};
-            return {PeerFault{good.error()}, {}};
-        }
-        if (chain.was_refused(token->id)) return {PeerFault{{Fault::block_shape}}, {}};
-        headers->last = chain::header_parent(headers->last, *token);
-        if (chain.find(token->id) == nullptr) headers->missing.push_back(token->id);
-        if (headers->missing.size() > kHeadersKept) break;
+        if (!valid) return refuse(valid.error());
+        if (chain.was_refused(token->id)) return refuse(Fault::block_shape);
+        headers->add(*token);
     }
+    if (!message.more || message.tokens.empty()) return {};
     if (headers) {
-        const bool ask_more = more && headers->missing.size() < kHeadersKept;
-        download.plan = ask_more ? Download::Plan::headers : Download::Plan::compare;
-        if (ask_more) download.locator = {headers->last.id};
+        headers->has_more = true;
+        // An honest peer fills its answer.
+        if (message.tokens.size() < wire::kBlocksMax) download.is_leader = false;
         return {};
     }
-    if (!more || message.tokens.empty()) return {};
-    download.plan = Download::Plan::headers;
     download.locator = {{base::sha256(message.tokens.back())}};
     return {packet_loss("headers that this node has"), {}};
 }
 
-Sync::BlocksResult Sync::receive_blocks(wire::PeerId peer, wire::Blocks message) {
-    BlocksResult result;
+std::optional<PeerFault> Sync::receive_blocks(wire::PeerId peer, wire::Blocks message) {
     auto& download = downloads_.at(peer);
-    auto& arriving = download.arriving;
-    if (download.open != Download::Question::blocks || !download.chain ||
-        message.first != download.chain->missing.front() || message.from != count_lines(arriving) ||
-        message.lines.empty()) {
-        result.fault = packet_loss("blocks that this node did not ask for");
-        return result;
+    if (!download.open || !blocks_.is_answer(peer, message))
+        return packet_loss("blocks that this node did not ask for");
+    download.open.reset();
+    has_changed_ = true;
+    if (message.lines.empty()) {
+        const bool had_sent_headers = download.chain.has_value();
+        stop(peer);
+        if (!had_sent_headers) return std::nullopt;
+        download.is_slow = true;
+        return packet_loss("no blocks for the headers that the peer has sent");
     }
-    download.open = Download::Question::none;
-    auto& missing = download.chain->missing;
-    for (auto& line : message.lines) {
-        const auto line_bytes = static_cast<std::int64_t>(line.size()) + 1;
-        if (arriving) {
-            download.arriving_bytes += line_bytes;
-            arriving->entries.push_back(std::move(line));
-        } else {
-            auto token = chain::parse_block_token(line);
-            if (!token) {
-                result.fault = PeerFault{token.error()};
-                return result;
-            }
-            if (missing.empty() || token->id != missing.front()) {
-                result.fault = PeerFault{{Fault::bad_message, "another block than requested"}};
-                return result;
-            }
-            arriving = chain::Block{std::move(*token), {}};
-            download.arriving_bytes = line_bytes;
-        }
-        const auto height = arriving->token.header.height;
-        if (download.arriving_bytes > download.chain->block_bytes_max(height)) {
-            result.fault =
-                PeerFault{{Fault::block_too_large, "block " + std::to_string(height.value)}};
-            stop(peer);
-            return result;
-        }
-        if (count_lines(arriving) <= arriving->token.header.entries_count) continue;
-        result.blocks.push_back(std::move(*arriving));
-        arriving.reset();
-        missing.pop_front();
+    auto fault = blocks_.receive(peer, std::move(message));
+    if (fault) stop(peer);
+    return fault;
+}
+
+void Sync::receive_progress(wire::PeerId peer, std::int64_t bytes, base::Time now) {
+    auto& open = downloads_.at(peer).open;
+    if (!open) return;
+    open->progress_at = now;
+    open->bytes = std::max(open->bytes, bytes);
+}
+
+void Sync::check_speed(base::Time now) {
+    for (auto& [peer, download] : downloads_) {
+        const auto& open = download.open;
+        if (!open || now.seconds <=
+                         open->asked_at.seconds + kSlowSeconds + open->bytes / kSlowBytesPerSecond)
+            continue;
+        download.is_slow = true;
+        blocks_.mark_slow(peer);
     }
-    download.plan = Download::Plan::blocks;
-    return result;
+    has_changed_ = true;  // also, peers wait for a file only for some time
+}
+
+/// The oldest connections come first, so that nobody gets ahead by connecting again.
+std::vector<wire::PeerId> Sync::take_due_peers() {
+    std::vector<wire::PeerId> due;
+    if (!std::exchange(has_changed_, false)) return due;
+    for (const auto& [peer, download] : downloads_)
+        if (!download.open && (download.reasons.any() || download.chain || download.is_leader ||
+                               !download.locator.empty()))
+            due.push_back(peer);
+    std::ranges::stable_sort(due, {}, [this](wire::PeerId peer) {
+        const auto& download = downloads_.at(peer);
+        return std::tuple{!download.is_member, !download.is_leader, download.file_failed};
+    });
+    return due;
 }
 
 Sync::Step Sync::next_step(wire::PeerId peer, const wire::Hello& hello, const chain::Chain& chain,
                            base::Time now) {
     auto& download = downloads_.at(peer);
-    if (download.open != Download::Question::none) return {};
-    switch (std::exchange(download.plan, Download::Plan::none)) {
-        case Download::Plan::none: return {};
-        case Download::Plan::consider:
-            if (waits_for_file(hello, chain, now) || chain.find(hello.head) != nullptr ||
-                !may_be_better(hello, chain))
-                return {};
-            if (auto file = begin_file(peer, hello, chain, now)) return *file;
-            return ask_headers(download, chain, now);
-        case Download::Plan::parents:
-            if (waits_for_file(hello, chain, now)) return {};
-            return ask_headers(download, chain, now);
-        case Download::Plan::headers: return ask_headers(download, chain, now);
-        case Download::Plan::compare: return compare(peer, hello, chain, now);
-        case Download::Plan::blocks: return ask_blocks(download, chain, now);
+    if (download.open) return {};
+    const Turn turn{peer, download, hello, chain, now};
+    // A leader whose headers have brought nothing must not make the others wait again.
+    if (download.is_leader && !download.chain) download.is_slow = true;
+    Step step = download.chain ? continue_chain(turn) : Step{};
+    if (!download.chain) {
+        download.is_leader = false;
+        if (std::holds_alternative<std::monostate>(step)) step = begin(turn);
     }
-    std::unreachable();
+    if (!download.open || download.open->kind != Question::Kind::blocks) blocks_.cancel(peer);
+    return step;
 }
 
-Sync::Step Sync::compare(wire::PeerId peer, const wire::Hello& hello, const chain::Chain& chain,
-                         base::Time now) {
-    auto& download = downloads_.at(peer);
+Sync::Step Sync::begin(const Turn& turn) {
+    const auto& [peer, download, hello, chain, now] = turn;
+    if (!download.locator.empty()) return ask_headers(turn, std::exchange(download.locator, {}));
+    auto& reasons = download.reasons;
+    if (!may_be_better(hello, chain)) reasons.hello = false;
+    if (chain.find(hello.head) != nullptr) reasons = {};
+    if (!reasons.any() || (!reasons.incomplete_block && waits_for_file(turn))) return {};
+    // If there are members to ask, a stranger must show headers before its file is downloaded.
+    const auto is_member = [](const auto& other) { return other.second.is_member; };
+    if (reasons.hello && (download.is_member || std::ranges::none_of(downloads_, is_member)))
+        if (auto file = begin_file(turn)) return *file;
+    const bool is_far_ahead = hello.height.value > chain.tip()->height().value + kFewBlocks;
+    if (auto* leader = is_far_ahead && !download.lacks_blocks ? find_leader(download) : nullptr)
+        return leader->chain && leader->chain->is_better ? ask_blocks(turn, *leader->chain)
+                                                         : Step{};
+    reasons = {};
+    download.lacks_blocks = false;
+    download.is_leader = is_far_ahead;
+    return ask_headers(turn, locator_of(chain));
+}
+
+Sync::Download* Sync::find_leader(const Download& follower) {
+    for (auto& [peer, other] : downloads_)
+        if (other.is_leader && !other.is_slow && (other.is_member || !follower.is_member))
+            return &other;
+    return nullptr;
+}
+
+Sync::Step Sync::continue_chain(const Turn& turn) {
+    const auto& [peer, download, hello, chain, now] = turn;
     auto& headers = *download.chain;
-    const bool has_votes = hello.justified > chain.justified()->height();
-    const bool is_better = headers.last.work >= chain.tip()->work() || has_votes;
-    if (!is_better || headers.missing.empty()) {
-        download.chain.reset();
-        return {};
+    headers.skip_known(chain);
+    if (!headers.is_better) {
+        const bool has_votes = hello.justified > chain.justified()->height();
+        headers.is_better = headers.last.work >= chain.tip()->work() || has_votes;
+        if (has_votes) headers.claimed = hello.justified;
+        if (!headers.is_better && download.is_leader) download.is_slow = true;
+        const bool needs_blocks = headers.is_better && !headers.missing.empty();
+        if (auto file = needs_blocks ? begin_file(turn) : std::nullopt) {
+            download.chain.reset();
+            return *file;
+        }
     }
-    if (auto file = begin_file(peer, hello, chain, now)) {  // offered since the question
-        download.chain.reset();
-        return *file;
-    }
-    if (has_votes) headers.claimed = hello.justified;
-    return ask_blocks(download, chain, now);
+    if (headers.is_better && !headers.missing.empty()) return ask_blocks(turn, headers);
+    if (headers.has_more && headers.missing.size() < kHeadersKept)
+        return ask_headers(turn, {headers.last.id});
+    const bool lacks_votes = headers.claimed > chain.justified()->height();
+    download.chain.reset();
+    if (!lacks_votes) return {};
+    return packet_loss("a chain without the votes that the peer claimed");
 }
 
-Sync::Step Sync::ask_headers(Download& download, const chain::Chain& chain, base::Time now) {
-    auto locator = std::exchange(download.locator, {});
-    if (locator.empty()) locator = locator_of(chain);
-    download.open = Download::Question::headers;
-    download.asked_at = now;
+Sync::Step Sync::ask_headers(const Turn& turn, std::vector<base::BlockId> locator) {
+    turn.download.open = Question{Question::Kind::headers, turn.now, turn.now};
     return wire::GetHeaders{std::move(locator)};
 }
 
-Sync::Step Sync::ask_blocks(Download& download, const chain::Chain& chain, base::Time now) {
-    auto& missing = download.chain->missing;
-    // If a block is incomplete, its rest must come next.  Otherwise, skip what other peers have
-    // sent: these are the first blocks, because the chain contains the parents of each.
-    while (!download.arriving && !missing.empty() && chain.find(missing.front()) != nullptr)
-        missing.pop_front();
-    if (missing.empty()) {
-        const bool lacks_votes = download.chain->claimed > chain.justified()->height();
-        download.chain.reset();
-        if (!lacks_votes) return {};
-        return packet_loss("a chain without the votes that the peer claimed");
-    }
-    const auto count = std::min(missing.size(), wire::kBlocksMax);
-    download.open = Download::Question::blocks;
-    download.asked_at = now;
-    const auto end = missing.begin() + static_cast<std::ptrdiff_t>(count);
-    return wire::GetBlocks{{missing.begin(), end}, count_lines(download.arriving)};
+Sync::Step Sync::ask_blocks(const Turn& turn, HeaderChain& headers) {
+    auto& download = turn.download;
+    headers.skip_known(turn.chain);
+    const auto height = download.chain ? download.chain->last.height : turn.hello.height;
+    auto request = blocks_.request(turn.peer, download.is_member, height, headers.missing);
+    if (!request) return {};
+    if (download.is_slow) blocks_.mark_slow(turn.peer);
+    download.open = Question{Question::Kind::blocks, turn.now, turn.now};
+    return std::move(*request);
 }
 
-bool Sync::waits_for_file(const wire::Hello& hello, const chain::Chain& chain,
-                          base::Time now) const {
-    return file_ && file_->is_worth_waiting(chain.tip()->height(), hello.height, now);
+bool Sync::waits_for_file(const Turn& turn) const {
+    if (!file_) return false;
+    const auto source = downloads_.find(file_->from());
+    if (turn.download.is_member && (source == downloads_.end() || !source->second.is_member))
+        return false;
+    return file_->is_worth_waiting(turn.chain.tip()->height(), turn.hello.height, turn.now);
 }
 
-std::optional<wire::FileOffer> Sync::begin_file(wire::PeerId peer, const wire::Hello& hello,
-                                                const chain::Chain& chain, base::Time now) {
-    if (file_ || downloads_.at(peer).file_failed) return std::nullopt;
+std::optional<wire::FileOffer> Sync::begin_file(const Turn& turn) {
+    if (file_ || turn.download.file_failed) return std::nullopt;
     // The file that brings us furthest.  Other blocks follow by gossip.
-    const auto ours = chain.tip()->height();
+    const auto ours = turn.chain.tip()->height();
     const wire::FileOffer* best = nullptr;
-    for (const auto& file : hello.files) {
+    for (const auto& file : turn.hello.files) {
         const bool is_useful = file.first <= ours.next() && file.last > ours;
         if (is_useful && (best == nullptr || file.last > best->last)) best = &file;
     }
     if (best == nullptr) return std::nullopt;
-    file_.emplace(*best, peer, now);
+    file_.emplace(*best, turn.peer, turn.now);
     return *best;
 }
 
@@ -266,37 +318,48 @@ FileDownload Sync::end_file(bool has_failed) {
     auto file = *std::exchange(file_, std::nullopt);
     if (const auto peer = downloads_.find(file.from()); has_failed && peer != downloads_.end())
         peer->second.file_failed = true;
+    for (const auto& [peer, download] : downloads_) consider(peer);
     return file;
 }
 
-std::vector<wire::PeerId> Sync::in_order(const std::vector<wire::PeerId>& peers) const {
-    std::vector<wire::PeerId> ordered;
-    for (const bool failed : {false, true})
-        std::ranges::copy_if(peers, std::back_inserter(ordered), [&](wire::PeerId peer) {
-            return downloads_.at(peer).file_failed == failed;
-        });
-    return ordered;
+void Sync::tip_advanced(wire::PeerId peer, base::Time now) {
+    last_advance_ = {peer, now};
+    if (const auto found = downloads_.find(peer); found != downloads_.end())
+        found->second.is_slow = false;
 }
 
 bool Sync::is_catching_up(base::Time now) const {
     if (!last_advance_ || now.seconds >= last_advance_->at.seconds + kCatchUpSeconds) return false;
     if (file_ && file_->from() == last_advance_->peer) return true;
-    const auto peer = downloads_.find(last_advance_->peer);
-    return peer != downloads_.end() && peer->second.chain.has_value();
+    const auto sender = downloads_.find(last_advance_->peer);
+    if (sender == downloads_.end()) return false;
+    // A stranger must not stop the miner with one valid block and a header of its own.
+    const bool has_members =
+        std::ranges::any_of(downloads_, [](const auto& entry) { return entry.second.is_member; });
+    return std::ranges::any_of(downloads_, [&](const auto& entry) {
+        const auto& [peer, download] = entry;
+        return download.chain && (peer == sender->first || download.is_leader) &&
+               (download.is_member || !has_members);
+    });
 }
 
-bool Sync::expects_blocks(wire::PeerId peer) const {
-    const auto found = downloads_.find(peer);
-    return found != downloads_.end() && found->second.chain &&
-           !found->second.chain->missing.empty();
-}
-
-bool Sync::is_asking(wire::PeerId peer) const {
-    return downloads_.at(peer).open != Download::Question::none;
+bool Sync::is_last(const base::BlockId& id) const {
+    return std::ranges::any_of(downloads_, [&](const auto& entry) {
+        const auto& headers = entry.second.chain;
+        return headers && headers->last.id == id && !headers->has_more;
+    });
 }
 
 bool Sync::is_late(wire::PeerId peer, base::Time now) const {
-    return is_asking(peer) && now.seconds > downloads_.at(peer).asked_at.seconds + kAnswerSeconds;
+    const auto& open = downloads_.at(peer).open;
+    return open && now.seconds > open->progress_at.seconds + kAnswerSeconds;
+}
+
+std::int64_t Sync::bytes() const {
+    std::size_t headers = 0;
+    for (const auto& [peer, download] : downloads_)
+        headers += download.chain ? download.chain->missing.size() : 0;
+    return static_cast<std::int64_t>(headers * sizeof(WantedBlock)) + blocks_.bytes();
 }
 
 }  // namespace engine

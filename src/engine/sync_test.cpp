@@ -41,9 +41,15 @@ struct SyncTest : testing::Test {
         return {};
     }
     bool asks_nothing() { return std::holds_alternative<std::monostate>(next_step()); }
-    Sync::BlocksResult download_blocks() {
-        return sync.receive_blocks(peer, answer(question<wire::GetBlocks>(), *net.chain));
+    /// Answers the request.  Adds the complete blocks to our chain, and returns their number.
+    std::size_t download_blocks(const wire::GetBlocks& request) {
+        EXPECT_FALSE(sync.receive_blocks(peer, answer(request, *net.chain)));
+        std::size_t count = 0;
+        for (; auto next = sync.take_block(ours); ++count)
+            EXPECT_TRUE(ours.add(std::move(next->block), now, net.cache).has_value());
+        return count;
     }
+    std::size_t download_blocks() { return download_blocks(question<wire::GetBlocks>()); }
 
     chain::TestNetwork net;
     chain::Chain ours;
@@ -60,14 +66,9 @@ TEST_F(SyncTest, downloads_blocks_after_headers_have_shown_more_work) {
     sync.consider(peer);
     const auto headers = answer(question<wire::GetHeaders>(), *net.chain);
     EXPECT_TRUE(asks_nothing()) << "one question at a time";
-    EXPECT_FALSE(sync.receive_headers(peer, headers, ours, now).fault);
-    for (const std::size_t expected : {wire::kBlocksMax, std::size_t{8}}) {
-        auto result = download_blocks();
-        EXPECT_FALSE(result.fault);
-        ASSERT_EQ(result.blocks.size(), expected);
-        for (auto& block : result.blocks)
-            ASSERT_TRUE(ours.add(std::move(block), now, net.cache).has_value());
-    }
+    EXPECT_FALSE(sync.receive_headers(peer, headers, ours, now, net.cache).fault);
+    EXPECT_EQ(download_blocks(), wire::kBlocksMax);
+    EXPECT_EQ(download_blocks(), 8U);
     EXPECT_TRUE(asks_nothing());
     EXPECT_EQ(ours.tip()->id(), net.chain->tip()->id());
 }
@@ -82,7 +83,7 @@ TEST_F(SyncTest, does_not_download_the_blocks_of_a_chain_with_less_work) {
     sync.consider(peer);
     ASSERT_TRUE(std::holds_alternative<wire::Message>(sync.next_step(peer, lie, ours, now)));
     const wire::Headers light{{net.chain->tip()->content.token.jws.token}, false};
-    EXPECT_FALSE(sync.receive_headers(peer, light, ours, now).fault);
+    EXPECT_FALSE(sync.receive_headers(peer, light, ours, now, net.cache).fault);
     EXPECT_TRUE(std::holds_alternative<std::monostate>(sync.next_step(peer, lie, ours, now)));
 }
 
@@ -92,7 +93,7 @@ TEST_F(SyncTest, reports_a_header_without_work_as_a_fault_that_no_honest_peer_ca
     question<wire::GetHeaders>();
     auto headers = answer(wire::GetHeaders{{ours.tip()->id()}}, *net.chain);
     headers.tokens[1] = net.make_block_token(net.chain->tip()->header(), "founder", false);
-    const auto result = sync.receive_headers(peer, headers, ours, now);
+    const auto result = sync.receive_headers(peer, headers, ours, now, net.cache);
     ASSERT_TRUE(result.fault);
     EXPECT_EQ(result.fault->why.fault, Fault::no_work);
     EXPECT_FALSE(result.fault->may_be_packet_loss);
@@ -107,7 +108,7 @@ TEST_F(SyncTest, refuses_a_header_with_more_entries_than_a_block_may_have) {
         sync.consider(peer);
         question<wire::GetHeaders>();
         const auto result = sync.receive_headers(
-            peer, {{net.make_block_token(header, "founder")}, false}, ours, now);
+            peer, {{net.make_block_token(header, "founder")}, false}, ours, now, net.cache);
         ASSERT_TRUE(result.fault);
         EXPECT_EQ(result.fault->why.fault, Fault::block_too_large);
         EXPECT_FALSE(result.fault->may_be_packet_loss);
@@ -122,14 +123,14 @@ TEST_F(SyncTest, refuses_a_block_as_soon_as_it_has_too_many_bytes) {
     const auto token = net.make_block_token(header, "founder");
     sync.consider(peer);
     question<wire::GetHeaders>();
-    ASSERT_FALSE(sync.receive_headers(peer, {{token}, false}, ours, now).fault);
+    ASSERT_FALSE(sync.receive_headers(peer, {{token}, false}, ours, now, net.cache).fault);
     std::optional<PeerFault> fault;
     int messages = 0;
     for (; !fault && messages < 100; ++messages) {
         const auto request = question<wire::GetBlocks>();
         std::vector<std::string> lines(7, std::string(60'000, 'x'));
         if (request.from == 0) lines.front() = token;
-        fault = sync.receive_blocks(peer, {request.ids.front(), request.from, lines}).fault;
+        fault = sync.receive_blocks(peer, {request.ids.front(), request.from, lines});
     }
     ASSERT_TRUE(fault);
     EXPECT_EQ(fault->why.fault, Fault::block_too_large);
@@ -154,7 +155,7 @@ TEST_F(SyncTest, accepts_headers_across_a_planned_change_of_the_parameters) {
     ASSERT_NE(net.chain->tip()->header().difficulty, ours.tip()->header().difficulty);
     sync.consider(peer);
     const auto headers = answer(question<wire::GetHeaders>(), *net.chain);
-    EXPECT_FALSE(sync.receive_headers(peer, headers, ours, now).fault);
+    EXPECT_FALSE(sync.receive_headers(peer, headers, ours, now, net.cache).fault);
     EXPECT_TRUE(std::holds_alternative<wire::Message>(next_step()));
 }
 
@@ -165,13 +166,13 @@ TEST_F(SyncTest, assembles_a_block_that_is_larger_than_a_message) {
             net.tx("bob", i, std::vector<base::Json>(64, note(std::string(100, 'x')))));
     ASSERT_TRUE(net.mine(entries).has_value());
     sync.consider(peer);
-    sync.receive_headers(peer, answer(question<wire::GetHeaders>(), *net.chain), ours, now);
-    EXPECT_TRUE(download_blocks().blocks.empty());
+    sync.receive_headers(peer, answer(question<wire::GetHeaders>(), *net.chain), ours, now,
+                         net.cache);
+    EXPECT_EQ(download_blocks(), 0U);
     const auto rest = question<wire::GetBlocks>();
     EXPECT_GT(rest.from, 0);
-    const auto second = sync.receive_blocks(peer, answer(rest, *net.chain));
-    ASSERT_EQ(second.blocks.size(), 1U);
-    EXPECT_EQ(second.blocks[0].entries, entries);
+    ASSERT_EQ(download_blocks(rest), 1U);
+    EXPECT_EQ(ours.tip()->content.entries, entries);
     EXPECT_EQ(answer(wire::GetBlocks{rest.ids, 60}, *net.chain).lines, std::vector{entries.back()});
     EXPECT_TRUE(answer(wire::GetBlocks{rest.ids, 61}, *net.chain).lines.empty())
         << "the block has 61 lines";
@@ -180,19 +181,20 @@ TEST_F(SyncTest, assembles_a_block_that_is_larger_than_a_message) {
 TEST_F(SyncTest, asks_no_more_questions_after_a_block_that_it_did_not_request) {
     grow(2);
     sync.consider(peer);
-    sync.receive_headers(peer, answer(question<wire::GetHeaders>(), *net.chain), ours, now);
+    sync.receive_headers(peer, answer(question<wire::GetHeaders>(), *net.chain), ours, now,
+                         net.cache);
     const auto first = question<wire::GetBlocks>().ids.front();
     const auto& other = net.chain->genesis()->content.token.jws.token;
-    const auto result = sync.receive_blocks(peer, {first, 0, {other}});
-    ASSERT_TRUE(result.fault);
-    EXPECT_FALSE(result.fault->may_be_packet_loss);
+    const auto fault = sync.receive_blocks(peer, {first, 0, {other}});
+    ASSERT_TRUE(fault);
+    EXPECT_FALSE(fault->may_be_packet_loss);
     EXPECT_TRUE(asks_nothing());
 }
 
 TEST_F(SyncTest, counts_faults_that_packet_loss_could_explain) {
     grow(3);
-    EXPECT_TRUE(sync.receive_blocks(peer, {}).fault->may_be_packet_loss);
-    EXPECT_TRUE(sync.receive_headers(peer, {}, ours, now).fault->may_be_packet_loss);
+    EXPECT_TRUE(sync.receive_blocks(peer, {})->may_be_packet_loss);
+    EXPECT_TRUE(sync.receive_headers(peer, {}, ours, now, net.cache).fault->may_be_packet_loss);
     sync.consider(peer);
     question<wire::GetHeaders>();
     now.seconds += kAnswerSeconds;
@@ -219,7 +221,7 @@ TEST_F(SyncTest, downloads_one_file_at_a_time_and_no_more_files_of_a_peer_whose_
     EXPECT_TRUE(std::holds_alternative<std::monostate>(sync.next_step(other, offer, ours, now)));
     EXPECT_EQ(sync.end_file(true).offer(), offer.files[1]);
     EXPECT_FALSE(sync.is_downloading_file());
-    EXPECT_EQ(sync.in_order({peer, other}), (std::vector{other, peer})) << "it is asked last";
+    EXPECT_EQ(sync.take_due_peers(), (std::vector{other, peer})) << "it is asked last";
     sync.consider(peer);
     EXPECT_TRUE(std::holds_alternative<wire::Message>(sync.next_step(peer, offer, ours, now)));
 }
@@ -228,7 +230,8 @@ TEST_F(SyncTest, catches_up_only_while_blocks_of_a_better_chain_arrive) {
     grow(40);
     EXPECT_FALSE(sync.is_catching_up(now));
     sync.consider(peer);
-    sync.receive_headers(peer, answer(question<wire::GetHeaders>(), *net.chain), ours, now);
+    sync.receive_headers(peer, answer(question<wire::GetHeaders>(), *net.chain), ours, now,
+                         net.cache);
     EXPECT_FALSE(sync.is_catching_up(now)) << "headers alone do not count";
     download_blocks();
     sync.tip_advanced(peer, now);

@@ -60,9 +60,14 @@ struct View {
     std::shared_ptr<const LostList> lost = std::make_shared<const LostList>();
 
     std::size_t ready_peers = 0;  // peers that have sent `hello`
-    /// The greatest height that one of them has announced, but at most what is possible by now.
+    /// The greatest height that one of them has announced, but at most what is possible by now.  If
+    /// there are members among them, only these count.
     base::Height best_peer_height;
-    std::vector<base::BlockId> peer_heads;  // the last block that each of them has announced
+    struct Member {
+        base::WalletId wallet;
+        base::BlockId head;  // the last block that it has announced
+    };
+    std::map<wire::PeerId, Member> members;  // those of them that have proved a wallet
 
     chain::ValidBlockPtr final;       // the last final block
     chain::ValidBlockPtr justified;   // the highest justified checkpoint
@@ -76,8 +81,9 @@ struct View {
     WitnessStatus witness = WitnessStatus::none;
     base::Height last_voted_height;  // of the last checkpoint for which this node voted
 
-    bool may_mine = false;       // the rules allow this node to sign the next block
-    bool is_only_miner = false;  // it may mine, and no other wallet has the role `miner`
+    std::optional<base::KeyId> miner;  // the key with which this node mines
+    bool may_mine = false;             // the rules allow this node to sign the next block
+    bool is_only_miner = false;        // it may mine, and no other wallet has the role `miner`
     bool is_mining = false;
     std::int64_t clock_error = 0;  // see ClockCheck::error
 

@@ -14,13 +14,14 @@ namespace {
 
 using base::Fault;
 
-constexpr std::array<std::pair<Typ, std::string_view>, 8> kTyps{{
+constexpr std::array<std::pair<Typ, std::string_view>, 9> kTyps{{
     {Typ::block, "block+jwt"},
     {Typ::transaction, "transaction+jwt"},
     {Typ::wallet, "wallet+jwt"},
     {Typ::function, "function+jwt"},
     {Typ::vote, "vote+jwt"},
     {Typ::proof, "proof+jwt"},
+    {Typ::link, "link+jwt"},
     {Typ::login, "login+jwt"},
     {Typ::access, "at+jwt"},
 }};

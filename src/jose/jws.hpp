@@ -12,7 +12,7 @@
 namespace jose {
 
 /// The type of a token: the member `typ` of the protected header (RFC 8725 section 3.11).
-enum class Typ { block, transaction, wallet, function, vote, proof, login, access };
+enum class Typ { block, transaction, wallet, function, vote, proof, link, login, access };
 /// Returns the text of the type, such as "block+jwt".  That of `access` is "at+jwt" (RFC 9068).
 std::string_view name(Typ typ);
 
@@ -67,7 +67,11 @@ class Verifier {
     base::Result<void> verify(std::string_view signing_input, std::string_view signature,
                               const PublicKey& key);
 
+    /// How many signatures it has checked so far.
+    [[nodiscard]] std::int64_t count() const { return count_; }
+
   private:
+    std::int64_t count_ = 0;
     struct Cache;
     std::unique_ptr<Cache> cache_;
 };

@@ -102,6 +102,7 @@ base::Result<void> Verifier::verify(std::string_view signing_input, std::string_
     // has only one valid signature.
     if (signature.size() != key.modulus().size() || signature >= key.modulus())
         return base::Fault::bad_signature;
+    ++count_;
     const base::Hash hash = base::sha256(signing_input);
     if (EVP_PKEY_verify(cache_->context_of(key), bytes(signature), signature.size(), hash.data(),
                         hash.size()) == 1)

@@ -26,21 +26,20 @@ struct ApiCommand {
 struct StopRequest {};
 using LoopEvent = std::variant<wire::SwarmEvent, miner::Solution, ApiCommand, StopRequest>;
 
-inline constexpr std::size_t kQueueMax = 20'000;          // events
-inline constexpr std::size_t kQueueBytesMax = 256 << 20;  // of gossip messages
+inline constexpr std::size_t kCommandsMax = 20'000;
 
 /// Queue of events for the loop thread.  Any thread may push; only the loop thread pops.
 class EventQueue {
   public:
-    /// Returns false if the queue is full.  Only gossip messages and API commands can be rejected;
-    /// all other events are always accepted.
+    /// Returns false for an API command if too many are waiting.  All other events are always
+    /// accepted: flow control limits the messages of peers.
     bool push(LoopEvent event) {
-        const std::size_t bytes = message_bytes(event);
         {
             const std::scoped_lock lock{mutex_};
-            const bool full = events_.size() >= kQueueMax || bytes_ + bytes > kQueueBytesMax;
-            if (full && can_be_rejected(event)) return false;
-            bytes_ += bytes;
+            if (std::holds_alternative<ApiCommand>(event)) {
+                if (commands_ == kCommandsMax) return false;
+                ++commands_;
+            }
             if (const auto* down = swarm_event<wire::PeerDown>(event)) closed_.insert(down->peer);
             events_.push_back(std::move(event));
         }
@@ -55,10 +54,14 @@ class EventQueue {
         while (not_empty_.wait_until(lock, until, [this] { return !events_.empty(); })) {
             LoopEvent event{std::move(events_.front())};
             events_.pop_front();
-            bytes_ -= message_bytes(event);
+            if (std::holds_alternative<ApiCommand>(event)) --commands_;
             if (!is_from_closed_connection(event)) return event;
         }
         return std::nullopt;
+    }
+    [[nodiscard]] std::size_t size() const {
+        const std::scoped_lock lock{mutex_};
+        return events_.size();
     }
 
   private:
@@ -67,14 +70,6 @@ class EventQueue {
         const auto* from_swarm = std::get_if<wire::SwarmEvent>(&event);
         return from_swarm ? std::get_if<Event>(from_swarm) : nullptr;
     }
-    static std::size_t message_bytes(const LoopEvent& event) {
-        const auto* message = swarm_event<wire::MessageReceived>(event);
-        return message ? message->bytes.size() : 0;
-    }
-    static bool can_be_rejected(const LoopEvent& event) {
-        return swarm_event<wire::MessageReceived>(event) != nullptr ||
-               std::holds_alternative<ApiCommand>(event);
-    }
     /// Requires: mutex_ is locked.
     bool is_from_closed_connection(const LoopEvent& event) {
         if (const auto* down = swarm_event<wire::PeerDown>(event)) closed_.erase(down->peer);
@@ -82,11 +77,11 @@ class EventQueue {
         return message != nullptr && closed_.contains(message->peer);
     }
 
-    std::mutex mutex_;
+    mutable std::mutex mutex_;
     std::condition_variable not_empty_;
     std::deque<LoopEvent> events_;
     std::set<wire::PeerId> closed_;  // connections whose PeerDown is in the queue
-    std::size_t bytes_ = 0;
+    std::size_t commands_ = 0;
 };
 
 }  // namespace node

@@ -24,17 +24,16 @@ TEST(EventQueue, returns_events_in_order_and_nothing_after_the_timeout) {
     EXPECT_TRUE(std::holds_alternative<StopRequest>(*queue.pop(milliseconds{1})));
 }
 
-TEST(EventQueue, rejects_only_messages_and_commands_when_it_is_full) {
+TEST(EventQueue, rejects_only_commands_and_only_because_of_other_commands) {
     EventQueue queue;
-    for (std::size_t i = 0; i < kQueueMax; ++i) ASSERT_TRUE(queue.push(gossip(1)));
-    EXPECT_FALSE(queue.push(gossip(1)));
-    EXPECT_FALSE(queue.push(ApiCommand{api::SubmitToken{"a.b.c"}, {}}));
+    const ApiCommand command{api::SubmitToken{"a.b.c"}, {}};
+    for (std::size_t i = 0; i < kCommandsMax; ++i)
+        ASSERT_TRUE(queue.push(command) && queue.push(gossip(1)));
+    EXPECT_FALSE(queue.push(command));
     EXPECT_TRUE(queue.push(wire::SwarmEvent{wire::PeerDown{{2}}}));
     EXPECT_TRUE(queue.push(StopRequest{}));
     ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
-    ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
-    ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
-    EXPECT_TRUE(queue.push(gossip(1)));
+    EXPECT_TRUE(queue.push(command));
 }
 
 TEST(EventQueue, skips_messages_of_closed_connections) {
@@ -46,16 +45,6 @@ TEST(EventQueue, skips_messages_of_closed_connections) {
     EXPECT_EQ(std::get<wire::MessageReceived>(next()).bytes, "of another connection");
     EXPECT_TRUE(std::holds_alternative<wire::PeerDown>(next()));
     EXPECT_FALSE(queue.pop(milliseconds{1}).has_value());
-}
-
-TEST(EventQueue, limits_the_bytes_of_gossip_messages) {
-    EventQueue queue;
-    const std::size_t piece = 32 << 20U;
-    for (std::size_t bytes = 0; bytes + piece <= kQueueBytesMax; bytes += piece)
-        ASSERT_TRUE(queue.push(gossip(piece)));
-    EXPECT_FALSE(queue.push(gossip(1)));
-    ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
-    EXPECT_TRUE(queue.push(gossip(1)));
 }
 
 }  // namespace node

@@ -27,7 +27,6 @@
 #include "node/latest.hpp"
 #include "node/log_repairs.hpp"
 #include "node/miner_jobs.hpp"
-#include "node/peer_budgets.hpp"
 #include "node/pending_file.hpp"
 #include "node/pinned_block.hpp"
 #include "node/resource_monitor.hpp"
@@ -86,7 +85,7 @@ struct Node::Impl final : engine::Host {
     std::unique_ptr<HttpApi> http;
     std::unique_ptr<engine::Driver> driver;
 
-    PeerBudgets budgets;  // for answers to peers
+    std::optional<engine::LinkSigner> link_signer;
     std::map<wire::PeerId, std::string> peer_addresses;
     MinerJobs jobs;
     DraftTimer draft_timer;
@@ -109,13 +108,15 @@ struct Node::Impl final : engine::Host {
     // Effects of the engine.
 
     [[nodiscard]] base::Time now() const override { return wall_clock(); }
+    [[nodiscard]] std::int64_t steady_ms() const override {
+        return steady_clock::now().time_since_epoch() / milliseconds{1};
+    }
 
     void perform(engine::Reply reply) override {
         auto ticket = tickets.extract(reply.ticket);
         if (ticket) ticket.mapped()(std::move(reply.answer));
     }
     void perform(engine::SendMessage message) override {
-        budgets.charge(message);
         torrents->send(message.peer, std::move(message.bytes));
     }
     void perform(const engine::Disconnect& what) override {
@@ -127,9 +128,9 @@ struct Node::Impl final : engine::Host {
                   Json::object(), Level::warning);
         torrents->disconnect(what.peer);
     }
-    void perform(const engine::ExemptPeer& what) override {
-        torrents->exempt(what.peer);
-        known_peers.add_useful(peer_addresses.at(what.peer));
+    void perform(const engine::SetPeerWallet& what) override {
+        torrents->set_wallet(what.peer, what.wallet);
+        if (what.wallet) known_peers.add_useful(peer_addresses.at(what.peer));
     }
     void perform(const engine::DownloadFile& file) override { files->download(file); }
     void perform(const engine::RemoveFile& file) override { files->remove(file.id); }
@@ -195,12 +196,11 @@ struct Node::Impl final : engine::Host {
     void handle(wire::SwarmEvent event) {
         if (const auto* up = std::get_if<wire::PeerUp>(&event)) {
             peer_addresses[up->peer] = up->address;
-            budgets.add(*up);
+            known_peers.add(up->address);
         }
-        if (const auto* down = std::get_if<wire::PeerDown>(&event)) {
-            budgets.remove(*down);
+        if (const auto* down = std::get_if<wire::PeerDown>(&event))
             peer_addresses.erase(down->peer);
-        }
+
         if (const auto* failed = std::get_if<wire::FetchFailed>(&event))
             files->fetch_failed(*failed);
         if (const auto* fetched = std::get_if<wire::FileFetched>(&event)) {
@@ -208,35 +208,44 @@ struct Node::Impl final : engine::Host {
             refresh_info();
             files->open_download(*fetched);
         }
-        auto translated = engine::event_of(std::move(event));
-        if (!translated) return;
-        auto* message = std::get_if<engine::PeerMessage>(&*translated);
-        if (message == nullptr) return driver->handle(std::move(*translated));
-        if (const auto* hello = std::get_if<wire::Hello>(&message->message);
-            hello != nullptr && hello->network == view.get()->genesis->id())
-            if (const auto peer = peer_addresses.find(message->peer); peer != peer_addresses.end())
-                known_peers.add(peer->second);
-        // A question of a peer that has used up its budget is handled later.
-        if (auto allowed = budgets.receive(std::move(*message)))
-            driver->handle(std::move(*allowed));
+        driver->receive(std::move(event));
+    }
+
+    /// Handles the events that are in the queue now, or waits for one.  Members take turns with
+    /// clients of the API.  One message of a stranger may follow at the end.
+    void handle_queue(milliseconds timeout) {
+        if (const auto wait = driver->wait_ms()) timeout = std::min(timeout, milliseconds{*wait});
+        auto left = queue.size();
+        if (left == 0 && timeout > milliseconds{0}) left = 1;
+        for (; left > 0 && !stopped; --left) {
+            auto event = draft_timer.wait([&] { return queue.pop(std::exchange(timeout, {})); });
+            if (!event) break;
+            const bool is_command = std::holds_alternative<ApiCommand>(*event);
+            std::visit([this](auto& what) { handle(std::move(what)); }, *event);
+            if (is_command) handle_message(engine::Scheduler::From::members);
+        }
+        handle_message(engine::Scheduler::From::anyone);
+    }
+    void handle_message(engine::Scheduler::From from) {
+        if (const auto report = driver->handle_message(from))
+            torrents->release(report->peer, static_cast<std::size_t>(report->work.received_bytes));
+    }
+    void renew_link_token() {
+        if (auto token = link_signer ? link_signer->renew(now()) : std::nullopt)
+            driver->handle(engine::LinkSigned{std::move(*token)});
     }
 
     void loop() {
         Ticks ticks{options.alone, random_bytes};
         while (!stopped) {
             // While a download is read, one block at a time, other events are handled in between.
-            const auto idle = budgets.sleep(ticks.wait(kTick));
-            const auto timeout = files->is_reading() ? milliseconds{0} : idle;
-            auto event = draft_timer.wait([&] { return queue.pop(timeout); });
-            if (event)
-                std::visit([this](auto&& what) { handle(std::forward<decltype(what)>(what)); },
-                           std::move(*event));
+            handle_queue(files->is_reading() ? milliseconds{0} : ticks.wait(kTick));
             if (files->is_reading()) driver->handle(files->read_download());
-            if (auto question = budgets.next()) driver->handle(std::move(*question));
             draft_timer.draft(
                 [this](std::int64_t gas) { driver->handle(engine::DraftAllowed{gas}); });
             if (!ticks.take()) continue;
             if (const auto progress = files->log_progress()) driver->handle(*progress);
+            renew_link_token();
             driver->handle(engine::Tick{});
             refresh_info();
         }
@@ -314,7 +323,7 @@ struct Node::Impl final : engine::Host {
         engine::Options to;
         to.alone = options.alone;
         to.pinned = PinnedBlock{dir, network}.read();
-        if (signer == nullptr) return to;
+        if (signer == nullptr || (!options.mine && !options.vote)) return to;
         if (options.mine) to.miner = signer->key().id();
         const auto add = [&](jose::Signer& key, const char* file) {
             const auto id = key.key().id();
@@ -413,6 +422,8 @@ struct Node::Impl final : engine::Host {
         driver = std::make_unique<engine::Driver>(engine_options(genesis->id()), genesis, *this);
         restore(registrations);
         if (stopped) return;
+        if (signer != nullptr) link_signer.emplace(*signer, genesis->id(), torrents->tls_key());
+        renew_link_token();
         refresh_info();
         open_api();
         log_ready(*genesis);

@@ -25,13 +25,14 @@ struct Options {
     std::vector<std::string> announce;  // HOST:PORT for the magnet link; empty: from `listen`
     std::vector<std::string> peers;     // HOST:PORT
     std::vector<std::string> trackers;
-    /// Limit for incoming connections of peers that have not sent a valid block or transaction yet.
+    /// Limit for incoming connections of peers that have not proved a wallet.
     std::size_t connections_per_address = 16;
     bool dht = false;                 // publish the info-hash in the DHT (BEP 5)
     bool lsd = false;                 // announce the info-hash in the local network (BEP 14)
     bool upnp = false;                // ask the router to forward the port
     std::int64_t upload_limit = 0;    // KiB per second; 0: no limit
     std::int64_t download_limit = 0;  // KiB per second; 0: no limit
+    bool member = false;              // prove the wallet to peers; `mine` and `vote` include this
     bool mine = false;
     bool alone = false;                 // mine without peers, too
     bool vote = false;                  // vote if the wallet is a witness; `mine` includes this
@@ -54,7 +55,7 @@ class StartupError : public std::runtime_error {
 /// HTTP API and the files.  Contains no consensus rules.
 class Node {
   public:
-    /// `key` signs blocks if the option `mine` is set, and votes if its wallet is a witness.  It
+    /// `key` signs link tokens, and blocks and votes if the options say so.  It
     /// may be null.  If the wallet has replaced its key, `previous_key` signs votes until the new
     /// key is in the list of witnesses.  `random_bytes` must be cryptographically secure.
     Node(Options options, std::unique_ptr<jose::Signer> key,

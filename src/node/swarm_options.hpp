@@ -18,6 +18,7 @@ inline swarm::SwarmOptions swarm_options(const Options& options, const base::Tor
     to.node_id = std::move(node_id);
     to.trackers = options.trackers;
     to.connections_per_address = options.connections_per_address;
+    to.releases_messages = true;
     to.dht = options.dht;
     to.lsd = options.lsd;
     to.upnp = options.upnp;

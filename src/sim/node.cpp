@@ -38,6 +38,8 @@ void Node::start() {
         handle(engine::BlockRestored{std::move(*block)});
     }
     std::tie(reorganisations_, deepest_) = statistics;  // reading the disk does not count
+    engine::LinkSigner link{signer_, genesis_.genesis->id(), swarm_->tls_key()};
+    handle(engine::LinkSigned{*link.renew(now())});
 }
 
 void Node::crash() {
@@ -108,7 +110,9 @@ void Node::on_swarm_event(wire::SwarmEvent event) {
         if (text == nullptr) return;
         for (auto& read : engine::file_events(file->name, *text, file->id)) handle(std::move(read));
     } else {
-        handle(*engine::event_of(std::move(event)));
+        driver_->receive(std::move(event));
+        while (up() && driver_->handle_message()) {
+        }
     }
 }
 

@@ -78,6 +78,7 @@ class Node final : public engine::Host {
     [[nodiscard]] jose::Signer& signer() const { return signer_; }
     [[nodiscard]] const engine::View& view() const { return *view_; }
     [[nodiscard]] base::Time now() const override;
+    [[nodiscard]] std::int64_t steady_ms() const override { return net_.now(); }
     [[nodiscard]] std::int64_t blocks_mined() const { return blocks_mined_; }
     [[nodiscard]] std::int64_t reorganisations() const { return reorganisations_; }
     /// The largest number of blocks that one reorganisation replaced.
@@ -92,7 +93,7 @@ class Node final : public engine::Host {
     void perform(engine::Reply effect) override { answer_ = std::move(effect.answer); }
     void perform(engine::SendMessage effect) override;
     void perform(const engine::Disconnect& effect) override;
-    void perform(const engine::ExemptPeer&) override {}  // there is no limit to be exempt from
+    void perform(const engine::SetPeerWallet&) override {}
     void perform(const engine::DownloadFile& effect) override;
     void perform(const engine::RemoveFile& effect) override { swarm_->forget(effect.id); }
     void perform(const engine::ShareFile& effect) override;

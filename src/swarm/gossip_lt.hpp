@@ -15,13 +15,17 @@
 #include <libtorrent/peer_connection_handle.hpp>
 #include <libtorrent/torrent_handle.hpp>
 
-#include "swarm/connection_limits.hpp"
+#include "swarm/connections_lt.hpp"
+#include "swarm/tls.hpp"
 #include "swarm/torrent_swarm.hpp"
 #include "wire/swarm.hpp"
 
 namespace swarm {
 
 using Clock = std::chrono::steady_clock;
+inline std::int64_t now_ms() {
+    return Clock::now().time_since_epoch() / std::chrono::milliseconds{1};
+}
 
 class GossipPeer;
 
@@ -29,18 +33,10 @@ class GossipPeer;
 /// libtorrent closes the last ones after the session has ended.
 struct SharedState {
     explicit SharedState(std::size_t connections_per_address)
-        : gossip_limits{connections_per_address},
-          dialled_limits{kDialledConnections * connections_per_address},
-          file_limits{kFileConnections * connections_per_address} {}
+        : connections{static_cast<std::int64_t>(connections_per_address)} {}
 
-    /// Peers tell each other addresses, and a malicious one could name thousands of its own ports.
-    /// So connections that this node opens have a limit too.  It is higher, because many honest
-    /// nodes can share an address.
-    static constexpr std::size_t kDialledConnections = 4;
-    /// A node that downloads a file has another connection for it, and for a short time also the
-    /// one of the previous file.
-    static constexpr std::size_t kFileConnections = 4;
-
+    const TlsIdentity identity;
+    bool releases_messages = false;  // see SwarmOptions
     base::TorrentId genesis;
     std::string node_id;
     wire::SwarmSink sink;
@@ -48,9 +44,8 @@ struct SharedState {
 
     std::map<wire::PeerId, std::weak_ptr<GossipPeer>> peers;
     std::map<wire::PeerId, lt::tcp::endpoint> listening;  // where peers listen, as far as known
-    ConnectionLimits gossip_limits;   // for the genesis torrent, opened by peers
-    ConnectionLimits dialled_limits;  // for the genesis torrent, opened by this node
-    ConnectionLimits file_limits;     // for all other torrents, opened by peers
+    Connections connections;
+    std::int64_t queued_since_check = 0;  // bytes of messages for strangers
     std::uint64_t next_peer = 1;
     bool has_genesis_file = false;
 
@@ -98,9 +93,10 @@ std::shared_ptr<lt::torrent_plugin> make_segment_plugin(std::shared_ptr<SharedSt
 void set_no_delay(lt::peer_connection_handle& connection);
 
 /// See wire::PeerUp::address_group.
-std::string address_group_of(const lt::peer_connection_handle& connection);
+std::string address_group_of(const lt::address& address);
 
 void send_to(SharedState& state, wire::PeerId peer, std::string message);
+void release_message(SharedState& state, wire::PeerId peer, std::size_t message_bytes);
 /// Disconnects a peer that broke a rule.
 void disconnect_after_fault(SharedState& state, wire::PeerId peer);
 

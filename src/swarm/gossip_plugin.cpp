@@ -9,9 +9,9 @@
 // - A connection that breaks without a message is noticed by TCP only after minutes.  Heartbeats
 //   detect it within seconds.
 //
-// Against abuse, a message that is too long is refused before it is buffered, the rates of each
-// connection and the connections of each address are limited, and a peer that does not read is
-// disconnected before its queue takes too much memory.
+// The frames of the extension carry a TLS connection, and that carries a wire::MessageStream.
+// Against abuse, Connections limits the number of connections and their useless packets, and a peer
+// that does not read is disconnected before its queue takes too much memory.
 //
 // A node can claim any id.  So no connection is closed or refused because of an id, and two nodes
 // that dial each other at the same time keep two connections.
@@ -24,11 +24,11 @@
 #include <libtorrent/torrent_peer.hpp>
 
 #include <algorithm>
-#include <deque>
+#include <optional>
 
-#include "base/bucket.hpp"
 #include "base/hash.hpp"
 #include "swarm/gossip_lt.hpp"
+#include "wire/message_stream.hpp"
 
 namespace swarm {
 
@@ -39,24 +39,18 @@ namespace {
 
 constexpr const char* kExtension = "jc_gossip";
 constexpr int kLocalId = 20;  // of incoming messages; libtorrent uses 1, 2, 3, 4, 7 and 8
-constexpr int kVersion = 1;
-constexpr int kSendBufferMax = 64 * 1024;         // bytes in libtorrent's buffer of a connection
-constexpr std::size_t kQueueBytesMax = 16 << 20;  // bytes in our queue of a connection
+constexpr int kVersion = 2;
+constexpr int kSendBufferMax = 64 * 1024;  // bytes in libtorrent's buffer of a connection
+constexpr int kFrameBytesMax = 64 * 1024;
+constexpr std::size_t kFrameTextBytes = 16 * 1024;  // that we put into a frame: one TLS record
+constexpr std::int64_t kMessageOverhead = 64;       // bytes of prefix, TLS record and frame
 constexpr seconds kSilenceMax{10};
 constexpr seconds kHeartbeat{3};
-constexpr seconds kStallMax{30};        // without progress of the queue or of an incoming message
+constexpr seconds kHandshakeMax{20};
+constexpr seconds kStallMax{120};       // without progress of the queue
 constexpr seconds kAvoid{600};          // before we dial a peer again that broke a rule
-constexpr milliseconds kBufferPoll{2};  // between two looks at libtorrent's buffer
+constexpr milliseconds kBufferPoll{2};  // at least, between two looks at libtorrent's buffer
 constexpr std::size_t kLostMax = 64;
-constexpr std::int64_t kBytesPerSecond = 20'000'000;
-constexpr std::int64_t kBytesBurst = 64'000'000;
-constexpr std::int64_t kMessagesPerSecond = 5'000;
-constexpr std::int64_t kMessagesBurst = 20'000;
-
-std::int64_t now_ms() {
-    using std::chrono::duration_cast;
-    return duration_cast<milliseconds>(Clock::now().time_since_epoch()).count();
-}
 
 std::string text(const lt::tcp::endpoint& endpoint) {
     const auto address = endpoint.address();
@@ -73,8 +67,8 @@ bool is_without_use(const lt::error_code& why) {
 
 }  // namespace
 
-/// A connection of the genesis torrent.  It is up as soon as the peer has sent the handshake of our
-/// extension.  Other BitTorrent clients can connect too, but never are up.
+/// A connection of the genesis torrent.  It is up as soon as the TLS handshake is complete.
+///  Other BitTorrent clients can connect too, but never are up.
 class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_this<GossipPeer> {
   public:
     GossipPeer(std::shared_ptr<SharedState> state, lt::peer_connection_handle connection)
@@ -87,15 +81,13 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
     void on_connected() override {
         set_no_delay(connection_);
         set_attempt("connected, but the peer has not sent the file yet");
-        if (!state_->dialled_limits.add(id_, address_group_of(connection_)))
-            close(lt::errors::too_many_connections, true);  // do not dial it again at once
+        state_->connections.add(id_, connection_, wire::Slots::Kind::outgoing);
     }
     /// libtorrent calls this also for incoming connections, before it sends anything.
     bool on_handshake(lt::span<char const>) override {
         set_no_delay(connection_);
-        if (!connection_.is_outgoing() &&
-            !state_->gossip_limits.add(id_, address_group_of(connection_)))
-            close(lt::errors::too_many_connections);
+        if (!connection_.is_outgoing())
+            state_->connections.add(id_, connection_, wire::Slots::Kind::incoming);
         return true;
     }
     void add_handshake(lt::entry& handshake) override {
@@ -116,19 +108,26 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
                            : why.message());
         const auto native = connection_.native_handle();
         if (native && native->peer_info_struct() != nullptr) native->peer_info_struct()->seed = 0;
-        state_->gossip_limits.remove(id_);
-        state_->dialled_limits.remove(id_);
+        state_->connections.remove(id_);
         state_->listening.erase(id_);
         go_down();
     }
-    bool can_disconnect(const lt::error_code& why) override { return !up_ || !is_without_use(why); }
+    bool can_disconnect(const lt::error_code& why) override {
+        return !tls_ || !is_without_use(why);
+    }
     bool on_have_all() override { return hides_pieces(); }
     bool on_bitfield(const lt::bitfield&) override { return hides_pieces(); }
     bool on_have(lt::piece_index_t) override { return hides_pieces(); }
+    bool on_request(const lt::peer_request& request) override {
+        return !state_->connections.allow_request(id_, request);
+    }
     void tick() override;
 
     void send(std::string message);
+    void release(std::size_t message_bytes);
     void disconnect_after_fault();
+    [[nodiscard]] std::int64_t queued_bytes() const { return stream_.queued_bytes(); }
+    void close_for_memory() { close(lt::errors::no_memory); }
 
   private:
     void set_attempt(std::string outcome) {
@@ -139,11 +138,13 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
         return state_->has_genesis_file && !is_other_client_;
     }
     void set_listening_address(const lt::bdecode_node& handshake);
-    void go_up(const std::string& node);
+    /// Returns false if the frame is not valid.
+    bool receive(std::string_view frame);
+    void go_up();
     void go_down(bool reconnect = true);
     void send_queue();
     void send_queue_later();
-    void write(const std::string& message);
+    void write_frame();
     void close(lt::error_code why, bool is_fault_of_peer = false);
 
     std::shared_ptr<SharedState> state_;
@@ -153,21 +154,20 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
     bool up_ = false;
     bool is_other_client_ = false;
     bool has_timer_ = false;  // it will call send_queue()
-    std::deque<std::string> queue_;
-    std::size_t queue_bytes_ = 0;
+    std::string node_;        // the id that the peer claims
+    std::optional<TlsConnection> tls_;
+    wire::MessageStream stream_;
+    std::int64_t message_bytes_ = 0;  // see Connections::limit_overhead
+    std::size_t reported_bytes_ = 0;  // in the last MessageProgress
     Clock::time_point last_received_ = Clock::now();
     Clock::time_point last_sent_ = Clock::now();
     Clock::time_point last_progress_ = Clock::now();  // when the queue last got shorter
-    Clock::time_point message_begin_;                 // of a message that is not complete yet
-    bool has_partial_message_ = false;
-    base::Bucket bytes_{kBytesPerSecond, kBytesBurst, now_ms()};
-    base::Bucket messages_{kMessagesPerSecond, kMessagesBurst, now_ms()};
 };
 
 /// Always returns true.  libtorrent would otherwise remove the plugin, and the connection would no
 /// longer be counted.
 bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
-    if (up_) return true;  // BEP 10 allows several handshakes
+    if (tls_ || connection_.is_disconnecting()) return true;  // BEP 10 allows several handshakes
     is_other_client_ = true;
     if (handshake.type() != lt::bdecode_node::dict_t) return true;
     if (!connection_.is_outgoing()) set_listening_address(handshake);
@@ -186,7 +186,10 @@ bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
         return true;
     }
     remote_id_ = static_cast<int>(id);
-    go_up(node);
+    node_ = node;
+    last_received_ = last_progress_ = Clock::now();
+    tls_.emplace(state_->identity, connection_.is_outgoing());
+    write_frame();
     return true;
 }
 
@@ -207,7 +210,7 @@ void GossipPeer::set_listening_address(const lt::bdecode_node& handshake) {
         native->peer_info_struct()->port = listening.port();
 }
 
-void GossipPeer::go_up(const std::string& node) {
+void GossipPeer::go_up() {
     set_no_delay(connection_);
     up_ = true;
     last_received_ = last_sent_ = last_progress_ = Clock::now();
@@ -216,20 +219,20 @@ void GossipPeer::go_up(const std::string& node) {
     const std::string address = text(listening);
     {
         const std::scoped_lock lock{state_->mutex};
-        state_->stats[id_] = {id_, base::hex(node), address, connection_.is_outgoing(), 0, 0};
+        state_->stats[id_] = {id_, base::hex(node_), address, connection_.is_outgoing(), 0, 0};
         state_->endpoints[id_] = listening;
         state_->lost.erase(listening);
     }
     state_->has_new_peer = true;
-    state_->send_event(
-        wire::PeerUp{id_, address, node, connection_.is_outgoing(), address_group_of(connection_)});
+    state_->send_event(wire::PeerUp{id_, address, node_, connection_.is_outgoing(),
+                                    address_group_of(connection_.remote().address()),
+                                    tls_->peer_key_hash()});
 }
 
 void GossipPeer::go_down(bool reconnect) {
     if (!up_) return;
     up_ = false;
-    queue_.clear();
-    queue_bytes_ = 0;
+    stream_ = {};
     state_->peers.erase(id_);
     {
         const std::scoped_lock lock{state_->mutex};
@@ -263,51 +266,68 @@ void GossipPeer::disconnect_after_fault() {
 
 /// libtorrent calls this again for the same message as more of it arrives.
 bool GossipPeer::on_extended(int length, int id, lt::span<char const> body) {
-    if (id != kLocalId || !up_) return false;
-    if (length < 0 || static_cast<std::size_t>(length) > wire::kMessageBytesMax) {
-        disconnect_after_fault();
-        return true;
-    }
+    if (id != kLocalId || !tls_) return false;
+    if (connection_.is_disconnecting()) return true;
     last_received_ = Clock::now();
-    if (body.size() < length) {
-        if (!std::exchange(has_partial_message_, true)) message_begin_ = last_received_;
-        return true;
-    }
-    has_partial_message_ = false;
-    if (!bytes_.take(length, now_ms()) || !messages_.take(1, now_ms())) {
+    const bool is_complete = body.size() >= length;
+    if (length > kFrameBytesMax ||
+        (is_complete && !receive({body.data(), static_cast<std::size_t>(length)})))
         disconnect_after_fault();
-        return true;
+    state_->connections.limit_overhead(id_, message_bytes_ +
+                                                static_cast<std::int64_t>(stream_.partial_bytes()));
+    return true;
+}
+
+bool GossipPeer::receive(std::string_view frame) {
+    const auto plain = tls_->receive(frame);
+    if (!plain) return false;
+    write_frame();
+    if (!up_ && tls_->is_established() && !connection_.is_disconnecting()) {
+        // Someone has connected this node to itself, to appear as a member.
+        if (tls_->peer_key_hash() == state_->identity.key_hash()) return false;
+        go_up();
     }
-    state_->count_bytes(id_, length, 0);
-    if (length == 0) return true;  // a heartbeat
-    state_->send_event(
-        wire::MessageReceived{id_, std::string{body.data(), static_cast<std::size_t>(length)}});
+    if (!up_) return true;
+    auto messages = stream_.receive(*plain);
+    if (!messages) return false;
+    state_->count_bytes(id_, std::ssize(frame), 0);
+    for (auto& message : *messages) {
+        message_bytes_ += std::ssize(message) + std::ssize(message) / 32 + kMessageOverhead;
+        if (!state_->releases_messages) stream_.release(message.size());
+        state_->send_event(wire::MessageReceived{id_, std::move(message)});
+    }
+    send_queue();  // the window may have grown
     return true;
 }
 
 void GossipPeer::send(std::string message) {
-    if (!up_) return;
-    if (queue_.empty()) last_progress_ = Clock::now();
-    queue_bytes_ += message.size();
-    queue_.push_back(std::move(message));
-    if (queue_bytes_ > kQueueBytesMax) {
-        go_down();
-        return close(lt::errors::no_memory);
-    }
+    if (queued_bytes() == 0) last_progress_ = Clock::now();
+    message_bytes_ += wire::window_bytes(message.size()) / 1'024;  // for the peer's window updates
+    if (message.empty())
+        stream_.send_heartbeat();
+    else
+        stream_.send(std::move(message));
+    if (queued_bytes() > wire::kSendQueueBytes) return close_for_memory();
+    send_queue();
+}
+
+void GossipPeer::release(std::size_t message_bytes) {
+    stream_.release(message_bytes);
     send_queue();
 }
 
 /// Gives libtorrent only as much as it can send soon.  Its buffer has no limit, and with a rate
 /// limit a long buffer delays everything else.
 void GossipPeer::send_queue() {
-    while (!queue_.empty()) {
-        const auto native = connection_.native_handle();
-        if (!native || connection_.is_disconnecting()) return;
+    const auto native = connection_.native_handle();
+    while (up_ && native && !connection_.is_disconnecting()) {
         if (native->send_buffer_size() >= kSendBufferMax) return send_queue_later();
-        const std::string message = std::move(queue_.front());
-        queue_.pop_front();
-        queue_bytes_ -= message.size();
-        write(message);
+        const auto queued = queued_bytes();
+        const auto plain = stream_.take_output(kFrameTextBytes);
+        if (plain.empty()) return;
+        if (queued_bytes() < queued) last_progress_ = Clock::now();
+        tls_->send(plain);
+        write_frame();
     }
 }
 
@@ -315,7 +335,7 @@ void GossipPeer::send_queue() {
 void GossipPeer::send_queue_later() {
     if (std::exchange(has_timer_, true)) return;
     const auto timer = std::make_shared<lt::deadline_timer>(*state_->context);
-    timer->expires_after(kBufferPoll);
+    timer->expires_after(std::max<Clock::duration>(kBufferPoll, (Clock::now() - last_sent_) / 4));
     timer->async_wait([timer, weak = weak_from_this()](const lt::error_code& why) {
         const auto self = weak.lock();
         if (why || self == nullptr) return;
@@ -328,7 +348,10 @@ void GossipPeer::send_queue_later() {
     });
 }
 
-void GossipPeer::write(const std::string& message) {
+/// Sends the output of TLS, if there is any.
+void GossipPeer::write_frame() {
+    const auto message = tls_->take_output();
+    if (message.empty()) return;
     constexpr char kExtended = 20;  // BEP 10
     const auto length = static_cast<std::uint32_t>(message.size() + 2);
     std::string frame;
@@ -339,20 +362,22 @@ void GossipPeer::write(const std::string& message) {
     frame += static_cast<char>(remote_id_);
     frame += message;
     connection_.send_buffer(frame.data(), static_cast<int>(frame.size()));
-    last_progress_ = last_sent_ = Clock::now();
+    last_sent_ = Clock::now();
     state_->count_bytes(id_, 0, static_cast<std::int64_t>(message.size()));
 }
 
 void GossipPeer::tick() {
-    if (!up_) return;
+    const auto partial = stream_.partial_bytes();
+    state_->connections.limit_overhead(id_, message_bytes_ + static_cast<std::int64_t>(partial));
+    if (!tls_) return;
     const auto now = Clock::now();
-    const bool queue_stalled = !queue_.empty() && now - last_progress_ > kStallMax;
-    const bool message_stalled = has_partial_message_ && now - message_begin_ > kStallMax;
-    if (now - last_received_ > kSilenceMax || queue_stalled || message_stalled) {
-        close(lt::errors::timed_out);
-        return go_down();
-    }
-    if (queue_.empty() && now - last_sent_ >= kHeartbeat) send({});
+    const bool is_stalled = up_ ? queued_bytes() > 0 && now - last_progress_ > kStallMax
+                                : now - last_progress_ > kHandshakeMax;
+    if (now - last_received_ > kSilenceMax || is_stalled) return close(lt::errors::timed_out);
+    if (!up_) return;
+    if (std::exchange(reported_bytes_, partial) != partial && partial > 0)
+        state_->send_event(wire::MessageProgress{id_, static_cast<std::int64_t>(partial)});
+    if (now - last_sent_ >= kHeartbeat) stream_.send_heartbeat();
     send_queue();
 }
 
@@ -371,6 +396,25 @@ class GossipPlugin final : public lt::torrent_plugin {
     std::shared_ptr<SharedState> state_;
 };
 
+/// Returns null if the peer is no longer connected.
+std::shared_ptr<GossipPeer> find_peer(const SharedState& state, wire::PeerId peer) {
+    const auto found = state.peers.find(peer);
+    return found == state.peers.end() ? nullptr : found->second.lock();
+}
+
+/// Disconnects the strangers with the longest queues until the others fit into their limit.
+void limit_queues_of_strangers(const SharedState& state) {
+    std::vector<std::shared_ptr<GossipPeer>> strangers;
+    for (const auto& [id, weak] : state.peers)
+        if (auto peer = weak.lock(); peer && !state.connections.is_member(id))
+            strangers.push_back(std::move(peer));
+    std::ranges::sort(strangers, {}, &GossipPeer::queued_bytes);
+    std::int64_t sum = 0;
+    for (const auto& peer : strangers)
+        if ((sum += peer->queued_bytes()) > wire::kStrangersSendQueueBytes)
+            peer->close_for_memory();
+}
+
 }  // namespace
 
 std::shared_ptr<lt::torrent_plugin> make_gossip_plugin(std::shared_ptr<SharedState> state) {
@@ -378,15 +422,22 @@ std::shared_ptr<lt::torrent_plugin> make_gossip_plugin(std::shared_ptr<SharedSta
 }
 
 void send_to(SharedState& state, wire::PeerId peer, std::string message) {
-    const auto at = state.peers.find(peer);
-    if (at == state.peers.end()) return;
-    if (const auto connection = at->second.lock()) connection->send(std::move(message));
+    const auto connection = find_peer(state, peer);
+    if (connection == nullptr) return;
+    if (!state.connections.is_member(peer))
+        state.queued_since_check += wire::window_bytes(message.size());
+    connection->send(std::move(message));
+    if (state.queued_since_check < wire::kWindowBytes) return;
+    state.queued_since_check = 0;
+    limit_queues_of_strangers(state);
+}
+
+void release_message(SharedState& state, wire::PeerId peer, std::size_t message_bytes) {
+    if (const auto connection = find_peer(state, peer)) connection->release(message_bytes);
 }
 
 void disconnect_after_fault(SharedState& state, wire::PeerId peer) {
-    const auto at = state.peers.find(peer);
-    if (at == state.peers.end()) return;
-    if (const auto connection = at->second.lock()) connection->disconnect_after_fault();
+    if (const auto connection = find_peer(state, peer)) connection->disconnect_after_fault();
 }
 
 }  // namespace swarm

@@ -18,6 +18,7 @@
 
 #include "swarm/address_book_lt.hpp"
 #include "swarm/gossip_lt.hpp"
+#include "swarm/peer_classes_lt.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace swarm {
@@ -47,6 +48,7 @@ struct TorrentSwarm::Impl {
         std::make_shared<SharedState>(options.connections_per_address);
     AddressBook addresses;
     std::unique_ptr<lt::session> session;
+    std::optional<PeerClasses> classes;
     int port = 0;
 
     /// Protects the members below.  The network thread of libtorrent never locks it, so a thread

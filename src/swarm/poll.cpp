@@ -34,6 +34,7 @@ void TorrentSwarm::Impl::poll() {
                 // The torrent was removed in the meantime.
             }
         }
+        classes->update(state->connections.member_addresses());
         if (!state->has_new_peer.exchange(false) && Clock::now() < next_dial) continue;
         next_dial = Clock::now() + kDialInterval;
         dial();
@@ -72,6 +73,8 @@ void TorrentSwarm::Impl::connect_fetches() {
 void TorrentSwarm::Impl::handle(const lt::alert* alert) {
     if (const auto* metadata = lt::alert_cast<lt::metadata_received_alert>(alert))
         check_metadata(metadata->handle);
+    else if (const auto* incoming = lt::alert_cast<lt::incoming_connection_alert>(alert))
+        classes->count_connection(address_group_of(incoming->endpoint.address()));
     else if (const auto* checked = lt::alert_cast<lt::torrent_checked_alert>(alert))
         checked->handle.resume();
     else if (const auto* finished = lt::alert_cast<lt::torrent_finished_alert>(alert))

@@ -22,12 +22,15 @@ class SegmentPeer final : public lt::peer_plugin {
     void on_connected() override { set_no_delay(connection_); }
     bool on_handshake(lt::span<char const>) override {
         set_no_delay(connection_);
-        if (!connection_.is_outgoing() &&
-            !state_->file_limits.add(id_, address_group_of(connection_)))
-            connection_.disconnect(lt::errors::too_many_connections, lt::operation_t::bittorrent);
+        if (!connection_.is_outgoing())
+            state_->connections.add(id_, connection_, wire::Slots::Kind::file);
         return true;
     }
-    void on_disconnect(const lt::error_code&) override { state_->file_limits.remove(id_); }
+    void on_disconnect(const lt::error_code&) override { state_->connections.remove(id_); }
+    void tick() override { state_->connections.limit_overhead(id_, 0); }
+    bool on_request(const lt::peer_request& request) override {
+        return !state_->connections.allow_request(id_, request);
+    }
     bool on_have_all() override {
         knows_pieces_ = true;
         return false;
@@ -74,8 +77,7 @@ void set_no_delay(lt::peer_connection_handle& connection) {
     native->get_socket().set_option(lt::tcp::no_delay(true), ignored);
 }
 
-std::string address_group_of(const lt::peer_connection_handle& connection) {
-    const auto address = connection.remote().address();
+std::string address_group_of(const lt::address& address) {
     if (address.is_v4()) return address.to_string();
     auto bytes = address.to_v6().to_bytes();
     if (address.to_v6().is_v4_mapped())

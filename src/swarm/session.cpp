@@ -2,10 +2,10 @@
 #include "swarm/session_lt.hpp"
 
 #include <fcntl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <libtorrent/alert.hpp>
-#include <libtorrent/ip_filter.hpp>
 #include <libtorrent/session_params.hpp>
 #include <libtorrent/settings_pack.hpp>
 
@@ -13,6 +13,8 @@
 #include <cerrno>
 #include <stdexcept>
 #include <system_error>
+
+#include "wire/peer_limits.hpp"
 
 namespace swarm {
 
@@ -24,14 +26,12 @@ constexpr int kFirstPort = 6881;
 constexpr int kLastPort = 6891;
 constexpr int kMetadataBytesMax = 4 << 20;
 
-/// Applies the rate limits to private and loopback addresses too.  libtorrent exempts them.
-void limit_all(lt::session& session) {
-    constexpr auto kGlobal = 1U << static_cast<std::uint32_t>(lt::session::global_peer_class_id);
-    lt::ip_filter everyone;
-    everyone.add_rule(lt::make_address("0.0.0.0"), lt::make_address("255.255.255.255"), kGlobal);
-    everyone.add_rule(lt::make_address("::"),
-                      lt::make_address("ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff"), kGlobal);
-    session.set_peer_class_filter(everyone);
+/// With the usual limit of 1,024, connections could leave no descriptor for the files of the node.
+void raise_descriptor_limit() {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
+    limit.rlim_cur = std::clamp<rlim_t>(8 * wire::kConnectionsMax, limit.rlim_cur, limit.rlim_max);
+    ::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
 int bytes_per_second(std::int64_t kib) {
@@ -59,7 +59,9 @@ Pack settings(const SwarmOptions& options, int port) {
     s.set_int(Pack::min_reconnect_time, 1);
     s.set_int(Pack::max_failcount, 100);  // never reached, because libtorrent counts to 31
     s.set_int(Pack::peer_connect_timeout, 5);
-    s.set_int(Pack::connections_limit, 400);
+    s.set_int(Pack::connections_limit, wire::kConnectionsMax);
+    s.set_int(Pack::connections_slack, 0);  // otherwise libtorrent closes others for a surplus one
+    s.set_int(Pack::handshake_timeout, 5);
     s.set_int(Pack::alert_queue_size, 50'000);
     s.set_int(Pack::aio_threads, 2);
     s.set_int(Pack::unchoke_slots_limit, -1);
@@ -71,20 +73,20 @@ Pack settings(const SwarmOptions& options, int port) {
     s.set_int(Pack::upload_rate_limit, bytes_per_second(options.upload_limit));
     s.set_int(Pack::download_rate_limit, bytes_per_second(options.download_limit));
     s.set_str(Pack::user_agent, "jotchain");
-    s.set_int(Pack::alert_mask,
-              lt::alert_category::status | lt::alert_category::error | lt::alert_category::storage);
+    s.set_int(Pack::alert_mask, lt::alert_category::status | lt::alert_category::error |
+                                    lt::alert_category::storage | lt::alert_category::peer);
     return s;
 }
 
 }  // namespace
 
 std::unique_ptr<lt::session> open_session(const SwarmOptions& options) {
+    raise_descriptor_limit();
     const int first = options.port == 0 ? kFirstPort : std::max(options.port, 0);
     const int last = options.port == 0 ? kLastPort : first;
     for (int port = first; port <= last; ++port) {
         auto session = std::make_unique<lt::session>(lt::session_params{settings(options, port)});
         if (session->listen_port() == 0) continue;
-        if (options.upload_limit > 0 || options.download_limit > 0) limit_all(*session);
         return session;
     }
     if (first != last)

@@ -50,8 +50,10 @@ std::optional<std::string> refusal_reason(const lt::torrent_info& info, const st
 TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::move(o)} {
     state->genesis = options.genesis;
     state->node_id = options.node_id;
+    state->releases_messages = options.releases_messages;
     state->sink = std::move(sink);
     session = open_session(options);
+    classes.emplace(*session);
     port = session->listen_port();
     state->context = &session->get_context();
     session->add_extension([shared = state, genesis = v2_hash(options.genesis)](
@@ -251,12 +253,16 @@ void TorrentSwarm::send(wire::PeerId peer, std::string message) {
 void TorrentSwarm::disconnect(wire::PeerId peer) {
     impl_->post([state = impl_->state, peer] { disconnect_after_fault(*state, peer); });
 }
-void TorrentSwarm::exempt(wire::PeerId peer) {
-    impl_->post([state = impl_->state, peer] {
-        state->gossip_limits.exempt(peer);
-        state->dialled_limits.exempt(peer);
+void TorrentSwarm::set_wallet(wire::PeerId peer, std::optional<base::WalletId> wallet) {
+    impl_->post(
+        [state = impl_->state, peer, wallet] { state->connections.set_wallet(peer, wallet); });
+}
+void TorrentSwarm::release(wire::PeerId peer, std::size_t message_bytes) {
+    impl_->post([state = impl_->state, peer, message_bytes] {
+        release_message(*state, peer, message_bytes);
     });
 }
+base::Hash TorrentSwarm::tls_key() const { return impl_->state->identity.key_hash(); }
 void TorrentSwarm::share(wire::SharedFile file) { impl_->share(std::move(file)); }
 void TorrentSwarm::fetch(wire::FetchRequest request) { impl_->fetch(std::move(request)); }
 void TorrentSwarm::forget(base::TorrentId id) { impl_->forget(id); }

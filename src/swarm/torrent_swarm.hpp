@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,8 +15,11 @@ struct SwarmOptions {
     int port = 0;  // 0: the first free one of 6881 to 6891; -1: any free port
     base::TorrentId genesis;
     std::string node_id;  // 16 random bytes
-    /// Limit for those that peers open.  This node opens at most four times as many.
+    /// Limit for those that strangers open.  This node opens at most four times as many.
     std::size_t connections_per_address = 16;
+    /// True: the owner calls `release` for each message.  False: the sink has handled it when it
+    /// returns.
+    bool releases_messages = false;
     std::vector<std::string> trackers;
     std::int64_t upload_limit = 0;    // KiB per second, 0: none
     std::int64_t download_limit = 0;  // KiB per second, 0: none
@@ -60,7 +64,7 @@ struct SwarmStats {
 };
 
 /// The swarm of a node, with libtorrent.  Gossip messages are a BEP 10 extension (`jc_gossip`) on
-/// the connections of the genesis torrent.  Uses TCP only.
+/// the connections of the genesis torrent.  They are encrypted with TLS 1.3.  Uses TCP only.
 ///
 /// A file is downloaded to `FOLDER/.fetch-…/` and moved to FOLDER/NAME when it is complete.  So a
 /// malicious torrent cannot change other files of FOLDER, and an older file with this name stays
@@ -79,8 +83,12 @@ class TorrentSwarm final : public wire::Swarm {
     /// The peer may connect again.  But if this node opened the connection, it does not open
     /// another one for ten minutes.
     void disconnect(wire::PeerId peer) override;
-    /// No longer counts this connection for `connections_per_address`.
-    void exempt(wire::PeerId peer);
+    /// Says which wallet the peer has proved, if any.  See wire::Slots.
+    void set_wallet(wire::PeerId peer, std::optional<base::WalletId> wallet);
+    /// Says that a message of this length has been handled, so that the peer may send more.
+    void release(wire::PeerId peer, std::size_t message_bytes);
+    /// What peers see in wire::PeerUp::tls_key.
+    [[nodiscard]] base::Hash tls_key() const;
     /// Throws std::invalid_argument if the torrent does not contain exactly the file `file.name`.
     void share(wire::SharedFile file) override;
     void fetch(wire::FetchRequest request) override;

@@ -15,6 +15,7 @@
 #include <sstream>
 
 #include "base/torrent.hpp"
+#include "wire/peer_limits.hpp"
 
 namespace swarm {
 
@@ -178,6 +179,7 @@ TEST_F(TorrentSwarmTest, a_node_joins_with_the_genesis_id_and_one_address) {
     EXPECT_EQ(up.node, founder.options.node_id);
     EXPECT_EQ(up.address, founder.address());
     EXPECT_TRUE(up.outgoing);
+    EXPECT_EQ(up.tls_key, founder.swarm->tls_key());
     const auto back = founder.all<wire::PeerUp>().at(0);
     EXPECT_FALSE(back.outgoing);
     EXPECT_EQ(back.address, joiner.address());
@@ -289,18 +291,28 @@ TEST_F(TorrentSwarmTest, opens_only_some_connections_to_one_address) {
         return std::ranges::count_if(founder.swarm->stats().peers, &PeerStats::outgoing);
     };
     EXPECT_FALSE(within(5s, [&] { return outgoing() > 4; }));
-    founder.swarm->exempt(founder.all<wire::PeerUp>().at(0).peer);
+    founder.swarm->set_wallet(
+        std::ranges::max(founder.swarm->stats().peers, {}, &PeerStats::outgoing).peer,
+        base::WalletId{});
     EXPECT_TRUE(within(60s, [&] { return outgoing() == 5; }));
 }
 
-TEST_F(TorrentSwarmTest, disconnects_a_peer_that_sends_too_many_messages) {
+TEST_F(TorrentSwarmTest, a_peer_sends_only_one_window_of_messages_that_are_not_handled) {
+    founder.stop();
+    founder.options.releases_messages = true;
+    founder.start();
+    founder.share(kGenesis, text);
     Node joiner{id, "joiner"};
     join(joiner);
     ASSERT_TRUE(founder.wait_for<wire::PeerUp>());
     const auto peer = joiner.all<wire::PeerUp>().at(0).peer;
-    for (int i = 0; i < 40'000; ++i) joiner.swarm->send(peer, "x");  // twice the burst
-    EXPECT_TRUE(founder.wait_for<wire::PeerDown>());
-    EXPECT_LT(founder.count<wire::MessageReceived>(), 40'000U);
+    constexpr std::size_t kWindow = wire::kWindowBytes / wire::window_bytes(1);
+    for (std::size_t i = 0; i < kWindow + 100; ++i) joiner.swarm->send(peer, "x");
+    ASSERT_TRUE(founder.wait_for<wire::MessageReceived>(kWindow));
+    EXPECT_FALSE(founder.wait_for<wire::MessageReceived>(kWindow + 1, 1s));
+    for (const auto& message : founder.all<wire::MessageReceived>())
+        founder.swarm->release(message.peer, 1);
+    EXPECT_TRUE(founder.wait_for<wire::MessageReceived>(kWindow + 100));
 }
 
 TEST_F(TorrentSwarmTest, fetches_a_file_by_its_hash_or_its_torrent) {

@@ -16,8 +16,8 @@ void MemoryNetwork::connect(MemorySwarm& a, MemorySwarm& b) {
     const PeerId a_at_b{next_peer_++};
     a.connections_[b_at_a] = {&b, a_at_b};
     b.connections_[a_at_b] = {&a, b_at_a};
-    post(&a, PeerUp{b_at_a, b.node_, b.node_, true, b.node_});
-    post(&b, PeerUp{a_at_b, a.node_, a.node_, false, a.node_});
+    post(&a, PeerUp{b_at_a, b.node_, b.node_, true, b.address_group, b.tls_key()});
+    post(&b, PeerUp{a_at_b, a.node_, a.node_, false, a.address_group, a.tls_key()});
     a.fetch_from_peers();
     b.fetch_from_peers();
 }
@@ -62,7 +62,7 @@ const std::string* MemoryNetwork::read(const std::string& folder, const std::str
 }
 
 MemorySwarm::MemorySwarm(MemoryNetwork& net, std::string node, SwarmSink sink)
-    : net_{net}, node_{std::move(node)}, sink_{std::move(sink)} {}
+    : address_group{node}, net_{net}, node_{std::move(node)}, sink_{std::move(sink)} {}
 
 MemorySwarm::~MemorySwarm() {
     for (const auto& [id, connection] : std::map{connections_}) disconnect(id);

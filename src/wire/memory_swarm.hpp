@@ -79,6 +79,11 @@ class MemorySwarm final : public Swarm {
     void fetch(FetchRequest request) override;
     void forget(base::TorrentId id) override;
 
+    /// What peers see in PeerUp.  Nothing is encrypted, but no node can show the key of another
+    /// one.
+    [[nodiscard]] base::Hash tls_key() const { return base::sha256(node_); }
+    std::string address_group;  // by default, each node has its own
+
   private:
     friend class MemoryNetwork;
     struct Connection {

@@ -53,6 +53,7 @@ Bencode::Dict members(const Hello& m) {
             {"network", base::view(m.network.hash)},
             {"work", work_bytes(m.work)}};
 }
+Bencode::Dict members(const Identity& m) { return {{"t", "identity"}, {"token", m.token}}; }
 Bencode::Dict members(const Inv& m) { return {{"t", "inv"}, {"ids", ids(m.ids)}}; }
 Bencode::Dict members(const Get& m) { return {{"t", "get"}, {"ids", ids(m.ids)}}; }
 Bencode::Dict members(const Entries& m) { return {{"t", "entries"}, {"tokens", texts(m.tokens)}}; }
@@ -172,6 +173,7 @@ std::optional<Message> read(std::string_view name, Reader& r) {
                      {r.number("justified")},
                      {r.number("final")},
                      read_files(r)};
+    if (name == "identity") return Identity{r.bytes("token", kTokenBytesMax)};
     if (name == "inv") return Inv{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "get") return Get{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "entries") return Entries{r.texts("tokens", kIdsMax)};

@@ -30,8 +30,14 @@ struct FileOffer {
     bool operator==(const FileOffer&) const = default;
 };
 
-/// The first message on a connection.  It is sent again every 30 seconds, and when the files
-/// change.
+/// Proves the wallet of the sender with a `link+jwt`.  A node with a wallet sends it before
+/// `hello`, and again whenever it has renewed the token.
+struct Identity {
+    std::string token;
+    bool operator==(const Identity&) const = default;
+};
+/// The chain of the sender.  Only `identity` may come before it.  It is sent again every 30
+/// seconds, and when the files change.
 struct Hello {
     base::NetworkId network;
     base::Height height;
@@ -90,7 +96,7 @@ struct Blocks {
 };
 
 using Message =
-    std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks>;
+    std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks, Identity>;
 
 /// Encodes a message as a bencoded dictionary (BEP 3), with its name in the member `t`.
 /// Requires: the lists are within the limits above, and the result is within kMessageBytesMax.

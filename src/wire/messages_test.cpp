@@ -33,7 +33,8 @@ std::vector<Message> examples() {
             GetHeaders{ids<base::BlockId>(5)},
             Headers{{"a.b.c"}, true},
             GetBlocks{ids<base::BlockId>(2), 4},
-            Blocks{{base::sha256("b")}, 0, {"a.b.c", "d.e.f"}}};
+            Blocks{{base::sha256("b")}, 0, {"a.b.c", "d.e.f"}},
+            Identity{"a.b.c"}};
 }
 
 }  // namespace

@@ -45,6 +45,7 @@ struct PeerUp {
     /// IPv4 address, or the first 64 bits of an IPv6 address.  Limits count per group, because one
     /// person can use all addresses of a group.
     std::string address_group;
+    base::Hash tls_key = {};  // hash of the key that the peer has proved in the TLS handshake
 };
 struct PeerDown {
     PeerId peer;
@@ -52,6 +53,11 @@ struct PeerDown {
 struct MessageReceived {
     PeerId peer;
     std::string bytes;
+};
+/// A long message is arriving, and this much of it is here.  At most one such event per second.
+struct MessageProgress {
+    PeerId peer;
+    std::int64_t bytes = 0;
 };
 /// The file FOLDER/NAME is complete and on the disk, and its hash is correct.
 struct FileFetched {
@@ -64,7 +70,8 @@ struct FetchFailed {
     std::string name;
     std::string reason;
 };
-using SwarmEvent = std::variant<PeerUp, PeerDown, MessageReceived, FileFetched, FetchFailed>;
+using SwarmEvent =
+    std::variant<PeerUp, PeerDown, MessageReceived, MessageProgress, FileFetched, FetchFailed>;
 /// Receives the events, one at a time, on a thread of the swarm.  It must return quickly.
 using SwarmSink = std::function<void(SwarmEvent)>;
 

@@ -1,56 +1,42 @@
-"""A node accepts at most 16 connections from one IP address, so that one machine cannot use up all of them.
-Peers that have sent a valid transaction do not count, and neither do connections that the node has opened."""
-from harness import create_network, jotchain, student, wait_for, wait_for_peers
+"""A node keeps at most 16 connections of strangers from one IP address, so that one machine cannot use up all of them.
+A member with the same address gets in anyway, and strangers cannot replace it."""
+from harness import create_network, wait_for
 from hostile_peer import HostilePeer
 
 LIMIT = 16
 founder, member = create_network("limited", 2)
 founder.start()
-jotchain("join", founder.magnet, "--only", "--home", member.home, "--port", -1)
-(member.home / "peers.json").unlink()  # this test makes all connections itself
-member.start(mine=False)
 
 
-def connect(source="127.0.0.1", node=founder):
-    """Returns a connected peer, or None if the node has closed the connection."""
-    try:
-        peer = HostilePeer(node, source=source)
-        peer.receive("hello")
-    except (OSError, AssertionError):
-        return None
+def connect(source="127.0.0.1"):
+    peer = HostilePeer(founder, source=source)
+    peer.receive("hello")
     return peer
 
 
+def members():
+    return [peer for peer in founder.status()["peers"] if peer.get("name") == "peer 2"]
+
+
+other = connect("127.0.0.2")
 peers = [connect() for _ in range(LIMIT)]
-assert all(peers)
-assert connect() is None, "one more than the limit"
-assert connect("127.0.0.2"), "another address has its own limit"
 assert all(peer.is_open() for peer in peers)
+peers.append(connect())
+peers.pop(0).wait_closed()
+assert all(peer.is_open() for peer in peers), "a new connection replaces only the oldest one"
 
-peers.pop().close()
-wait_for("a new connection instead of the closed one", connect)
-assert connect() is None
+member.start("--member", link=founder.magnet, mine=False)
+before = wait_for("the member to prove its wallet", members)
+newer = [connect() for _ in range(LIMIT)]
+for peer in peers:
+    peer.wait_closed()
+assert before[0] in members()
+assert other.is_open(), "another address has its own limit"
 
-# The member has no connection to the founder.  A peer takes a transaction from the member to the founder.
-member.cli("submit", student(1), "--no-wait")
-carrier = HostilePeer(member)
-ids = carrier.receive("inv")["ids"]
-carrier.send("get", ids=ids)
-tokens = carrier.receive("entries")["tokens"]
-carrier.close()
-peers[0].send("entries", tokens=tokens)
-wait_for("the founder to have the transaction",
-         lambda: founder.status()["pending"] or founder.status()["height"] > 2)
-assert wait_for("one more connection, because that peer no longer counts", connect)
-assert connect() is None
-
-founder.kill()
-founder.start("--connections-per-address", LIMIT + 1, "--peer", f"127.0.0.1:{member.port}")
-wait_for_peers(member)
 member.kill()
+founder.kill()
+founder.start("--connections-per-address", LIMIT + 1)
 peers = [connect() for _ in range(LIMIT + 1)]
-assert all(peers)
-assert connect() is None
-member.start(port=member.port, mine=False)
-wait_for_peers(member)  # the founder connects to it again, although the limit is reached
 assert all(peer.is_open() for peer in peers)
+connect()
+peers[0].wait_closed()

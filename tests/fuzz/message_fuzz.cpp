@@ -76,7 +76,7 @@ FileOffer make_offer(InputReader& reader) {
 }
 
 Message make_message(InputReader& reader) {
-    switch (reader.number(8)) {
+    switch (reader.number(9)) {
         case 0: {
             Hello hello;
             hello.network = reader.id<base::NetworkId>();
@@ -95,6 +95,7 @@ Message make_message(InputReader& reader) {
         case 5: return GetHeaders{reader.ids<base::BlockId>(0, kLocatorMax)};
         case 6: return Headers{reader.lines(), reader.number(1) == 1};
         case 7: return GetBlocks{reader.ids<base::BlockId>(1, kBlocksMax), reader.non_negative()};
+        case 8: return Identity{reader.line()};
         default: return Blocks{reader.id<base::BlockId>(), reader.non_negative(), reader.lines()};
     }
 }
@@ -140,6 +141,7 @@ struct IsValid {
     bool operator()(const GetBlocks& m) const {
         return !m.ids.empty() && m.ids.size() <= 32 && distinct(m.ids) && m.from >= 0;
     }
+    bool operator()(const Identity& m) const { return m.token.size() <= 65'536; }
     bool operator()(const Blocks& m) const { return m.from >= 0 && lines(m.lines); }
 };
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <set>
+#include <map>
+#include <ranges>
 
 #include "node/http_client.hpp"
 #include "programs/jotchain/client.hpp"
@@ -69,10 +71,32 @@ std::string describe_peers(const Json& status) {
     const auto silent = std::ssize(peers) - number_of(status, "ready_peers");
     std::string text = fmt::format("{} connected", number_of(status, "connected_nodes"));
     if (silent > 0) text += fmt::format(", {} of them not ready yet", silent);
-    std::set<std::string> nodes;
-    for (const Json& peer : peers)
-        if (nodes.insert(text_of(peer, "node")).second) text += "  " + text_of(peer, "address");
     return text;
+}
+
+/// A line for each member, and one for all strangers.
+std::vector<std::string> list_peers(const Json& status) {
+    constexpr std::size_t kAddressesShown = 4;
+    std::map<std::string, std::string> members;    // by wallet and node
+    std::map<std::string, std::string> strangers;  // by node
+    for (const Json& peer : list_of(status, "peers")) {
+        const auto address = text_of(peer, "address");
+        if (peer.find("name") == nullptr)
+            strangers.emplace(text_of(peer, "node"), address);
+        else
+            members.emplace(text_of(peer, "wallet") + text_of(peer, "node"),
+                            fmt::format("{} ({}…)  {}", text_of(peer, "name"),
+                                        text_of(peer, "wallet").substr(0, 8), address));
+    }
+    std::vector<std::string> lines;
+    for (const auto& [key, line] : members) lines.push_back(line);
+    std::ranges::sort(lines);
+    if (strangers.empty()) return lines;
+    lines.push_back(count(std::ssize(strangers), "stranger"));
+    for (const auto& [node, address] : strangers | std::views::take(kAddressesShown))
+        lines.back() += "  " + address;
+    if (strangers.size() > kAddressesShown) lines.back() += "  …";
+    return lines;
 }
 
 std::string describe_mining(const Json& status) {
@@ -135,6 +159,7 @@ void print_status(const Json& status) {
     print_row("final", describe_finality(status));
     print_row("sync", describe_sync(status));
     print_row("peers", describe_peers(status));
+    for (const auto& line : list_peers(status)) print_row("", line);
     print_row("pending", count(number_of(status, "pending"), "transaction"));
     for (const auto& line : describe_lost(status)) print_row("lost", line);
     if (const auto open = number_of(status, "open_changes"); open > 0)

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// How a node that is behind divides its downloads among several peers.
+#include "engine/answers.hpp"
+#include "engine/engine_fixture.hpp"
+
+namespace engine {
+
+namespace {
+
+/// A node with blocks 0 to 2, and peers whose messages the test sends.
+struct SeveralPeers : testing::Test {
+    SeveralPeers() {
+        for (int i = 0; i < 100; ++i)
+            EXPECT_TRUE(net.mine({net.tx("bob", i + 1, {chain::note("x")})}));
+        nodes.now = net.now;
+    }
+    void handle(Event event) {
+        for (const auto& effect : nodes.handle(node, std::move(event))) {
+            const auto* sent = std::get_if<SendMessage>(&effect);
+            if (sent == nullptr) continue;
+            const auto message = *wire::decode(sent->bytes);
+            if (const auto* headers = std::get_if<wire::GetHeaders>(&message))
+                answers[sent->peer.value] = answer(*headers, *net.chain);
+            if (const auto* blocks = std::get_if<wire::GetBlocks>(&message))
+                answers[sent->peer.value] = answer(*blocks, *net.chain);
+        }
+    }
+    void connect(std::uint64_t peer, const char* wallet = nullptr) {
+        handle(PeerUp{{peer}});
+        if (wallet != nullptr)
+            handle(
+                PeerMessage{{peer},
+                            wire::Identity{*LinkSigner{net.signer(wallet), net.network(), {}}.renew(
+                                nodes.now)}});
+        handle(PeerMessage{{peer}, hello_of(net)});
+    }
+    void answer_once(std::uint64_t peer) {
+        ASSERT_TRUE(answers.contains(peer));
+        handle(PeerMessage{{peer}, std::move(answers.extract(peer).mapped())});
+    }
+    void answer_all(std::uint64_t peer) {
+        while (answers.contains(peer)) answer_once(peer);
+    }
+    void wait(std::int64_t seconds) {
+        nodes.now.seconds += seconds;
+        handle(Tick{});
+    }
+    bool is_in_sync() { return nodes.view(node).tip->id() == net.chain->tip()->id(); }
+
+    TestNetwork net;
+    EngineNetwork nodes{net};
+    std::size_t node = nodes.add_node();
+    std::map<std::uint64_t, wire::Message> answers;  // to the open questions, by peer
+};
+
+}  // namespace
+
+TEST_F(SeveralPeers, a_new_node_receives_no_more_from_five_peers_than_from_one) {
+    for (int i = 0; i < 200; ++i) ASSERT_TRUE(net.mine({}));
+    const auto with_five = nodes.add_node();
+    for (int i = 0; i < 5; ++i) {
+        const auto peer = nodes.add_node();
+        nodes.restore_blocks(peer, 3);
+        nodes.connect(peer, with_five);
+        if (i == 0) nodes.connect(peer, node);
+    }
+    nodes.run_until_idle();
+    EXPECT_EQ(nodes.view(with_five).tip->id(), net.chain->tip()->id());
+    EXPECT_LT(nodes.node(with_five).received_bytes, nodes.node(node).received_bytes * 101 / 100);
+    EXPECT_TRUE(nodes.observed.disconnect_reasons.empty());
+}
+
+TEST_F(SeveralPeers, another_peer_sends_the_blocks_that_one_withholds) {
+    connect(1);
+    connect(2);
+    answer_once(1);
+    answer_all(2);
+    EXPECT_FALSE(is_in_sync());
+    wait(kSlowSeconds + 1);
+    answer_all(2);
+    EXPECT_TRUE(is_in_sync());
+}
+
+TEST_F(SeveralPeers, a_member_never_waits_for_a_stranger) {
+    connect(1);
+    answer_once(1);
+    connect(2, "alice");
+    answer_all(2);
+    EXPECT_TRUE(is_in_sync());
+}
+
+TEST_F(SeveralPeers, a_peer_that_sends_no_headers_cannot_stay_the_leader) {
+    connect(1);
+    connect(2);
+    handle(PeerMessage{{1}, hello_of(net)});
+    handle(PeerMessage{{1}, wire::Headers{}});
+    answer_all(2);
+    EXPECT_TRUE(is_in_sync());
+}
+
+TEST_F(SeveralPeers, only_the_peer_that_sent_false_entries_is_disconnected) {
+    connect(1);
+    connect(2);
+    answer_once(1);
+    std::get<wire::Blocks>(answers.at(2)).lines.at(1) = "a.b.c";
+    answer_all(2);
+    answer_all(1);
+    EXPECT_TRUE(is_in_sync());
+    EXPECT_EQ(nodes.observed.disconnect_reasons, std::vector{Fault::wrong_entries_root});
+}
+
+TEST_F(SeveralPeers, an_answer_may_take_long_while_its_bytes_arrive) {
+    connect(1);
+    connect(2);
+    for (std::int64_t second = 1; second <= 3 * kAnswerSeconds; ++second) {
+        handle(wire::MessageProgress{{1}, second * kSlowBytesPerSecond});
+        wait(1);
+    }
+    EXPECT_FALSE(answers.contains(2));
+    handle(PeerDown{{2}});
+    answer_all(1);
+    EXPECT_TRUE(is_in_sync());
+}
+
+TEST_F(SeveralPeers, a_block_that_is_announced_during_a_download_is_fetched_directly_after_it) {
+    connect(1);
+    answer_once(1);
+    handle(PeerMessage{{1}, announcement_of(**net.mine({}))});
+    answer_all(1);
+    EXPECT_TRUE(is_in_sync());
+}
+
+TEST_F(SeveralPeers, headers_with_work_but_without_the_signature_of_a_miner_are_refused) {
+    connect(1);
+    const auto forged = net.make_block_token(net.chain->tip()->ancestor({3})->header(), "carol");
+    handle(PeerMessage{{1}, wire::Headers{{forged}, false}});
+    EXPECT_EQ(nodes.observed.disconnect_reasons, std::vector{Fault::not_a_miner});
+}
+
+}  // namespace engine

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/peer_wallets.hpp"
+
+#include <utility>
+
+namespace engine {
+
+namespace {
+
+/// A peer whose clock is wrong by less than this accepts our token at all times.
+constexpr std::int64_t kClockMarginSeconds = 90 * 60;
+
+}  // namespace
+
+base::RuleResult<void> PeerWallets::receive(wire::PeerId id, std::string_view token,
+                                            const base::NetworkId& network) {
+    auto& peer = peers_.at(id);
+    auto parsed = ledger::parse_link_token(token, network, peer.tls_key);
+    if (!parsed) return parsed.error();
+    peer.token = std::move(*parsed);
+    peer.is_verified = false;
+    return {};
+}
+
+base::Result<bool> PeerWallets::update(wire::PeerId id, const ledger::State& state, base::Time now,
+                                       ledger::ValidationCache& cache) {
+    auto& peer = peers_.at(id);
+    if (!peer.token) return false;
+    const auto signer = cache.wallets.find_by_key(state, peer.token->jws.kid);
+    std::optional<base::WalletId> wallet;
+    if (signer != nullptr && !signer->revoked && peer.token->is_valid_at(now)) {
+        if (!peer.is_verified && !cache.verifier.verify(peer.token->jws, signer->key))
+            return base::Fault::bad_signature;
+        peer.is_verified = true;
+        wallet = signer->id;
+    }
+    return std::exchange(peer.wallet, wallet) != wallet;
+}
+
+std::optional<std::string> LinkSigner::renew(base::Time now) {
+    if (iat_) {
+        const auto age = now.seconds - iat_->seconds;
+        if (age >= kClockMarginSeconds && age <= ledger::kLinkLifetimeMax - kClockMarginSeconds)
+            return std::nullopt;
+    }
+    iat_ = {now.seconds - kClockMarginSeconds};
+    const base::Time exp{iat_->seconds + ledger::kLinkLifetimeMax};
+    return jose::sign_token(key_, jose::Typ::link,
+                            ledger::link_payload(network_, tls_key_, *iat_, exp));
+}
+
+}  // namespace engine

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "ledger/apply.hpp"
+#include "ledger/link_token.hpp"
+#include "wire/swarm.hpp"
+
+namespace engine {
+
+/// Which peers are members.  A member has sent a link token that is valid now, and was signed with
+/// the present key of a wallet that is not revoked.  All other peers are strangers.
+///
+/// An unknown key and a wrong time are no faults: the registration may be in a block that this node
+/// lacks, and clocks differ.  So the token is kept, and `update` looks at it again.
+class PeerWallets {
+  public:
+    void add_peer(wire::PeerId peer, const base::Hash& tls_key) { peers_[peer] = {tls_key}; }
+    void remove_peer(wire::PeerId peer) { peers_.erase(peer); }
+
+    /// Refuses a token that no honest peer sends.  Call `update` afterwards.
+    base::RuleResult<void> receive(wire::PeerId peer, std::string_view token,
+                                   const base::NetworkId& network);
+    /// Returns true if the result of `wallet_of` has changed.  Refuses with `bad_signature`.
+    base::Result<bool> update(wire::PeerId peer, const ledger::State& state, base::Time now,
+                              ledger::ValidationCache& cache);
+    /// Returns nullopt for a stranger.
+    [[nodiscard]] std::optional<base::WalletId> wallet_of(wire::PeerId peer) const {
+        return peers_.at(peer).wallet;
+    }
+
+  private:
+    struct Peer {
+        base::Hash tls_key{};
+        std::optional<ledger::LinkToken> token = {};
+        bool is_verified = false;
+        std::optional<base::WalletId> wallet = {};
+    };
+    std::map<wire::PeerId, Peer> peers_;
+};
+
+/// Signs the link tokens of this node.
+class LinkSigner {
+  public:
+    LinkSigner(jose::Signer& key, const base::NetworkId& network, const base::Hash& tls_key)
+        : key_{key}, network_{network}, tls_key_{tls_key} {}
+
+    /// Returns a new token if the last one is not valid for much longer, or if the clock was set
+    /// back.
+    std::optional<std::string> renew(base::Time now);
+
+  private:
+    jose::Signer& key_;
+    base::NetworkId network_;
+    base::Hash tls_key_;
+    std::optional<base::Time> iat_;  // of the last token
+};
+
+}  // namespace engine
