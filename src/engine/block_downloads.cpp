@@ -22,6 +22,8 @@ std::optional<wire::GetBlocks> BlockDownloads::request(wire::PeerId peer, bool i
     auto last = requests_.extract(peer);
     Request request = last ? std::move(last.mapped()) : Request{};
     request.is_member = is_member;
+    // Any number of peers can be slow, and each could hold most of a block.
+    if (request.is_slow && !is_member && partial_bytes() >= kEarlyBytesMax) return std::nullopt;
     // The rest of an incomplete block comes first, unless another peer has sent that block.
     if (request.partial &&
         (wanted.empty() || request.blocks.front().height < wanted.front().height))
@@ -131,8 +133,13 @@ std::optional<BlockDownloads::Arrival> BlockDownloads::take(const chain::Chain& 
 }
 
 std::int64_t BlockDownloads::bytes() const {
-    std::int64_t sum = 0;
+    std::int64_t sum = partial_bytes();
     for (const auto& [key, arrival] : complete_) sum += arrival.bytes;
+    return sum;
+}
+
+std::int64_t BlockDownloads::partial_bytes() const {
+    std::int64_t sum = 0;
     for (const auto& [peer, request] : requests_)
         sum += request.partial ? request.partial->bytes : 0;
     return sum;

@@ -70,6 +70,7 @@ class BlockDownloads {
             return partial ? std::ssize(partial->block.entries) + 1 : 0;
         }
     };
+    [[nodiscard]] std::int64_t partial_bytes() const;
     void add_blocks(Request& request, base::Height height,
                     const std::deque<WantedBlock>& wanted) const;
     base::RuleResult<void> add_line(wire::PeerId peer, Request& request, std::string line);

@@ -130,6 +130,31 @@ TEST_F(SeveralPeers, a_block_that_is_announced_during_a_download_is_fetched_dire
     EXPECT_TRUE(is_in_sync());
 }
 
+TEST_F(SeveralPeers, strangers_cannot_fill_the_memory_with_blocks_that_they_never_complete) {
+    auto header = net.chain->tip()->ancestor({3})->header();
+    header.entries_count = 4'096;
+    const auto token = net.make_block_token(header, "founder");
+    wire::Head head{token, {}};
+    for (int i = 0; i < 4'096; ++i) head.entries.push_back({base::sha256(std::to_string(i))});
+    for (std::uint64_t peer = 1; peer <= 60; ++peer) {
+        auto hello = hello_of(net);
+        hello.height = {3};
+        nodes.connect_peer(node, {peer}, hello);
+        handle(PeerMessage{{peer}, wire::Headers{{token}, false}});
+        for (std::int64_t from = 0; from < 60; from += 3) {
+            std::vector<std::string> lines(3, std::string(60'000, 'x'));
+            if (from == 0) lines.front() = token;
+            if (answers.erase(peer) > 0)
+                handle(PeerMessage{{peer}, wire::Blocks{{base::sha256(token)}, from, lines}});
+        }
+    }
+    const auto of_sync = nodes.node(node).download_bytes();
+    for (std::uint64_t peer = 1; peer <= 60; ++peer) handle(PeerMessage{{peer}, head});
+    EXPECT_LT(of_sync, 24 << 20);
+    EXPECT_LT(nodes.node(node).download_bytes() - of_sync, 17 << 20);
+    EXPECT_GT(of_sync, 16 << 20);
+}
+
 TEST_F(SeveralPeers, headers_with_work_but_without_the_signature_of_a_miner_are_refused) {
     connect(1);
     const auto forged = net.make_block_token(net.chain->tip()->ancestor({3})->header(), "carol");

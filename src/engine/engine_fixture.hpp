@@ -84,6 +84,7 @@ class TestNode final : public Host {
         return text == nullptr ? "" : *text;
     }
     [[nodiscard]] const View& view() const { return *view_; }
+    [[nodiscard]] std::int64_t download_bytes() const { return driver_.engine().download_bytes(); }
     [[nodiscard]] wire::MemorySwarm& swarm() { return swarm_; }
 
     std::optional<chain::Draft> draft;  // for which the miner searches a nonce

@@ -18,6 +18,9 @@ using base::Refusal;
 
 namespace {
 
+/// If incomplete new blocks need this much memory, those of strangers are left to Sync.
+constexpr std::int64_t kRelayBytesMax = 16 << 20;
+
 /// Returns true if no honest node sends a token that breaks this rule.
 bool is_hostile(Fault fault) {
     const auto& rule = base::rule(fault);
@@ -190,6 +193,8 @@ void Engine::on_message(wire::PeerId from, wire::Head message) {
     peers_.set_head(from, height, token->id);
     if (chain_.find(token->id) != nullptr || chain_.was_refused(token->id)) return;
     if (!check_clock(from, *token)) return;
+    if (!wallets_.wallet_of(from) && relay_.bytes() >= kRelayBytesMax)
+        return sync_.want_headers(from);
     auto result =
         relay_.receive_head(from, std::move(*token), message.entries, chain_, now_, cache_);
     if (result.refusal) {
@@ -204,10 +209,12 @@ void Engine::on_message(wire::PeerId from, wire::Head message) {
         case Relay::Next::headers: return sync_.want_headers(from);
         case Relay::Next::entries: break;
     }
-    for (const auto& id : message.entries)
-        if (const auto* entry = find_entry(id, pool_, chain_);
-            entry != nullptr && !relay_.add_entry(from, id, *entry))
-            return disconnect(from, Fault::block_too_large);
+    for (const auto& id : message.entries) {
+        const auto* entry = find_entry(id, pool_, chain_);
+        if (entry == nullptr) continue;
+        work_.sent_bytes += std::ssize(*entry);  // the copy costs as much as an answer
+        if (!relay_.add_entry(from, id, *entry)) return disconnect(from, Fault::block_too_large);
+    }
     if (auto missing = relay_.missing(from); !missing.empty())
         return send(from, wire::Get{std::move(missing)});
     complete_block(from);
@@ -239,6 +246,10 @@ void Engine::on_message(wire::PeerId from, const wire::Get& message) {
 }
 
 void Engine::on_message(wire::PeerId from, wire::Entries message) {
+    if (!wallets_.wallet_of(from) && relay_.bytes() >= kRelayBytesMax) {
+        relay_.remove_peer(from);
+        sync_.want_headers(from);
+    }
     std::vector<base::EntryId> fresh;
     for (const auto& token : message.tokens) {
         const base::EntryId id{base::sha256(token)};

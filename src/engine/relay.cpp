@@ -17,18 +17,18 @@ Relay::HeadResult Relay::receive_head(wire::PeerId peer, chain::BlockToken token
     if (static_cast<std::int64_t>(ids.size()) != token.header.entries_count)
         return {Next::headers, {}};
     std::set<base::EntryId> missing{ids.begin(), ids.end()};
-    const auto bytes_left =
+    const auto bytes_max =
         parent->params().block_bytes_max - static_cast<std::int64_t>(token.jws.token.size()) - 1;
     announced_.insert_or_assign(
-        peer, Announced{std::move(token), std::move(ids), std::move(missing), {}, now, bytes_left});
+        peer, Announced{std::move(token), std::move(ids), std::move(missing), {}, now, bytes_max});
     return {Next::entries, {}};
 }
 
 bool Relay::add_entry(wire::PeerId peer, const base::EntryId& id, const std::string& token) {
     const auto block = announced_.find(peer);
     if (block == announced_.end() || block->second.missing.erase(id) == 0) return true;
-    block->second.bytes_left -= static_cast<std::int64_t>(token.size()) + 1;
-    if (block->second.bytes_left < 0) {
+    block->second.bytes += static_cast<std::int64_t>(token.size()) + 1;
+    if (block->second.bytes > block->second.bytes_max) {
         announced_.erase(block);
         return false;
     }
@@ -48,7 +48,7 @@ std::vector<base::EntryId> Relay::missing(wire::PeerId peer) const {
 std::optional<chain::Block> Relay::take_complete(wire::PeerId peer) {
     const auto found = announced_.find(peer);
     if (found == announced_.end()) return std::nullopt;
-    auto& [token, ids, missing, entries, since, bytes_left] = found->second;
+    auto& [token, ids, missing, entries, since, bytes_max, bytes] = found->second;
     if (!missing.empty()) return std::nullopt;
     chain::Block block{std::move(token), {}};
     for (const auto& id : ids) block.entries.push_back(std::move(entries.at(id)));
@@ -63,10 +63,9 @@ void Relay::receive_progress(wire::PeerId peer, base::Time now) {
 
 std::int64_t Relay::bytes() const {
     std::int64_t sum = 0;
-    for (const auto& [peer, block] : announced_) {
-        sum += std::ssize(block.ids) * std::ssize(base::Hash{});
-        for (const auto& [id, entry] : block.entries) sum += std::ssize(entry);
-    }
+    constexpr std::int64_t kBytesPerId = 128;  // in the list and in the set
+    for (const auto& [peer, block] : announced_)
+        sum += block.bytes + std::ssize(block.ids) * kBytesPerId;
     return sum;
 }
 

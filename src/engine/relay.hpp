@@ -60,7 +60,8 @@ class Relay {
         std::set<base::EntryId> missing;
         std::map<base::EntryId, std::string> entries;  // those that are here
         base::Time since;
-        std::int64_t bytes_left = 0;  // for the missing entries
+        std::int64_t bytes_max = 0;  // of all entries
+        std::int64_t bytes = 0;      // of those that are here
     };
     std::map<wire::PeerId, Announced> announced_;
 };

@@ -53,6 +53,7 @@ void Connections::limit_overhead(wire::PeerId peer, std::int64_t message_bytes) 
     const auto native =
         found == connections_.end() ? nullptr : found->second.handle.native_handle();
     if (!native) return;
+    found->second.message_bytes = message_bytes;
     const auto& bytes = native->statistics();
     const auto payload = bytes.total_payload_download() + bytes.total_payload_upload();
     const auto seconds = (now_ms() - found->second.since_ms) / 1'000;
@@ -60,6 +61,16 @@ void Connections::limit_overhead(wire::PeerId peer, std::int64_t message_bytes) 
                          payload / kPayloadPerOverhead;
     if (bytes.total_protocol_download() > allowed) close_after_flood(peer);
 }
+
+void Connections::limit_all_overhead() {
+    for (auto next = connections_.begin(); next != connections_.end();) {
+        const auto peer = next->first;
+        limit_overhead(peer, next->second.message_bytes);  // may remove the connection
+        next = connections_.upper_bound(peer);
+    }
+}
+
+bool Connections::is_under_attack() const { return now_ms() < attacked_until_ms_; }
 
 bool Connections::allow_request(wire::PeerId peer, const lt::peer_request& request) {
     const auto found = connections_.find(peer);
@@ -74,6 +85,7 @@ bool Connections::allow_request(wire::PeerId peer, const lt::peer_request& reque
 }
 
 void Connections::close_after_flood(wire::PeerId peer) {
+    attacked_until_ms_ = now_ms() + 60'000;
     slots_.charge_flood(peer, now_ms());
     close(peer, lt::errors::invalid_message);
 }

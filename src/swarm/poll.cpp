@@ -16,6 +16,7 @@ namespace swarm {
 namespace {
 
 constexpr std::chrono::milliseconds kPoll{200};
+constexpr std::chrono::milliseconds kPollUnderAttack{10};
 constexpr std::chrono::seconds kDialInterval{2};
 constexpr std::chrono::seconds kDialLostFor{600};  // after a connection broke
 
@@ -25,7 +26,12 @@ void TorrentSwarm::Impl::poll() {
     auto next_dial = Clock::now();
     std::vector<lt::alert*> alerts;
     while (!stopping) {
-        session->wait_for_alert(kPoll);
+        if (state->connections.is_under_attack()) {
+            post([shared = state] { shared->connections.limit_all_overhead(); });
+            std::this_thread::sleep_for(kPollUnderAttack);
+        } else {
+            session->wait_for_alert(kPoll);
+        }
         session->pop_alerts(&alerts);
         for (const lt::alert* alert : alerts) {
             try {
