@@ -103,7 +103,7 @@ std::string quiet_day() {
     const Chart chart{420, 260, 24, 1 / 16.0, 2};
     std::string out = axes(chart, "relative difficulty, one transaction every 30 s", "hours", 6);
     for (const auto& [gap_max, colour] :
-         {std::pair{12, "#d9722e"}, std::pair{4, "#3b82c4"}, std::pair{3, "#2f9e6e"}}) {
+         {std::pair{12, "#d9722e"}, std::pair{2, "#3b82c4"}, std::pair{3, "#2f9e6e"}}) {
         const auto runs = run_all(scenario(Disturbance::transaction_every_30_s),
                                   study_params(300, gap_max), kRuns / 5);
         out += curve(chart, medians(runs, &Run::difficulties, 1), 1 / 6.0, colour,

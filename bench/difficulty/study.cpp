@@ -14,7 +14,7 @@ using sim::Random;
 namespace {
 
 constexpr std::int64_t kHour = 3'600 * kSecond;
-constexpr std::int64_t kFirstDifficulty = 5 * kRate;
+constexpr std::int64_t kFirstDifficulty = ledger::Params{}.interval_seconds * kRate;
 constexpr std::int64_t kMinimum = kFirstDifficulty / 16;
 
 double seconds(std::int64_t microseconds) {
@@ -172,7 +172,6 @@ const Scenario& scenario(Disturbance id) {
 
 ledger::Params study_params(std::int64_t half_life, std::int64_t gap_max) {
     ledger::Params params;
-    params.interval_seconds = 5;
     params.half_life_seconds = half_life;
     params.gap_max = gap_max;
     params.difficulty_min = kMinimum;
