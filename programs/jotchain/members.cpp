@@ -41,19 +41,17 @@ void add_roles_of(const Json& function, std::set<std::string>& used) {
     if (const auto image = oisc::decode(*bytes)) add_roles_in(*image, used);
 }
 
-/// Active and revoked wallets can have the same name.  `revoked` says which of them it means then.
-std::string find_id(const std::string& url, const std::string& wallet, bool revoked) {
+}  // namespace
+
+std::string find_wallet_id(const std::string& url, const std::string& wallet) {
     const auto wallets = get(url, "/v1/state/wallets");
     if (wallets.find(wallet) != nullptr) return wallet;
-    std::vector<std::string> meant_ids;
-    std::vector<std::string> other_ids;
+    std::vector<std::string> found;
     std::vector<std::string> names;
     for (const auto& [id, record] : members_of(wallets)) {
         names.push_back(text_of(record, "name"));
-        if (names.back() != wallet) continue;
-        ((record.find("revoked") != nullptr) == revoked ? meant_ids : other_ids).push_back(id);
+        if (names.back() == wallet) found.push_back(id);
     }
-    const auto& found = meant_ids.empty() ? other_ids : meant_ids;
     if (found.size() == 1) return found.front();
     if (found.empty()) {
         const auto meant = base::closest_match(wallet, names);
@@ -62,19 +60,10 @@ std::string find_id(const std::string& url, const std::string& wallet, bool revo
                                         : " Did you mean " + meant + '?')};
     }
     std::string ids;
-    for (const auto& id : found) ids += ' ' + id;
+    for (const auto& id : found)
+        ids += ' ' + id + (wallets.find(id)->find("revoked") ? " (revoked)" : "");
     throw UsageError{std::to_string(found.size()) + " wallets have the name " + wallet +
                      ". Use the id of the right one:" + ids};
-}
-
-}  // namespace
-
-std::string find_wallet_id(const std::string& url, const std::string& wallet) {
-    return find_id(url, wallet, false);
-}
-
-std::string find_revoked_wallet_id(const std::string& url, const std::string& wallet) {
-    return find_id(url, wallet, true);
 }
 
 std::map<std::string, VotingKeys> find_voting_keys(const std::string& url) {

@@ -8,11 +8,19 @@ namespace programs {
 
 // The wallets of a network and their roles, as the commands of admins name them.
 
-/// Returns the id of a registered wallet.  `wallet` is its id, or its name if no other active
-/// wallet has that name.  Throws UsageError if it does not identify one wallet.
+/// Returns the id of a registered wallet.  `wallet` is its id, or its name if no other wallet has
+/// that name.  Revoked wallets count too: one admin alone can revoke a wallet and register another
+/// one with its name.  Throws UsageError if the text does not identify one wallet.
 std::string find_wallet_id(const std::string& url, const std::string& wallet);
-/// The same for a revoked wallet.
-std::string find_revoked_wallet_id(const std::string& url, const std::string& wallet);
+
+inline constexpr const char* kLeavingWitnessNote =
+    "Its node must continue to vote until `jotchain wallet list` no longer shows it in the list of "
+    "witnesses.";
+inline constexpr const char* kRecoveryWarning =
+    "Do this only if a witness is lost for good. If it still runs in a part of the network that is "
+    "cut off, both parts can make different blocks final, and no later block can repair that. "
+    "Also, proofs of later records will need a new pin: the id of the network will not be enough "
+    "to verify them.";
 
 /// Which keys of a wallet can vote.
 struct VotingKeys {

@@ -14,6 +14,7 @@
 #include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/members.hpp"
 
 namespace programs {
 
@@ -38,6 +39,14 @@ bool is_open(const Change& change) {
 
 std::string format_roles(const std::vector<std::string>& roles) {
     return roles.empty() ? "none" : join(roles, ",");
+}
+
+/// Points out a name that could be mistaken for another one.
+std::string name_with_id(const std::string& name, const std::string& id, bool is_shared) {
+    const bool is_ascii = std::ranges::all_of(name, [](unsigned char c) { return c < 0x80; });
+    return fmt::format("{} ({}{}{})", name, id,
+                       is_shared ? "; another wallet has the same name" : "",
+                       is_ascii ? "" : "; the name has characters outside ASCII");
 }
 
 /// The payload of a token that an action contains.
@@ -91,15 +100,19 @@ std::string OpenChanges::name_of(const std::string& wallet) const {
     const Json* record = wallets_.find(wallet);
     if (record == nullptr) return wallet;
     const auto name = text_of(*record, "name");
-    const bool is_unique = std::ranges::count_if(members_of(wallets_), [&](const auto& member) {
-                               return text_of(member.value, "name") == name;
-                           }) == 1;
-    return is_unique ? name : full_name_of(wallet);
+    return count_wallets(name) == 1 ? name : name + " (" + wallet + ')';
+}
+
+std::ptrdiff_t OpenChanges::count_wallets(const std::string& name) const {
+    return std::ranges::count(members_of(wallets_), name,
+                              [](const auto& member) { return text_of(member.value, "name"); });
 }
 
 std::string OpenChanges::full_name_of(const std::string& wallet) const {
     const Json* record = wallets_.find(wallet);
-    return record == nullptr ? wallet : text_of(*record, "name") + " (" + wallet + ')';
+    if (record == nullptr) return wallet;
+    const auto name = text_of(*record, "name");
+    return name_with_id(name, wallet, count_wallets(name) > 1);
 }
 
 std::vector<std::string> OpenChanges::roles_of(const std::string& wallet) const {
@@ -110,22 +123,30 @@ std::vector<std::string> OpenChanges::roles_of(const std::string& wallet) const 
 std::string OpenChanges::describe_register_wallet(const Json& action) const {
     const auto payload = payload_in(action);
     const auto token = jose::parse_jws(text_of(action, "token"));
-    return fmt::format("Register the wallet {} ({}). Its roles: {}.", text_of(payload, "name"),
-                       token ? base::text(token->kid) : "unknown key",
-                       format_roles(texts_of(action, "roles")));
+    const auto name = text_of(payload, "name");
+    return fmt::format(
+        "Register the wallet {}. Its roles: {}.",
+        name_with_id(name, token ? base::text(token->kid) : "unknown key", count_wallets(name) > 0),
+        format_roles(texts_of(action, "roles")));
 }
 
-std::string OpenChanges::describe_set_roles(const Json& action) const {
+/// Also names roles that make no difference now, because they may make one when the change is
+/// applied.
+std::string OpenChanges::describe_set_roles(const Json& action, ChangedRoles& changed) const {
     const auto wallet = text_of(action, "wallet");
-    const auto before = roles_of(wallet);
+    const auto before = changed.try_emplace(wallet, roles_of(wallet)).first->second;
     const auto give = texts_of(action, "give");
     const auto take = texts_of(action, "take");
     std::vector<std::string> with;
     std::vector<std::string> after;
     std::ranges::set_union(before, give, std::back_inserter(with));
     std::ranges::set_difference(with, take, std::back_inserter(after));
-    return fmt::format("Change the roles of {} from {} to {}.", full_name_of(wallet),
-                       format_roles(before), format_roles(after));
+    changed[wallet] = after;
+    auto text = fmt::format("Change the roles of {} from {} to {}: give {}, take {}.",
+                            full_name_of(wallet), format_roles(before), format_roles(after),
+                            format_roles(give), format_roles(take));
+    if (std::ranges::binary_search(take, "witness")) text += std::string{" "} + kLeavingWitnessNote;
+    return text;
 }
 
 std::string OpenChanges::describe_register_function(const Json& action) const {
@@ -158,6 +179,12 @@ void OpenChanges::describe_set_params(const Json& action,
         sentences.push_back(fmt::format("Change {} from {} to {}, {} blocks after the approval.",
                                         name, base::write_json(before), base::write_json(value),
                                         after));
+        if (name == "finality_timeout_blocks" && value.integer() && before.integer() &&
+            *value.integer() < *before.integer())
+            sentences.emplace_back(kRecoveryWarning);
+        if (name == "protocol_version")
+            sentences.emplace_back(
+                "Nodes whose program does not support this version then accept no more blocks.");
     }
     if (planned != nullptr)
         sentences.push_back(fmt::format(
@@ -166,7 +193,8 @@ void OpenChanges::describe_set_params(const Json& action,
             number_of(*planned, "from")));
 }
 
-void OpenChanges::describe_action(const Json& action, std::vector<std::string>& sentences) const {
+void OpenChanges::describe_action(const Json& action, ChangedRoles& changed,
+                                  std::vector<std::string>& sentences) const {
     const auto name = text_of(action, "action");
     const auto subject = [&] { return full_name_of(text_of(action, "wallet")); };
     const auto roles = [&] { return format_roles(roles_of(text_of(action, "wallet"))); };
@@ -174,7 +202,7 @@ void OpenChanges::describe_action(const Json& action, std::vector<std::string>& 
     if (name == "register_wallet")
         sentences.push_back(describe_register_wallet(action));
     else if (name == "set_roles")
-        sentences.push_back(describe_set_roles(action));
+        sentences.push_back(describe_set_roles(action, changed));
     else if (name == "revoke_wallet")
         sentences.push_back(fmt::format("Revoke {}. Its roles: {}.", subject(), roles()));
     else if (name == "restore_wallet")
@@ -195,7 +223,8 @@ void OpenChanges::describe_action(const Json& action, std::vector<std::string>& 
 
 std::vector<std::string> OpenChanges::describe(const Change& change) const {
     std::vector<std::string> sentences;
-    for (const Json& action : change.actions) describe_action(action, sentences);
+    ChangedRoles changed;
+    for (const Json& action : change.actions) describe_action(action, changed, sentences);
     return sentences;
 }
 
@@ -220,12 +249,14 @@ std::string OpenChanges::describe_approvals(const Change& change) const {
     return text + join_with_or(others) + " can approve: " + command;
 }
 
-bool OpenChanges::is_acknowledged(const Change& change) const {
-    return std::ranges::any_of(admins_, [&](const std::string& admin) {
+std::vector<std::string> OpenChanges::active_admins(const Change& change) const {
+    std::vector<std::string> active;
+    std::ranges::copy_if(admins_, std::back_inserter(active), [&](const std::string& admin) {
         if (admin == change.proposer) return false;
         const auto last = programs::find(url_, "/v1/state/seqs/" + admin);
         return last && number_of(*last, "height") > change.height.value;
     });
+    return active;
 }
 
 bool report_change(const std::string& url, const std::string& id, const std::string& done,
@@ -241,6 +272,8 @@ bool report_change(const std::string& url, const std::string& id, const std::str
         }
         print_json(result);
     } else {
+        if (open != nullptr && open->approvals.size() == 1)  // the proposer has not read it yet
+            for (const auto& sentence : changes.describe(*open)) print("  " + sentence);
         print(done + ' ' +
               (open == nullptr ? "The change was applied." : changes.describe_approvals(*open)));
         const auto rules = get(url, "/v1/state/params");

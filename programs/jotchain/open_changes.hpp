@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -45,21 +46,27 @@ class OpenChanges {
     [[nodiscard]] ApprovalCount count_approvals(const Change& change) const;
     /// Says how many admins have approved, how many must, and who can.
     [[nodiscard]] std::string describe_approvals(const Change& change) const;
-    /// Returns true if another admin than the proposer has sent a transaction since the proposal.
-    [[nodiscard]] bool is_acknowledged(const Change& change) const;
+    /// The ids of the admins besides the proposer who have sent a transaction since the proposal.
+    [[nodiscard]] std::vector<std::string> active_admins(const Change& change) const;
     /// The name of a wallet.  If several wallets have this name, its id follows.
     [[nodiscard]] std::string name_of(const std::string& wallet) const;
 
   private:
+    /// The roles of wallets after the earlier actions of a change.
+    using ChangedRoles = std::map<std::string, std::vector<std::string>>;
+
+    [[nodiscard]] std::ptrdiff_t count_wallets(const std::string& name) const;
     /// The name and the id.  An admin must see whether a change concerns the right wallet, and
     /// anyone can choose the name of another one.
     [[nodiscard]] std::string full_name_of(const std::string& wallet) const;
     [[nodiscard]] std::vector<std::string> roles_of(const std::string& wallet) const;
     [[nodiscard]] std::string describe_register_wallet(const base::Json& action) const;
-    [[nodiscard]] std::string describe_set_roles(const base::Json& action) const;
+    [[nodiscard]] std::string describe_set_roles(const base::Json& action,
+                                                 ChangedRoles& changed) const;
     [[nodiscard]] std::string describe_register_function(const base::Json& action) const;
     void describe_set_params(const base::Json& action, std::vector<std::string>& sentences) const;
-    void describe_action(const base::Json& action, std::vector<std::string>& sentences) const;
+    void describe_action(const base::Json& action, ChangedRoles& changed,
+                         std::vector<std::string>& sentences) const;
 
     std::string url_;
     base::Json wallets_;               // by id

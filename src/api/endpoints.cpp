@@ -143,7 +143,8 @@ Response get_jwks(const ChainRequest& request) {
 constexpr std::size_t kProofDocumentMax = (jose::kProofBytesMax - 4'096) / 4 * 3;
 
 constexpr const char* kOtherStart =
-    "Begin with a newer final block that the verifiers know (`start`, or `jotchain proof --pin`).";
+    "Begin with a newer final block that the verifiers know: pass it to `jotchain proof --pin`, or "
+    "as the parameter `start` of the API.";
 
 Response refuse_large_proof() {
     return bad_request("The proof would have more than 1 MiB. Request fewer records. " +
@@ -167,7 +168,7 @@ Response refuse_succession(const chain::ValidBlock& start, const chain::ValidBlo
                        "votes yet that lead from block " +
                            known + " to this block. Send this request again in a minute.");
     return problem(409, "The witnesses were replaced without votes",
-                   "After block " + known +
+                   "At some time after block " + known +
                        ", no block became final for a long time, and the list of witnesses was "
                        "replaced without votes. So no proof can begin with this block. " +
                        kOtherStart);

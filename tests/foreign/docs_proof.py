@@ -1,6 +1,7 @@
 """The Python program in docs/VERIFY.md and the page web/verify.html verify the proofs of a node.  They refuse proofs
 that a dishonest signer has changed before signing them, and the vectors that they must refuse."""
 import base64
+import hashlib
 import json
 import pathlib
 import re
@@ -41,6 +42,8 @@ proofs = {
     "empty": node.cli("proof", "students/S002", "--at", "2"),
     "pinned": node.cli("proof", "students/S002", "--at", transaction["height"], "--pin", pin),
     "receipt": node.cli("proof", "--transaction", transaction["id"])}
+assert json.loads(node.cli("network", "trust", "--pin", pin))["pin"]["id"] == pin.split(".")[1]
+assert "not a final block" in node.cli("network", "trust", "--pin", "1." + "0" * 64, code=1)
 node.kill()
 key = load_pem_private_key(pem.read_bytes(), None)
 
@@ -84,6 +87,20 @@ for name, token in proofs.items():
         assert ours["records"] == by_name(found) == by_name(in_page["records"]), (name, found, ours, in_page)
     assert "refused" in run(token, "0" * 64) and isinstance(verify_in_page(FOLDER / "a.proof", "0" * 64), str), name
 
+def hide_record(claims):
+    """Presents the leaf of a record as that of another one, by moving a byte from one of its hashes to the other."""
+    record = claims["records"][0]
+    own = hashlib.sha256(f"{record['collection']}\0{record['key']}".encode()).hexdigest()
+    value = json.dumps(record.pop("value"), sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+    record["leaf"] = {"key_hash": own[:-2], "value_hash": own[-2:] + hashlib.sha256(value.encode()).hexdigest()}
+
+
+def set_unused_bit(claims):
+    signatures = claims["steps"][0]["signatures"]
+    for kid, text in signatures.items():
+        signatures[kid] = text[:-1] + chr(ord(text[-1]) + 1)
+
+
 changed_proofs = 0
 for name, token in proofs.items():
     original = claims_of(token)
@@ -109,6 +126,7 @@ for name, token in proofs.items():
         if "value" in original["records"][0]:
             check_refused("value", lambda c: c["records"][0].update(value="another"))
             check_refused("no value", lambda c: c["records"][0].pop("value"))
+            check_refused("hashes of other lengths", hide_record)
         if name != "empty":  # there, no other student exists either
             check_refused("key", lambda c: c["records"][0].update(key="S002" if name == "absent" else "S003"))
         check_refused("longer path", lambda c: c["records"][-1]["path"].append("0" * 64))
@@ -124,6 +142,10 @@ for name, token in proofs.items():
         check_refused("source", lambda c: c["steps"][-1]["source"].update(id="0" * 64))
         check_refused("witnesses", lambda c: c["start"]["finality"].update(restarts=1))
 assert changed_proofs >= 40, changed_proofs
+respelled = claims_of(proofs["record"])
+set_unused_bit(respelled)
+(FOLDER / "a.proof").write_text(sign(proofs["record"], respelled))
+assert "base64url" in verify_in_page(FOLDER / "a.proof", node.network)
 
 # The page accepts and refuses the same vectors as the program.
 for vector in json.loads((TESTS / "vectors/proofs.json").read_text()):

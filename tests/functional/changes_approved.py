@@ -46,7 +46,7 @@ assert "next" not in alice.get("/v1/state/params")
 listed = carol.cli("changes")
 for words in (f"Change {change}", "Change interval_seconds from 1 to 2, 64 blocks after the approval.",
               "Change miner_spacing from 1 to 3,", "Proposed by alice on ", "Approved by: alice.",
-              "1 of 3 admins has approved; 2 must.", "It ends on "):
+              "1 of 3 admins has approved; 2 must.", "It expires on "):
     assert words in listed, (words, listed)
 document, = json.loads(bob.cli("changes", change[:6], "--json"))
 assert (document["id"], document["approvals"], document["needed"]) == (change, 1, 2), document
@@ -76,7 +76,8 @@ assert "1 change waits for your decision as an admin" in alice.cli("status", cod
 # An admin who does not agree shows that they are still there, so that the proposer cannot act alone later.
 assert "carol can apply it alone" in alice.cli("changes")
 alice.cli("changes", "--acknowledge")
-assert "alone" not in alice.cli("changes")
+listed = alice.cli("changes")
+assert "alone" not in listed and "alice has been active since, but has not approved it." in listed, listed
 status = alice.status()
 assert status["open_changes"] == 1 and "your decision" not in str(status["advice"]), status
 assert json.loads(alice.cli("approve", change, "--json")) == {"applied": True, "id": change}
@@ -95,6 +96,17 @@ alice.cli("withdraw", change[:10])
 wait_for_same_head(admins)
 assert "There is no open change" in bob.cli("approve", change, code=2)
 assert wallet(dave)["kid"] == dave.id
+
+# The description hides no role, follows the actions in order, and names the risks.
+edits = [{"action": "set_roles", "wallet": dave.id, "give": give, "take": take}
+         for give, take in ((["admin", "miner"], []), ([], ["witness"]))]
+edits.append({"action": "set_params", "after": 64, "changes": {"finality_timeout_blocks": 100}})
+change = propose(alice, "submit", json.dumps(edits))
+listed = bob.cli("changes")
+for words in ("from miner to admin,miner: give admin,miner, take none.", "from admin,miner to admin,miner: give none",
+              "Its node must continue to vote", "will need a new pin"):
+    assert words in listed, (words, listed)
+assert "was withdrawn" in alice.cli("withdraw", change)
 
 # With --json, the command prints what a script needs.
 proposed = json.loads(alice.cli("roles", "dave", "--give", "admin", "--json"))
@@ -126,3 +138,14 @@ assert listed.count("collection notes: int;") == 1, listed
 bob.cli("approve", change)
 wait_for_same_head(admins)
 assert {"write_note", "erase_note"} <= set(alice.get("/v1/network")["functions"])
+
+# One admin revokes a wallet and gives its name to another key.  The others must then name the wallet by its id.
+erin = Node("erin")
+erin.id = json.loads(erin.cli("wallet", "new", "--json"))["id"]
+genuine, false = (node.cli("wallet", "token", "--name", "erin", "--network", alice.network) for node in (erin, thief))
+alice.cli("submit", json.dumps([{"action": "register_wallet", "roles": [], "token": genuine},
+                                {"action": "revoke_wallet", "wallet": erin.id},
+                                {"action": "register_wallet", "roles": [], "token": false}]))
+wait_for_same_head(admins)
+assert f"{erin.id} (revoked)" in bob.cli("roles", "erin", "--give", "admin", code=2)
+assert "another wallet has the same name" in bob.cli("restore", erin.id)

@@ -15,6 +15,7 @@ lost.start("--vote", link=founder.magnet, mine=False)
 assert "final after" in founder.cli("submit", "--final", student(1))
 wait_for_same_head([founder, lost])
 assert "nothing to recover" in founder.cli("finality", "recover", "lost", code=1)
+assert "no block can become final" in founder.cli("revoke", "lost", code=1)
 lost.kill()
 
 # The chain must grow by more than 100 blocks.  With a fast clock, the remaining node needs less time for them.
@@ -39,7 +40,7 @@ output = founder.cli("finality", "recover", "lost")
 assert "64 blocks" in output, output
 assert timeout() == 100
 assert founder.get("/v1/state/roles/witness")["wallets"] == [json.loads(founder.cli("wallet", "show", "--json"))["id"]]
-assert "recovers already" in founder.cli("finality", "recover", "lost", code=1)
+assert "has already begun" in founder.cli("finality", "recover", "lost", code=1)
 
 # When no block has become final for 100 blocks, the list of witnesses follows the role.
 wait_for("a final block", lambda: finality()["final"] > final + 64, 150)

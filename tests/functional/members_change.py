@@ -78,7 +78,7 @@ assert "The change was applied." in second.cli("approve", output.split()[-1])
 wait_for_same_head([founder, second])
 assert wallet(second)["roles"] == ["witness"]
 for output in (founder.cli("roles", founder.id, "miner,witness", code=1),
-               founder.cli("revoke", "founder", code=1)):
+               founder.cli("revoke", "founder", "--force", code=1)):
     assert "rule 5.15 last_of_role" in output, output
 
 # An owner changes the key, and the wallet continues with its next number.  The old key is refused.

@@ -29,6 +29,8 @@ file, trust = home / "registration_blocks.txt", FOLDER / "network.json"
 network = hashlib.sha256(lines[0][:-1].encode()).hexdigest()
 assert jotchain("verify", file, "--home", home).startswith("VERIFIED\nAll 3 blocks are valid")
 assert json.loads(jotchain("verify", file, "--home", home, "--json"))["blocks"] == 3
+network = json.loads(jotchain("verify", file, "--home", home, "--json"))["network"]
+assert "ends before the pinned block 9" in jotchain("verify", file, "--network", network, "--pin", "9." + network)
 assert jotchain("verify", file, code=1).startswith("NOT VERIFIED: the 3 blocks are valid, but")
 for known, code in (network, 0), ("0" * 64, 1):
     trust.write_text(json.dumps({"network": known}))

@@ -52,8 +52,13 @@ void print_change(const OpenChanges& changes, const Change& change) {
     print(fmt::format("  Proposed by {} on {}. Approved by: {}.", changes.name_of(change.proposer),
                       format_date(change.proposed.seconds), approved));
     print("  " + changes.describe_approvals(change));
-    print("  It ends on " + format_date(change.proposed.seconds + ledger::kChangeSeconds) + '.');
-    if (!changes.is_acknowledged(change))
+    print("  It expires on " + format_date(change.proposed.seconds + ledger::kChangeSeconds) + '.');
+    const auto active = changes.active_admins(change);
+    for (const auto& admin : active)
+        if (std::ranges::count(change.approvals, admin) == 0)
+            print("  " + changes.name_of(admin) +
+                  " has been active since, but has not approved it.");
+    if (active.empty())
         print(fmt::format("  If no other admin sends a transaction before {}, {} can apply it "
                           "alone. To prevent this, run `jotchain changes --acknowledge`.",
                           format_date(change.proposed.seconds + ledger::kAbsenceSeconds),

@@ -85,12 +85,12 @@ Situation read_situation(const std::string& url) {
 /// Blocks are final again, so the parameter can have its usual value.
 void restore_timeout(const CommonOptions& common, const std::string& url, const Situation& now) {
     if (!common.json)
-        print(fmt::format(
-            "Blocks are final again. This restores {}.\n"
-            "The list of witnesses was replaced without a final block, so old links, trust files "
-            "and proofs do not lead to the new witnesses. Publish the last final block, and the "
-            "new link from `jotchain network link`:\n{}.{}",
-            kTimeoutParam, now.final, now.final_id));
+        print(fmt::format("Blocks are final again. This restores {}.\n"
+                          "The list of witnesses was replaced without a final block, so proofs of "
+                          "new records must begin with a new pin (`jotchain proof --pin`). Publish "
+                          "the last final block, and the "
+                          "new link from `jotchain network link`:\n{}.{}",
+                          kTimeoutParam, now.final, now.final_id));
     submit_actions(common, {set_timeout(find_usual_timeout(url, now.short_timeout))});
 }
 
@@ -98,8 +98,8 @@ void recover(const FinalityRecoverOptions& options) {
     const auto& common = options.common;
     const auto url = node_url(common);
     const auto id = find_wallet_id(url, options.wallet);
-    const auto roles = texts_of(get(url, "/v1/wallets/" + id), "roles");
-    const bool has_role = std::ranges::find(roles, "witness") != roles.end();
+    const auto witnesses = texts_of(get(url, "/v1/state/roles/witness"), "wallets");
+    const bool has_role = std::ranges::count(witnesses, id) > 0;  // false if it is revoked
     const auto now = read_situation(url);
     if (!now.is_stalled && !has_role && now.timeout == now.short_timeout)
         return restore_timeout(common, url, now);
@@ -110,7 +110,7 @@ void recover(const FinalityRecoverOptions& options) {
             now.final, now.height, options.wallet)};
     std::vector<Json> actions;
     if (has_role) {
-        if (texts_of(get(url, "/v1/state/roles/witness"), "wallets").size() == 1)
+        if (witnesses.size() == 1)
             throw RefusedError{options.wallet +
                                " is the only wallet with the role witness. First give the role to "
                                "another one with `jotchain roles WALLET --give witness`."};
@@ -122,14 +122,11 @@ void recover(const FinalityRecoverOptions& options) {
     if (now.timeout > now.short_timeout) actions.push_back(set_timeout(now.short_timeout));
     if (actions.empty())
         throw RefusedError{fmt::format(
-            "The network recovers already: the other witnesses can make blocks final when the "
+            "The recovery has already begun: the other witnesses can make blocks final when the "
             "chain has {} blocks after the last final one, which is block {}. Then run this "
             "command again, to restore {}.",
             now.short_timeout, now.final, kTimeoutParam)};
-    print_error(
-        "warning: Do this only if the witness is lost for good. If it still runs in a part of the "
-        "network that is cut off, both parts can make different blocks final, and no later block "
-        "can repair that.");
+    print_error(std::string{"warning: "} + kRecoveryWarning);
     if (!submit_actions(common, std::move(actions)) || common.json) return;
     print(fmt::format("The new value of {} applies in {} blocks. Blocks become final soon after. "
                       "Then run this command again, to restore the old value.",
@@ -151,7 +148,7 @@ void add_finality_recover(CommandLine& line) {
     auto& options = command.make_options<FinalityRecoverOptions>();
     command
         .add_text("wallet", options.wallet,
-                  "wallet of the lost witness: its id, or its name if no other active wallet has "
+                  "wallet of the lost witness: its id, or its name if no other wallet has "
                   "that name")
         .required();
     add_common_options(command, options.common, {.node = true, .wallet = true});

@@ -35,7 +35,7 @@ void print_pin(const CommonOptions& common) {
 void add_network_pin(CommandLine& line) {
     auto& command = line.add(
         {.name = "network pin",
-         .summary = "Print the text with which to publish the last final block, once a year.",
+         .summary = "Print a notice with the last final block. Publish it once a year.",
          .details =
              "Anyone who knows a published block can verify all older records without any "
              "signature, "

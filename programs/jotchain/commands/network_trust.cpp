@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/proofs.hpp"
 
@@ -11,10 +13,20 @@ namespace {
 struct NetworkTrustOptions {
     CommonOptions common;
     std::string out;
+    std::string pin;
 };
 
 void write_trust_file(const NetworkTrustOptions& options) {
-    const auto trust = get_trust(node_url(options.common));
+    const auto url = node_url(options.common);
+    auto trust = get_trust(url);
+    if (!options.pin.empty()) {
+        const auto pin = parse_pin(options.pin);
+        if (!trust.pin || pin.height > trust.pin->height ||
+            text_of(get(url, "/v1/blocks/" + std::to_string(pin.height.value)), "id") !=
+                pin.id.hex())
+            throw RefusedError{options.pin + " is not a final block of this network."};
+        trust.pin = pin;
+    }
     const auto json = base::write_json(chain::to_json(trust));
     if (options.out.empty())
         print(json);
@@ -35,11 +47,13 @@ void add_network_trust(CommandLine& line) {
     auto& command = line.add(
         {.name = "network trust",
          .summary = "Create the trust file, with which others verify proofs of this network.",
-         .details = "The file contains the id of the network and its last final block. It remains "
-                    "valid. Proofs that begin with a newer pinned block require a newer file.",
+         .details = "The file contains the id of the network and one pin. It verifies the proofs "
+                    "that begin with block 0 or with exactly this pin.",
          .example = "jotchain network trust --out network.json"});
     auto& options = command.make_options<NetworkTrustOptions>();
     command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
+    command.add_text("--pin HEIGHT.ID", options.pin,
+                     "the block that the network has published (default: the last final block)");
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] { write_trust_file(options); });
 }

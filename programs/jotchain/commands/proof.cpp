@@ -101,7 +101,8 @@ void add_proof(CommandLine& line) {
         "256 records.");
     const auto at = command.add_text("--at HEIGHT", options.at,
                                      "show the records as they were after this block: its height, "
-                                     "or `final` for the last final block (default: final)");
+                                     "or `final` for the last final block (default: the same, but "
+                                     "a record that is not final yet is an error)");
     command
         .add_text("--transaction ID", options.transaction,
                   "show the result of this transaction instead of records")

@@ -60,8 +60,7 @@ void add_proof_renew(CommandLine& line) {
          .summary = "Create a proof of the same facts that begins with a newer pinned block.",
          .details =
              "The new proof no longer depends on the keys of earlier witnesses, which may be "
-             "stolen one day. Keep the old proof too: the new one requires the pinned block, and "
-             "the old one the block with which it begins.",
+             "stolen one day. Keep the old proof too, for verifiers who do not know the new pin.",
          .example =
              "jotchain proof renew diploma.proof --pin 812.0000003f… -o diploma-2031.proof"});
     auto& options = command.make_options<ProofRenewOptions>();

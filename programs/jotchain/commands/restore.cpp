@@ -13,7 +13,7 @@ struct RestoreOptions {
 };
 
 void restore(const RestoreOptions& options) {
-    const auto id = find_revoked_wallet_id(node_url(options.common), options.wallet);
+    const auto id = find_wallet_id(node_url(options.common), options.wallet);
     submit_actions(options.common,
                    {base::Json::object({{"action", "restore_wallet"}, {"wallet", id}})});
 }
@@ -29,7 +29,7 @@ void add_restore(CommandLine& line) {
     auto& options = command.make_options<RestoreOptions>();
     command
         .add_text("wallet", options.wallet,
-                  "wallet to restore: its id, or its name if no other revoked wallet has that name")
+                  "wallet to restore: its id, or its name if no other wallet has that name")
         .required();
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { restore(options); });

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "ledger/witnesses.hpp"
 #include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/members.hpp"
 #include "programs/jotchain/transactions.hpp"
 
@@ -10,10 +12,22 @@ namespace {
 struct RevokeOptions {
     CommonOptions common;
     std::string wallet;
+    bool force = false;
 };
 
 void revoke(const RevokeOptions& options) {
-    const auto id = find_wallet_id(node_url(options.common), options.wallet);
+    const auto url = node_url(options.common);
+    const auto id = find_wallet_id(url, options.wallet);
+    // The protocol itself refuses to revoke the only witness.
+    const auto voters = find_voting_keys(url);
+    if (!options.force && voters.size() > 1 && voters.contains(id) &&
+        !ledger::two_thirds(voters.size() - 1, voters.size()))
+        throw RefusedError{
+            "Without the votes of " + options.wallet +
+            ", no block can become final. First take its role with `jotchain roles --take "
+            "witness`. " +
+            kLeavingWitnessNote +
+            " If its key was stolen, add --force, and run `jotchain finality recover` afterwards."};
     submit_actions(options.common,
                    {base::Json::object({{"action", "revoke_wallet"}, {"wallet", id}})});
 }
@@ -30,8 +44,10 @@ void add_revoke(CommandLine& line) {
     auto& options = command.make_options<RevokeOptions>();
     command
         .add_text("wallet", options.wallet,
-                  "wallet to revoke: its id, or its name if no other active wallet has that name")
+                  "wallet to revoke: its id, or its name if no other wallet has that name")
         .required();
+    command.add_flag("--force", options.force,
+                     "revoke a witness although no block can become final without it");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { revoke(options); });
 }

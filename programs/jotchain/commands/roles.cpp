@@ -92,10 +92,13 @@ void set_roles(const RolesOptions& options) {
         return print("This changes nothing. The roles of " + options.wallet +
                      " are: " + (present.empty() ? "none" : join(present, ",")));
     }
-    submit_actions(common, {Json::object({{"action", "set_roles"},
-                                          {"give", Json::Array(give.begin(), give.end())},
-                                          {"take", Json::Array(take.begin(), take.end())},
-                                          {"wallet", id}})});
+    const bool is_applied =
+        submit_actions(common, {Json::object({{"action", "set_roles"},
+                                              {"give", Json::Array(give.begin(), give.end())},
+                                              {"take", Json::Array(take.begin(), take.end())},
+                                              {"wallet", id}})});
+    if (is_applied && take.contains("witness"))
+        print_error(options.wallet + " no longer has the role witness. " + kLeavingWitnessNote);
 }
 
 }  // namespace
@@ -109,10 +112,9 @@ void add_roles(CommandLine& line) {
          .example = "jotchain roles bob miner,witness"});
     auto& options = command.make_options<RolesOptions>();
     command
-        .add_text(
-            "wallet", options.wallet,
-            "wallet whose roles are changed: its id, or its name if no other active wallet has "
-            "that name")
+        .add_text("wallet", options.wallet,
+                  "wallet whose roles are changed: its id, or its name if no other wallet has "
+                  "that name")
         .required();
     command.add_list(
         "roles", options.roles,

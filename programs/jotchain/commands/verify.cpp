@@ -344,6 +344,10 @@ void verify_blocks(const VerifyOptions& options, std::string_view text) {
     print("VERIFIED");
     print(fmt::format("All {} blocks are valid. They contain {} transactions and votes; {} failed.",
                       file->blocks, file->entries, file->failed));
+    if (trusted.pin && trusted.pin->height > file->tip->height())
+        print(fmt::format(
+            "The file ends before the pinned block {}, so it may be of a branch that was replaced.",
+            trusted.pin->height.value));
     print_row("network", network);
     print_row("head", head);
     print_row("state root", state_root);

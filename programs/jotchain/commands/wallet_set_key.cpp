@@ -162,7 +162,9 @@ void add_wallet_set_key(CommandLine& line) {
          .summary = "Replace the key of a registered wallet.",
          .details = "The wallet keeps its id, its name and its roles. From the next block on, only "
                     "the new key can sign for it. Owners can do this with the old key, and admins "
-                    "for any wallet.",
+                    "for any wallet. If the old key is lost, its owner runs `jotchain wallet new` "
+                    "and `jotchain wallet token --network ID --new-key-of WALLET_ID`, and an admin "
+                    "passes the token with --token and --of.",
          .example = "jotchain wallet set-key new/wallet.jwe"});
     auto& options = command.make_options<WalletSetKeyOptions>();
     const auto file = command.add_text("file", options.key_file,

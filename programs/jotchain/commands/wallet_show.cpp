@@ -22,6 +22,8 @@ void add_wallet_show(CommandLine& line) {
     auto& command =
         line.add({.name = "wallet show",
                   .summary = "Show the id and the public key of the wallet, as PEM and as JWK.",
+                  .details = "The id is that of the key. A wallet that has replaced its key keeps "
+                             "its first id, which `jotchain wallet list` shows.",
                   .example = "jotchain wallet show"});
     auto& common = command.make_options<CommonOptions>();
     add_common_options(command, common, {.wallet = true});

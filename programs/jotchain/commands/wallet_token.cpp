@@ -44,7 +44,7 @@ void add_wallet_token(CommandLine& line) {
     command
         .add_text("--new-key-of ID", options.new_key_of,
                   "make a token for `jotchain wallet set-key` instead, which replaces the key of "
-                  "the wallet with this id")
+                  "the wallet with this id; needs --network")
         .needs(network);
     add_common_options(command, options.common, {.wallet = true});
     command.set_action([&options] { print_wallet_token(options); });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/client.hpp"
+#include "programs/jotchain/io.hpp"
 #include "programs/jotchain/open_changes.hpp"
 #include "programs/jotchain/transactions.hpp"
 
@@ -17,6 +18,7 @@ void withdraw(const WithdrawOptions& options) {
     const auto& id = changes.identify(options.change).id;
     submit_actions(options.common,
                    {base::Json::object({{"action", "withdraw_change"}, {"change", id}})});
+    if (!options.common.json) print("The change was withdrawn.");
 }
 
 }  // namespace
