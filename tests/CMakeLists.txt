@@ -80,3 +80,6 @@ endforeach()
 # Installs the .deb on a bare Debian 12.  The first run downloads that system.
 add_test(NAME package_installs COMMAND ${python} ${root}/tests/package/package_installs.py)
 set_tests_properties(package_installs PROPERTIES LABELS package TIMEOUT 1800 SKIP_RETURN_CODE 77)
+
+# These tests wait for minutes and need little processor time.  They start first, so that the others run meanwhile.
+set_tests_properties(docs_verify node_killed swarm_reconnects witness_new_key PROPERTIES COST 1000)

@@ -131,7 +131,8 @@ Json wait_for_block(const std::string& url, const std::string& id, int seconds) 
     if (height)
         throw RefusedError{"Block " + std::to_string(*height) +
                            " of this node contains the transaction, but after " + time +
-                           " no other node has that block. See `jotchain status`."};
+                           " no other member has confirmed that block. Only nodes that run with "
+                           "--member, --vote or --mine can do this. See `jotchain status`."};
     throw RefusedError{"The transaction is still pending after " + time +
                        ". `jotchain status` shows why, and `jotchain tx " + id +
                        "` shows when it is in a block."};

@@ -32,7 +32,7 @@ struct Submission {
 Submission submit_or_propose(jose::Signer& signer, const std::string& url,
                              std::vector<base::Json> actions);
 
-/// Waits until the transaction is in a block that another node has, too.  If no other wallet may
+/// Waits until the transaction is in a block that another member has, too.  If no other wallet may
 /// mine, the node's own block is enough.
 ///
 /// Returns the node's description of the transaction.  Throws RefusedError if the contract refused

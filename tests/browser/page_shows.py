@@ -19,17 +19,15 @@ def submit_and_continue(node, action, **arguments):
 
 # Creates a block in which a transaction fails.  The node has no peer yet, so it only collects these
 # transactions, and `enrol_student` is valid because it arrives last.  But a block begins with the
-# first transaction of each wallet, ordered by wallet id, so it contains the enrolment before the
+# transactions of admins, so it contains the enrolment before the
 # course.  Only this node mines, so that all three transactions are in one block.
-by_id = sorted(nodes, key=lambda node: base64.urlsafe_b64decode(
-    node.cli("wallet", "show", "--json").partition('"id":"')[2][:43] + "="))
-submit_and_continue(by_id[2], "register_student",
+submit_and_continue(nodes[2], "register_student",
                     student={"id": "S001", "name": "Zoë Doe", "department": "CS"})
-submit_and_continue(by_id[2], "add_course",
+submit_and_continue(nodes[2], "add_course",
                     course={"id": "C001", "name": "Ledgers", "department": "Études"})
-submit_and_continue(by_id[0], "enrol_student", course="C001", student="S001")
+submit_and_continue(nodes[0], "enrol_student", course="C001", student="S001")
 for node in nodes[1:]:
-    node.start(link=nodes[0].magnet, mine=False)
+    node.start("--member", link=nodes[0].magnet, mine=False)
 
 
 def submit(node, action, **arguments):
@@ -86,7 +84,8 @@ bars = tab.run("[...document.querySelectorAll('#bars li')].map((bar) => [bar.inn
 assert [text for text, _ in bars] == ["P001 Increase Funding 2 votes",
                                       "P002 A second library 1 vote"], bars
 assert [round(width, 2) for _, width in bars] == [1, 0.5], bars
-assert len(rows("Peers")) == 2 and rows("Torrents")[0][0].startswith("registration_blocks.txt")
+assert {row[1] for row in rows("Peers")} == {"peer 2", "peer 3"}, rows("Peers")
+assert rows("Torrents")[0][0].startswith("registration_blocks.txt")
 tiles = tab.run("document.querySelector('#tiles').innerText")
 assert str(state["height"]) in tiles and state["head"][:8] in tiles, tiles
 assert tab.run("document.querySelector('h1').textContent") == "Registry of the north"

@@ -59,8 +59,8 @@ wait_for("its next vote", lambda: json.loads((third.home / "votes.json").read_te
          > last_vote["target"], 60)
 
 # One of three witnesses is not enough.  `submit --final` says how many have voted, and stops waiting in time.
-# It needs a second node that has the block.
-listener = Node("listener").start(link=founder.magnet, mine=False)
+# It needs a second member that has the block.
+listener = Node("listener").with_wallet_of(third).start("--member", link=founder.magnet, mine=False)
 wait_for_same_head([founder, listener])
 for node in (second, third):
     node.kill()

@@ -16,7 +16,7 @@ for node in admins_and_miner:
 alice.cli("network", "create", "--name", "council", "--difficulty", "256", "--interval", "1", *wallets)
 alice.start("--alone")
 for node in (bob, carol):
-    node.start(link=alice.magnet, mine=False)
+    node.start("--member", link=alice.magnet, mine=False)
 admins = [alice, bob, carol]
 
 

@@ -127,6 +127,11 @@ class Node:
         self.magnet, self.network = ready["magnet"], ready["network"]
         return self
 
+    def with_wallet_of(self, other):
+        self.home.mkdir(0o700, exist_ok=True)
+        shutil.copy(other.home / "wallet.jwe", self.home)
+        return self
+
     def events(self, offset=0):
         return read_events(self.log.name, offset)
 

@@ -23,7 +23,7 @@ output = founder.cli(*create, "--wallet", f"{tokens[member]}=registrar", "--wall
 assert "2 witnesses: finality requires that all are online and honest" in output, output
 
 founder.start("--alone")
-member.start(link=founder.magnet, mine=False)
+member.start("--member", link=founder.magnet, mine=False)
 second.start("--vote", link=founder.magnet, mine=False)
 
 

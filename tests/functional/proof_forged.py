@@ -23,7 +23,7 @@ def verify(token, *options, code=0):
 
 founder, second = create_network("office", 2)
 founder.start("--alone")
-second.start(link=founder.magnet, mine=False)
+second.start("--member", link=founder.magnet, mine=False)
 height, genuine = prove(founder, "Ann")
 
 key = TESTS / "keys/alice.pem"

@@ -1,7 +1,5 @@
 """A network splits into two halves, and a wallet submits a transaction in each.  When the halves are connected
 again, one of the transactions is lost.  The log, `status` and `tx` report it, and `resubmit` submits it again."""
-import re
-
 from harness import (Node, create_network, jotchain, student, wait_for, wait_for_same_head,
                      wait_until_idle)
 
@@ -14,9 +12,15 @@ second.kill()
 
 second.start("--alone")
 reader = Node("reader").start(link=second.magnet, mine=False)
-output = second.cli("submit", student(1))
-height = int(re.search(r"^in block (\d+) after", output, re.M)[1])
-lost = re.search(r"^accepted (\w+)", output, re.M)[1]
+lost = second.cli("submit", "--no-wait", student(1)).split()[-1]
+height = wait_for("a block", lambda: second.get(f"/v1/transactions/{lost}").get("height"))
+
+# Only the word of a member confirms that the block has left this node.
+wait_for("the stranger to announce the block", lambda: second.status()["best_peer_height"] >= height)
+assert not second.get(f"/v1/transactions/{lost}")["shared"]
+reader.kill()
+reader.with_wallet_of(founder).start("--member", mine=False)
+wait_for("the member to confirm the block", lambda: second.get(f"/v1/transactions/{lost}")["shared"])
 
 output = jotchain("submit", "--no-wait", student(2), "--home", second.home, "--node", founder.api)
 entry = output.split()[-1]

@@ -93,7 +93,7 @@ assert {"1.04", "3.02", "3.05", "3.06", "3.07", "3.08", "3.14", "3.22"} <= rules
 # Another network, with all commands for wallets and parameters, a contract and segments.
 node, member = create_network("second", 2, "--segment-blocks", "6", "--interval", "1")
 node.start("--alone")
-member.start(link=node.magnet, mine=False)
+member.start("--member", link=node.magnet, mine=False)
 page = (TESTS.parent / "docs/CONTRACTS.md").read_text()
 library = FOLDER / "library.jot"
 library.write_text(re.search(r"```jot\n(.*?)```", page, re.S)[1])
