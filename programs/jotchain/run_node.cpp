@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "programs/jotchain/background.hpp"
+#include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "wallet/random.hpp"
@@ -74,7 +75,8 @@ void add_node_options(Command& command, NodeOptions& options) {
     command.add_flag("--detach", options.detach,
                      "return when the node is ready; it continues in the background");
     command.add_text("--listen ADDRESS", node.listen,
-                     "local address for connections of peers; 0.0.0.0 allows other machines");
+                     "local address for connections of peers; 0.0.0.0 allows other machines, and "
+                     ":: allows them with IPv6 too");
     command.add_number("--port PORT", node.swarm_port, {-1, kPortMax},
                        "port for peers; -1: any free port (default: the first free port from 6881 "
                        "to 6891)");
@@ -85,7 +87,11 @@ void add_node_options(Command& command, NodeOptions& options) {
     command.add_list("--tracker URL", node.trackers,
                      "also find peers with this BitTorrent tracker");
     command.add_flag("--lsd", node.lsd,
-                     "find peers in the local network with Local Service Discovery (BEP 14)");
+                     "always search for peers in the local network (BEP 14), which reveals the "
+                     "network's info-hash there (default: only while no saved peer answers, and "
+                     "never with a loopback address for --listen)");
+    command.add_flag("--no-lsd", node.no_lsd,
+                     "never search for peers in the local network, and ignore nodes that do");
     command.add_flag(
         "--dht", node.dht,
         "find peers with the public DHT (BEP 5), which reveals the network's info-hash "
@@ -121,6 +127,10 @@ void add_node_options(Command& command, NodeOptions& options) {
 
 void run_node(NodeOptions options, const wire::Magnet* link) {
     const auto& common = options.common;
+    if (options.node.lsd && options.node.no_lsd)
+        throw UsageError{"--lsd and --no-lsd contradict each other. Pass only one of them."};
+    if (auto& listen = options.node.listen; listen.starts_with('[') && listen.ends_with(']'))
+        listen = listen.substr(1, listen.size() - 2);
     options.node.home = common.home;
     options.node.log = common.json ? node::Logger::Style::json : node::Logger::Style::text;
     // The node in the background has no terminal to ask for the passphrase.

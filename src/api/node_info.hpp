@@ -54,6 +54,7 @@ struct NodeInfo {
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;  // bytes, on the disk of the data directory
     bool alone = false;          // --alone: it mines without peers
+    bool only_votes = false;     // --vote without --mine
     base::Time started;
     std::vector<PeerInfo> peers;
     std::vector<TorrentInfo> torrents;

@@ -82,33 +82,36 @@ std::optional<ledger::Wallet> find_owner(const ledger::State& state, const base:
         state, *base::id_from_text<base::WalletId>(*json->find("wallet")->string()));
 }
 
-/// Why the wallet of this node cannot mine, and what to do about it.  Empty if it can, or if it
-/// only has to wait because of `miner_spacing`.  A node that runs with --vote for a witness needs
-/// no miner's wallet.
-std::string miner_advice(const engine::View& view, const NodeInfo& info) {
+/// Why the wallet of this node cannot mine, or cannot vote if the node only votes, and what to do
+/// about it.  Empty if it can, or if it only has to wait because of `miner_spacing`.
+std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
     if (info.wallet.empty() || view.may_mine) return {};
+    const std::string task = info.only_votes ? "vote" : "mine";
+    const std::string needed = info.only_votes ? "witness" : "miner";
+    const auto problem = "This node cannot " + task + ": ";
     const auto key = base::id_from_text<base::KeyId>(info.wallet);
     const auto wallet = key ? find_owner(view.tip->state, *key) : std::nullopt;
     if (!wallet)
-        return "This node cannot mine: its wallet is not registered, and an admin must admit it. "
+        return problem +
+               "its wallet is not registered, and an admin must admit it. "
                "Write the output of `jotchain wallet token --network " +
                view.genesis->id().hex() +
-               "` to a file. The admin runs `jotchain admit FILE --role miner` with it.";
+               "` to a file. The admin runs `jotchain admit FILE --role " + needed + "` with it.";
     if (wallet->revoked)
-        return "This node cannot mine: its wallet was revoked in block " +
-               std::to_string(*wallet->revoked) + ". Restart the node without --mine.";
+        return problem + "its wallet was revoked in block " + std::to_string(*wallet->revoked) +
+               ". Restart the node without --" + task + '.';
     if (wallet->key.id() != *key)
-        return "This node cannot mine: its wallet " + wallet->name +
+        return problem + "its wallet " + wallet->name +
                " has replaced the key that the node uses. Stop the node and move the new key to "
                "wallet.jwe in its data directory. If the old key still votes, which `jotchain "
                "wallet list` shows, first move wallet.jwe to previous.jwe and votes.json to "
                "previous_votes.json. Then start the node again.";
-    if (wallet->has_role("miner") || wallet->has_role("witness")) return {};
+    if (wallet->has_role(needed) || wallet->has_role("witness")) return {};
     std::string roles;
     for (const auto& role : wallet->roles) roles += role + ',';
-    return "This node cannot mine: its wallet does not have the role miner. An admin can run "
-           "`jotchain roles " +
-           base::text(wallet->id) + ' ' + roles + "miner`.";
+    return problem + "its wallet does not have the role " + needed +
+           ". An admin can run `jotchain roles " + base::text(wallet->id) + ' ' + roles + needed +
+           "`.";
 }
 
 std::string peer_advice(const engine::View& view, const NodeInfo& info) {
@@ -285,7 +288,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     add(sync_advice(view));
     // Without peers or during synchronisation, the votes may just not have arrived.
     if (sentences.size() == before) add(finality_advice(view, info));
-    add(miner_advice(view, info));
+    add(wallet_advice(view, info));
     if (!view.equivocations.empty())
         add("A witness has voted for two conflicting chains. To remove it from the witnesses, take "
             "the two votes from `finality.evidence` in the output of `jotchain status --json`, and "

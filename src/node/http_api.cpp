@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/http_api.hpp"
 
-#include <arpa/inet.h>
-#include <ifaddrs.h>
-#include <net/if.h>
-
-#include <array>
 #include <chrono>
 #include <ctime>
 #include <mutex>
@@ -16,6 +11,7 @@
 #include "api/same_origin.hpp"
 #include "api/tracker.hpp"
 #include "base/torrent.hpp"
+#include "node/addresses.hpp"
 #include "node/http_server.hpp"
 #include "node/page.hpp"
 #include "node/shared_responses.hpp"
@@ -140,24 +136,6 @@ std::vector<std::string> HttpApi::urls() const {
     auto urls = addresses_of(impl_->options.address);
     for (auto& url : urls) url = "http://" + url + ':' + std::to_string(port());
     return urls;
-}
-
-std::vector<std::string> addresses_of(const std::string& listen) {
-    if (listen != "0.0.0.0") return {listen};
-    std::vector<std::string> addresses;
-    ifaddrs* all = nullptr;
-    if (::getifaddrs(&all) != 0) return {"127.0.0.1"};
-    for (const ifaddrs* at = all; at != nullptr; at = at->ifa_next) {
-        const bool up = (at->ifa_flags & IFF_UP) != 0 && (at->ifa_flags & IFF_LOOPBACK) == 0;
-        if (!up || at->ifa_addr == nullptr || at->ifa_addr->sa_family != AF_INET) continue;
-        std::array<char, INET_ADDRSTRLEN> text{};
-        const auto* in = reinterpret_cast<const sockaddr_in*>(at->ifa_addr);
-        if (::inet_ntop(AF_INET, &in->sin_addr, text.data(), text.size()) != nullptr)
-            addresses.emplace_back(text.data());
-    }
-    ::freeifaddrs(all);
-    if (addresses.empty()) addresses.emplace_back("127.0.0.1");
-    return addresses;
 }
 
 }  // namespace node

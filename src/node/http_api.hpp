@@ -36,8 +36,4 @@ class HttpApi {
     std::unique_ptr<Impl> impl_;
 };
 
-/// The addresses at which others reach a service that listens on `listen`.  For 0.0.0.0 these are
-/// the addresses of this machine's network interfaces, or 127.0.0.1 if there is no other.
-std::vector<std::string> addresses_of(const std::string& listen);
-
 }  // namespace node

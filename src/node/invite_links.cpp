@@ -1,17 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/invite_links.hpp"
 
+#include <algorithm>
+
 #include "api/node_info.hpp"
-#include "node/http_api.hpp"
+#include "node/addresses.hpp"
 
 namespace node {
 
-void InviteLinks::make(const base::TorrentId& genesis, const std::string& name,
-                       const Options& options, int port) {
-    magnet = {genesis, name, options.announce, options.trackers};
-    if (!magnet.peers.empty()) return;
-    for (const auto& address : addresses_of(options.listen))
-        magnet.peers.push_back(address + ':' + std::to_string(port));
+void InviteLinks::set_addresses(const Options& options, int port,
+                                const std::vector<swarm::PeerStats>& connected) {
+    auto& addresses = magnet.peers;
+    addresses = options.announce;
+    if (addresses.empty())
+        for (const auto& host : addresses_of(options.listen))
+            addresses.push_back(host + ':' + std::to_string(port));
+    addresses.resize(std::min(addresses.size(), wire::kMagnetPeersMax - LinkPeers::kPeersMax));
+    for (auto& address : peers.choose(connected))
+        if (std::ranges::find(addresses, address) == addresses.end())
+            addresses.push_back(std::move(address));
 }
 
 void InviteLinks::set_final(const engine::View* view) {

@@ -5,6 +5,7 @@
 
 #include "base/hash.hpp"
 #include "engine/view.hpp"
+#include "node/link_peers.hpp"
 #include "node/node.hpp"
 #include "wire/magnet.hpp"
 
@@ -14,11 +15,11 @@ namespace node {
 struct InviteLinks {
     wire::Magnet magnet;
     base::Sha1 genesis_v1{};  // info-hash of the v1 torrent of the genesis file
+    LinkPeers peers;
 
-    /// Sets everything except the id of the network and the final block.  `port` is the port of the
-    /// swarm.
-    void make(const base::TorrentId& genesis, const std::string& name, const Options& options,
-              int port);
+    /// Sets the addresses in the links: the current ones of this node, then those of some peers.
+    void set_addresses(const Options& options, int port,
+                       const std::vector<swarm::PeerStats>& connected);
     /// Adds the last final block to the links, unless it is block 0.  `view` may be null.
     void set_final(const engine::View* view);
     [[nodiscard]] std::string link() const { return wire::write_magnet(magnet); }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/json.hpp"
+#include "node/addresses.hpp"
 #include "wire/magnet.hpp"
 
 namespace node {
@@ -14,22 +15,32 @@ namespace {
 
 constexpr const char* kPeersFile = "peers.json";
 constexpr std::size_t kAddressesMax = 32;
+constexpr std::size_t kNamesMax = 8;
 constexpr std::size_t kPeersBytesMax = 64 * 1024;
+
+bool has_name(const std::string& address) {
+    return wire::is_host_port(address) && !parse_ip_address(address);
+}
 
 }  // namespace
 
-const std::vector<std::string>& KnownPeers::load() {
+std::vector<std::string> KnownPeers::load() {
+    names_.clear();
     addresses_.clear();
     const auto list = base::parse_json(dir_.read_file(kPeersFile, kPeersBytesMax).value_or("[]"));
-    if (!list || list->array() == nullptr) return addresses_;
-    for (const Json& address : *list->array())
-        if (address.string() != nullptr && wire::is_host_port(*address.string()) &&
-            addresses_.size() < kAddressesMax)
-            addresses_.push_back(*address.string());
-    return addresses_;
+    if (!list || list->array() == nullptr) return {};
+    for (const Json& item : *list->array()) {
+        const auto* address = item.string();
+        if (address == nullptr || !wire::is_host_port(*address)) continue;
+        (has_name(*address) ? names_ : addresses_).push_back(*address);
+    }
+    names_.resize(std::min(names_.size(), kNamesMax));
+    addresses_.resize(std::min(addresses_.size(), kAddressesMax));
+    return all();
 }
 
 void KnownPeers::add(const std::string& address) {
+    if (has_name(address)) return add_names({address});
     const bool is_known = std::ranges::find(addresses_, address) != addresses_.end();
     if (is_known || addresses_.size() == kAddressesMax) return;
     addresses_.insert(addresses_.begin(), address);
@@ -44,9 +55,26 @@ void KnownPeers::add_useful(const std::string& address) {
     write();
 }
 
+void KnownPeers::add_names(const std::vector<std::string>& addresses) {
+    const auto before = names_;
+    for (const auto& address : addresses) {
+        if (!has_name(address)) continue;
+        std::erase(names_, address);
+        if (names_.size() == kNamesMax) names_.erase(names_.begin());
+        names_.push_back(address);
+    }
+    if (names_ != before) write();
+}
+
+std::vector<std::string> KnownPeers::all() const {
+    auto list = names_;
+    list.insert(list.end(), addresses_.begin(), addresses_.end());
+    return list;
+}
+
 void KnownPeers::write() const {
     Json::Array list;
-    for (const auto& known : addresses_) list.emplace_back(known);
+    for (const auto& known : all()) list.emplace_back(known);
     dir_.write_file(kPeersFile, base::write_json(Json{std::move(list)}), 0644);
 }
 

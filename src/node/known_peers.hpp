@@ -11,21 +11,28 @@ namespace node {
 ///
 /// Anyone can connect again and again, and name another port each time.  So only peers that have
 /// delivered something useful replace other addresses.  They are last in the file.
+///
+/// The file begins with up to 8 further addresses that have host names.  Only the operator supplies
+/// names, so no peer can add or replace one.
 class KnownPeers {
   public:
     explicit KnownPeers(const store::DataDir& dir) : dir_{dir} {}
     /// Reads the file.  Ignores everything in it that is not an address.
-    const std::vector<std::string>& load();
+    std::vector<std::string> load();
     /// Adds the address of a peer of this network if there is a free slot.
     void add(const std::string& address);
     /// Adds the address of a peer that has delivered a valid block or transaction.  If there is no
     /// free slot, it replaces another peer, or else the oldest useful one.
     void add_useful(const std::string& address);
+    /// Adds those of the addresses that have host names.  They replace the oldest names.
+    void add_names(const std::vector<std::string>& addresses);
 
   private:
+    [[nodiscard]] std::vector<std::string> all() const;
     void write() const;
 
     const store::DataDir& dir_;
+    std::vector<std::string> names_;
     std::vector<std::string> addresses_;
 };
 

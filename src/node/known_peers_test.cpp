@@ -46,4 +46,15 @@ TEST_F(KnownPeersTest, remembers_a_useful_peer_that_was_known_before) {
     EXPECT_EQ(saved(), (std::vector{address(2), address(1)}));
 }
 
+TEST_F(KnownPeersTest, replaces_host_names_only_by_other_host_names) {
+    for (int port = 1; port <= 9; ++port)
+        peers.add_names({"node.example:" + std::to_string(port), "[2001:db8::1]:1", "no address"});
+    peers.load();
+    for (int port = 1; port <= 40; ++port) peers.add_useful(address(port));
+    const auto list = saved();
+    ASSERT_EQ(list.size(), 8U + 32U);
+    EXPECT_EQ(list[0], "node.example:2");
+    EXPECT_EQ(list[7], "node.example:9");
+}
+
 }  // namespace node

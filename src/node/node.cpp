@@ -129,6 +129,7 @@ struct Node::Impl final : engine::Host {
     }
     void perform(const engine::ExemptPeer& what) override {
         torrents->exempt(what.peer);
+        invite_links.peers.mark_useful(what.peer);
         known_peers.add_useful(peer_addresses.at(what.peer));
     }
     void perform(const engine::DownloadFile& file) override { files->download(file); }
@@ -247,6 +248,8 @@ struct Node::Impl final : engine::Host {
         auto now = std::make_shared<api::NodeInfo>();
         now->version = JOT_VERSION;
         if (signer != nullptr) now->wallet = base::text(signer->key().id());
+        const auto stats = torrents->stats();
+        invite_links.set_addresses(options, torrents->port(), stats.peers);
         invite_links.set_final(view.get().get());
         now->magnet = invite_links.link();
         now->magnet_is_local = wire::works_only_locally(invite_links.magnet);
@@ -254,10 +257,11 @@ struct Node::Impl final : engine::Host {
             invite_links.v1_link(http == nullptr ? std::vector<std::string>{} : http->urls());
         now->swarm_port = torrents->port();
         now->api_port = http == nullptr ? 0 : http->port();
+        now->only_votes = options.vote && !options.mine;
         now->alone = options.alone;
         resources.measure(*now, miner ? static_cast<std::int64_t>(miner->hashes_done()) : 0);
         now->started = started;
-        describe_swarm(*now, torrents->stats());
+        describe_swarm(*now, stats);
         now->downloads = files->downloads();
         now->torrent_files = files->torrent_files();
         info.set(std::move(now));
@@ -372,6 +376,8 @@ struct Node::Impl final : engine::Host {
         for (const auto& peer : options.peers) torrents->connect(peer);
         if (link != nullptr)
             for (const auto& peer : link->peers) torrents->connect(peer);
+        if (link != nullptr) known_peers.add_names(link->peers);
+        known_peers.add_names(options.peers);
     }
 
     void run(const wire::Magnet* link) {
@@ -399,12 +405,13 @@ struct Node::Impl final : engine::Host {
             if (link == nullptr) return;
             known_peers.load();
             for (const auto& peer : link->peers) known_peers.add(peer);  // for the next start
+            known_peers.add_names(options.peers);
             return;
         }
         if (torrents == nullptr) open_swarm(torrent.id);
         files->seed(kGenesisFile);
         connect_to_peers(link);
-        invite_links.make(torrent.id, chain::network_name(*genesis), options, torrents->port());
+        invite_links.magnet = {torrent.id, chain::network_name(*genesis), {}, options.trackers};
         invite_links.magnet.network = genesis->id();
 
         miner = std::make_unique<miner::Miner>(

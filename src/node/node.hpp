@@ -29,6 +29,7 @@ struct Options {
     std::size_t connections_per_address = 16;
     bool dht = false;                 // publish the info-hash in the DHT (BEP 5)
     bool lsd = false;                 // announce the info-hash in the local network (BEP 14)
+    bool no_lsd = false;              // do not search the local network if no saved peer answers
     bool upnp = false;                // ask the router to forward the port
     std::int64_t upload_limit = 0;    // KiB per second; 0: no limit
     std::int64_t download_limit = 0;  // KiB per second; 0: no limit

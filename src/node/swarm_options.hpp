@@ -20,6 +20,7 @@ inline swarm::SwarmOptions swarm_options(const Options& options, const base::Tor
     to.connections_per_address = options.connections_per_address;
     to.dht = options.dht;
     to.lsd = options.lsd;
+    to.local_search = !options.no_lsd;
     to.upnp = options.upnp;
     to.upload_limit = options.upload_limit;
     to.download_limit = options.download_limit;

@@ -9,13 +9,15 @@
 #include <condition_variable>
 #include <map>
 #include <mutex>
-#include <set>
 #include <thread>
 
 namespace swarm {
 
 namespace {
 
+using Clock = std::chrono::steady_clock;
+
+constexpr std::chrono::seconds kResolveUnreachable{10};
 constexpr std::chrono::seconds kResolveAgain{60};  // the address of a name can change
 
 std::vector<lt::tcp::endpoint> resolve(const std::string& host_port, int flags) {
@@ -48,11 +50,15 @@ struct AddressBook::State {
     mutable std::mutex mutex;
     std::condition_variable changed;
     std::map<std::string, std::vector<lt::tcp::endpoint>> entries;
-    std::set<std::string> names;  // the entries that need DNS
+    std::map<std::string, Clock::time_point> names;  // entries that need DNS, with the last lookup
+    std::vector<lt::tcp::endpoint> connected;
     bool name_added = false;
     bool thread_started = false;
     bool stopping = false;
 
+    [[nodiscard]] bool is_connected(const std::vector<lt::tcp::endpoint>& endpoints) const {
+        return std::ranges::find_first_of(endpoints, connected) != endpoints.end();
+    }
     void resolve_names();
 };
 
@@ -60,14 +66,16 @@ void AddressBook::State::resolve_names() {
     std::unique_lock lock{mutex};
     while (!stopping) {
         name_added = false;
-        for (const auto& name : std::set{names}) {
+        for (const auto& [name, resolved] : std::map{names}) {
+            if (is_connected(entries[name]) && Clock::now() - resolved < kResolveAgain) continue;
+            names[name] = Clock::now();
             lock.unlock();
             auto endpoints = resolve(name, 0);
             lock.lock();
             if (stopping) return;
             if (!endpoints.empty()) entries[name] = std::move(endpoints);
         }
-        changed.wait_for(lock, kResolveAgain, [this] { return stopping || name_added; });
+        changed.wait_for(lock, kResolveUnreachable, [this] { return stopping || name_added; });
     }
 }
 
@@ -83,13 +91,24 @@ void AddressBook::add(const std::string& host_port) {
     auto numeric = resolve(host_port, AI_NUMERICHOST);
     const std::scoped_lock lock{state_->mutex};
     if (!state_->entries.emplace(host_port, numeric).second || !numeric.empty()) return;
-    state_->names.insert(host_port);
+    state_->names.try_emplace(host_port);
     state_->name_added = true;
     state_->changed.notify_all();
     if (std::exchange(state_->thread_started, true)) return;
     // The thread is not joined, because a DNS request can take long and cannot be interrupted.  It
     // uses only the state, which it shares.
     std::thread{[state = state_] { state->resolve_names(); }}.detach();
+}
+
+void AddressBook::set_connected(std::vector<lt::tcp::endpoint> endpoints) {
+    const std::scoped_lock lock{state_->mutex};
+    state_->connected = std::move(endpoints);
+}
+
+bool AddressBook::is_unreachable() const {
+    const auto all = endpoints();
+    const std::scoped_lock lock{state_->mutex};
+    return !state_->entries.empty() && !state_->is_connected(all);
 }
 
 std::vector<lt::tcp::endpoint> AddressBook::endpoints() const {

@@ -11,8 +11,8 @@
 namespace swarm {
 
 /// Addresses to which the node connects for as long as it runs.  DNS names are resolved in a thread
-/// of the class, and again every minute.  Any thread may call the functions, and none waits for
-/// DNS.
+/// of the class, and again every minute, or every ten seconds while the peer is not connected.  Any
+/// thread may call the functions, and none waits for DNS.
 class AddressBook {
   public:
     AddressBook();
@@ -22,6 +22,10 @@ class AddressBook {
     AddressBook& operator=(const AddressBook&) = delete;
 
     void add(const std::string& host_port);
+    /// Sets the endpoints at which the connected peers listen.
+    void set_connected(std::vector<lt::tcp::endpoint> endpoints);
+    /// Returns true if there are addresses, but no connected peer has one of them.
+    [[nodiscard]] bool is_unreachable() const;
     /// Returns all endpoints that are known so far.
     [[nodiscard]] std::vector<lt::tcp::endpoint> endpoints() const;
     /// Returns each HOST:PORT with its endpoints.  The list is empty as long as the name could not

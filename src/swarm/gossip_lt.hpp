@@ -44,6 +44,7 @@ struct SharedState {
     base::TorrentId genesis;
     std::string node_id;
     wire::SwarmSink sink;
+    int port = 0;                       // on which this node listens
     lt::io_context* context = nullptr;  // of the network thread
 
     std::map<wire::PeerId, std::weak_ptr<GossipPeer>> peers;

@@ -99,6 +99,10 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
         return true;
     }
     void add_handshake(lt::entry& handshake) override {
+        // libtorrent often omits the port with IPv6 and behind a NAT.  Without it, the peer cannot
+        // tell others where this node listens.
+        if (connection_.is_outgoing())
+            handshake.dict().emplace("p", lt::entry::integer_type{state_->port});
         handshake["m"][kExtension] = kLocalId;
         auto& ours = handshake["jc"];
         ours["v"] = kVersion;

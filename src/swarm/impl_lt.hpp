@@ -109,6 +109,8 @@ struct TorrentSwarm::Impl {
 
     // The rest runs on the poll thread.
     void poll();
+    /// Announces the genesis torrent in the local network.
+    void announce_locally();
     /// Connects all downloads to all connected peers, because these may have the files.
     void connect_fetches();
     void handle(const lt::alert* alert);

@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "swarm/impl_lt.hpp"
+#include "swarm/local_search.hpp"
 #include "swarm/session_lt.hpp"
 
 namespace swarm {
@@ -23,6 +24,7 @@ constexpr std::chrono::seconds kDialLostFor{600};  // after a connection broke
 
 void TorrentSwarm::Impl::poll() {
     auto next_dial = Clock::now();
+    LocalSearch search{Clock::now()};
     std::vector<lt::alert*> alerts;
     while (!stopping) {
         session->wait_for_alert(kPoll);
@@ -38,7 +40,22 @@ void TorrentSwarm::Impl::poll() {
         next_dial = Clock::now() + kDialInterval;
         dial();
         connect_fetches();
+        addresses.set_connected(peer_endpoints());
+        if (search.take_announcement(uses_lsd(options) && addresses.is_unreachable(), Clock::now()))
+            announce_locally();
     }
+}
+
+void TorrentSwarm::Impl::announce_locally() {
+    const std::scoped_lock lock{mutex};
+    const auto at = torrents.find(options.genesis.hex());
+    if (at == torrents.end()) return;
+    restart_lsd(*session);
+    // The flag stops only announcements.  The node always receives those of others.
+    const auto& genesis = at->second.handle;
+    genesis.unset_flags(lt::torrent_flags::disable_lsd);
+    genesis.force_lsd_announce();
+    if (!options.lsd) genesis.set_flags(lt::torrent_flags::disable_lsd);
 }
 
 void TorrentSwarm::Impl::dial() {

@@ -2,6 +2,8 @@
 #include "swarm/session_lt.hpp"
 
 #include <fcntl.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include <libtorrent/alert.hpp>
@@ -11,6 +13,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <optional>
 #include <stdexcept>
 #include <system_error>
 
@@ -38,19 +41,45 @@ int bytes_per_second(std::int64_t kib) {
     return static_cast<int>(std::clamp<std::int64_t>(kib, 0, 1 << 20) * 1'024);
 }
 
+bool is_wildcard(const std::string& listen) { return listen == "0.0.0.0" || listen == "::"; }
+
+std::string listen_interfaces(const std::string& listen, int port) {
+    const auto suffix = ':' + std::to_string(port);
+    if (listen == "::") return "0.0.0.0" + suffix + ",[::]" + suffix;
+    return (listen.contains(':') ? '[' + listen + ']' : listen) + suffix;
+}
+
+/// Returns `port` if it is free on all addresses of the wildcard, or any such port for 0.
+/// libtorrent opens a socket for each address.  It would ignore addresses on which the port is in
+/// use, and for 0 it would choose another port on each address.
+std::optional<int> find_common_port(const std::string& wildcard, int port) {
+    const lt::tcp::endpoint endpoint{lt::make_address(wildcard), static_cast<std::uint16_t>(port)};
+    try {
+        lt::io_context context;
+        lt::tcp::acceptor probe{context, endpoint.protocol()};
+        probe.set_option(lt::tcp::acceptor::reuse_address{true});
+        if (const int off = 0; endpoint.address().is_v6())
+            ::setsockopt(probe.native_handle(), IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
+        probe.bind(endpoint);
+        return probe.local_endpoint().port();
+    } catch (const lt::system_error&) {
+        return std::nullopt;
+    }
+}
+
 /// Returns the settings.  Only those that differ from the defaults of libtorrent are set.
 Pack settings(const SwarmOptions& options, int port) {
     Pack s;
-    s.set_str(Pack::listen_interfaces, options.listen + ':' + std::to_string(port));
+    s.set_str(Pack::listen_interfaces, listen_interfaces(options.listen, port));
     s.set_bool(Pack::enable_dht, options.dht);
-    s.set_bool(Pack::enable_lsd, options.lsd);
+    s.set_bool(Pack::enable_lsd, uses_lsd(options));
     s.set_bool(Pack::enable_upnp, options.upnp);
     s.set_bool(Pack::enable_natpmp, options.upnp);
     // uTP is eight times slower than TCP, and 512 KiB take a second.
     s.set_bool(Pack::enable_outgoing_utp, false);
     s.set_bool(Pack::enable_incoming_utp, false);
     s.set_bool(Pack::listen_system_port_fallback, false);  // report a port that is in use
-    s.set_bool(Pack::enable_ip_notifier, options.listen == "0.0.0.0");
+    s.set_bool(Pack::enable_ip_notifier, is_wildcard(options.listen));
     s.set_bool(Pack::allow_multiple_connections_per_ip, true);
     // The obfuscation with RC4 does not protect anything and costs three quarters of the speed.
     s.set_int(Pack::out_enc_policy, Pack::pe_disabled);
@@ -82,7 +111,11 @@ std::unique_ptr<lt::session> open_session(const SwarmOptions& options) {
     const int first = options.port == 0 ? kFirstPort : std::max(options.port, 0);
     const int last = options.port == 0 ? kLastPort : first;
     for (int port = first; port <= last; ++port) {
-        auto session = std::make_unique<lt::session>(lt::session_params{settings(options, port)});
+        const auto usable =
+            is_wildcard(options.listen) ? find_common_port(options.listen, port) : port;
+        if (!usable) continue;
+        auto session =
+            std::make_unique<lt::session>(lt::session_params{settings(options, *usable)});
         if (session->listen_port() == 0) continue;
         if (options.upload_limit > 0 || options.download_limit > 0) limit_all(*session);
         return session;
@@ -92,6 +125,20 @@ std::unique_ptr<lt::session> open_session(const SwarmOptions& options) {
     throw std::runtime_error{"Cannot listen on " + options.listen + ", port " +
                              std::to_string(first) +
                              ".  The port is in use, or this machine does not have the address."};
+}
+
+bool uses_lsd(const SwarmOptions& options) {
+    lt::error_code error;
+    const auto address = lt::make_address(options.listen, error);
+    return options.lsd || (options.local_search && !error && !address.is_loopback());
+}
+
+void restart_lsd(lt::session& session) {
+    for (const bool enable : {false, true}) {
+        Pack change;
+        change.set_bool(Pack::enable_lsd, enable);
+        session.apply_settings(std::move(change));
+    }
 }
 
 void sync_to_disk(const std::string& path, int flags) {

@@ -53,6 +53,7 @@ TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::mo
     state->sink = std::move(sink);
     session = open_session(options);
     port = session->listen_port();
+    state->port = port;
     state->context = &session->get_context();
     session->add_extension([shared = state, genesis = v2_hash(options.genesis)](
                                const lt::torrent_handle& handle, lt::client_data_t) {
@@ -95,6 +96,7 @@ void TorrentSwarm::Impl::add_torrent(lt::add_torrent_params params, Torrent torr
     params.save_path = torrent.fetching ? torrent.download_folder : torrent.folder;
     // Resumed after it was added, a torrent connects at once instead of within a second.
     params.flags |= lt::torrent_flags::paused;
+    if (!options.lsd) params.flags |= lt::torrent_flags::disable_lsd;
     params.trackers.insert(params.trackers.end(), options.trackers.begin(), options.trackers.end());
     if (is_genesis(torrent)) {
         for (const auto& endpoint : addresses.endpoints()) params.peers.push_back(endpoint);

@@ -10,8 +10,8 @@
 namespace swarm {
 
 struct SwarmOptions {
-    std::string listen = "0.0.0.0";
-    int port = 0;  // 0: the first free one of 6881 to 6891; -1: any free port
+    std::string listen = "0.0.0.0";  // "::" is all IPv6 and IPv4 addresses
+    int port = 0;                    // 0: the first free one of 6881 to 6891; -1: any free port
     base::TorrentId genesis;
     std::string node_id;  // 16 random bytes
     /// Limit for those that peers open.  This node opens at most four times as many.
@@ -22,6 +22,9 @@ struct SwarmOptions {
     bool dht = false;                 // publishes the info-hash in the public DHT
     bool lsd = false;                 // announces it in the local network
     bool upnp = false;                // asks the router to forward the port
+    /// Searches the local network while no address that was passed to `connect` answers.  Has no
+    /// effect if `listen` is a loopback address.
+    bool local_search = false;
 };
 
 struct PeerStats {

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/link_peers.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "node/addresses.hpp"
+#include "wire/magnet.hpp"
+
+namespace node {
+
+std::vector<std::string> LinkPeers::choose(const std::vector<swarm::PeerStats>& connected) {
+    std::erase_if(useful_, [&](wire::PeerId peer) {
+        return std::ranges::find(connected, peer, &swarm::PeerStats::peer) == connected.end();
+    });
+    struct Candidate {
+        std::string address;
+        std::string group;
+    };
+    // The best candidate has the lowest key.  Older connections have lower ids.
+    std::map<std::tuple<bool, bool, bool, wire::PeerId>, Candidate> ranked;
+    for (const auto& peer : connected) {
+        const auto ip = parse_ip_address(peer.address);
+        if (!ip || ip->scope == Scope::local || !wire::is_host_port(peer.address)) continue;
+        const bool is_useful = useful_.contains(peer.peer);
+        if (!peer.outgoing && !is_useful) continue;
+        ranked[{ip->scope != Scope::global, !peer.outgoing, !is_useful, peer.peer}] = {peer.address,
+                                                                                       ip->group};
+    }
+    std::vector<std::string> chosen;
+    std::set<std::string> groups;
+    for (const auto& [rank, candidate] : ranked)
+        if (chosen.size() < kPeersMax && groups.insert(candidate.group).second)
+            chosen.push_back(candidate.address);
+    return chosen;
+}
+
+}  // namespace node
