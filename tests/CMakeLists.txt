@@ -64,11 +64,12 @@ jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
 jot_check(sim_scenarios jotchain-sim --scenario all --seeds 6)
 
-# Scripts that run real nodes on loopback, each in its own folder.  Scripts without `_` in their names are modules that
-# the tests import.  The exit code 77 means that the test could not run, because something that it needs is missing.
+# Scripts that run real nodes on loopback or in network namespaces, each in its own folder.  Scripts without `_` in their
+# names are modules that the tests import.  The exit code 77 means that the test could not run, because something that it
+# needs is missing.
 add_executable(jotchain_seeding_peer functional/seeding_peer.cpp)
 target_link_libraries(jotchain_seeding_peer PRIVATE swarm wire)
-foreach(label functional foreign browser)
+foreach(label functional foreign browser network)
     file(GLOB scripts CONFIGURE_DEPENDS ${label}/*_*.py)
     foreach(script ${scripts})
         get_filename_component(name ${script} NAME_WE)
