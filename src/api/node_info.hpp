@@ -45,7 +45,7 @@ inline constexpr const char* kLocalLinkNote =
 /// What the API shows about the node itself.  The chain is in engine::View.
 struct NodeInfo {
     std::string version;
-    std::string wallet;  // id of the key with which the node mines or votes; empty if it has none
+    std::string wallet;  // id of the key of the node; empty if it has none
     std::string magnet;
     std::string v1_magnet;
     bool magnet_is_local = false;  // the link works only on this machine
@@ -55,6 +55,8 @@ struct NodeInfo {
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;  // bytes, on the disk of the data directory
     bool alone = false;          // --alone: it mines without peers
+    enum class Task { mine, vote, member };
+    Task task = Task::mine;  // for which it uses the wallet
     base::Time started;
     std::vector<PeerInfo> peers;
     std::vector<TorrentInfo> torrents;

@@ -26,13 +26,13 @@ std::string address(int port) { return "10.0.0.1:" + std::to_string(port); }
 }  // namespace
 
 TEST_F(KnownPeersTest, replaces_useful_peers_only_by_other_useful_peers) {
-    for (int port = 1; port <= 30; ++port) peers.add_useful(address(port));
+    for (int port = 1; port <= 30; ++port) peers.add_member(address(port));
     for (int port = 1'001; port <= 1'060; ++port) peers.add(address(port));
     auto list = saved();
     ASSERT_EQ(list.size(), 32U);
     for (int port = 1; port <= 30; ++port)
         EXPECT_EQ(std::ranges::count(list, address(port)), 1) << port;
-    for (int port = 31; port <= 33; ++port) peers.add_useful(address(port));
+    for (int port = 31; port <= 33; ++port) peers.add_member(address(port));
     list = saved();
     ASSERT_EQ(list.size(), 32U);
     EXPECT_EQ(list.front(), address(2)) << "only the oldest useful peer is missing";
@@ -42,8 +42,19 @@ TEST_F(KnownPeersTest, replaces_useful_peers_only_by_other_useful_peers) {
 TEST_F(KnownPeersTest, remembers_a_useful_peer_that_was_known_before) {
     peers.add(address(1));
     peers.add(address(2));
-    peers.add_useful(address(1));
+    peers.add_member(address(1));
     EXPECT_EQ(saved(), (std::vector{address(2), address(1)}));
+}
+
+TEST_F(KnownPeersTest, replaces_host_names_only_by_other_host_names) {
+    for (int port = 1; port <= 9; ++port)
+        peers.add_names({"node.example:" + std::to_string(port), "[2001:db8::1]:1", "no address"});
+    peers.load();
+    for (int port = 1; port <= 40; ++port) peers.add_member(address(port));
+    const auto list = saved();
+    ASSERT_EQ(list.size(), 8U + 32U);
+    EXPECT_EQ(list[0], "node.example:2");
+    EXPECT_EQ(list[7], "node.example:9");
 }
 
 }  // namespace node

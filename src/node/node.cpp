@@ -130,7 +130,9 @@ struct Node::Impl final : engine::Host {
     }
     void perform(const engine::SetPeerWallet& what) override {
         torrents->set_wallet(what.peer, what.wallet);
-        if (what.wallet) known_peers.add_useful(peer_addresses.at(what.peer));
+        // Only once for a connection, because it writes to the disk.
+        if (what.wallet && invite_links.peers.mark_member(what.peer))
+            known_peers.add_member(peer_addresses.at(what.peer));
     }
     void perform(const engine::DownloadFile& file) override { files->download(file); }
     void perform(const engine::RemoveFile& file) override { files->remove(file.id); }
@@ -256,6 +258,8 @@ struct Node::Impl final : engine::Host {
         auto now = std::make_shared<api::NodeInfo>();
         now->version = JOT_VERSION;
         if (signer != nullptr) now->wallet = base::text(signer->key().id());
+        const auto stats = torrents->stats();
+        invite_links.set_addresses(options, torrents->port(), stats.peers);
         invite_links.set_final(view.get().get());
         now->magnet = invite_links.link();
         now->magnet_is_local = wire::works_only_locally(invite_links.magnet);
@@ -263,10 +267,12 @@ struct Node::Impl final : engine::Host {
             invite_links.v1_link(http == nullptr ? std::vector<std::string>{} : http->urls());
         now->swarm_port = torrents->port();
         now->api_port = http == nullptr ? 0 : http->port();
+        using Task = api::NodeInfo::Task;
+        now->task = options.mine ? Task::mine : options.vote ? Task::vote : Task::member;
         now->alone = options.alone;
         resources.measure(*now, miner ? static_cast<std::int64_t>(miner->hashes_done()) : 0);
         now->started = started;
-        describe_swarm(*now, torrents->stats());
+        describe_swarm(*now, stats);
         now->downloads = files->downloads();
         now->torrent_files = files->torrent_files();
         info.set(std::move(now));
@@ -381,6 +387,8 @@ struct Node::Impl final : engine::Host {
         for (const auto& peer : options.peers) torrents->connect(peer);
         if (link != nullptr)
             for (const auto& peer : link->peers) torrents->connect(peer);
+        if (link != nullptr) known_peers.add_names(link->peers);
+        known_peers.add_names(options.peers);
     }
 
     void run(const wire::Magnet* link) {
@@ -408,12 +416,13 @@ struct Node::Impl final : engine::Host {
             if (link == nullptr) return;
             known_peers.load();
             for (const auto& peer : link->peers) known_peers.add(peer);  // for the next start
+            known_peers.add_names(options.peers);
             return;
         }
         if (torrents == nullptr) open_swarm(torrent.id);
         files->seed(kGenesisFile);
         connect_to_peers(link);
-        invite_links.make(torrent.id, chain::network_name(*genesis), options, torrents->port());
+        invite_links.magnet = {torrent.id, chain::network_name(*genesis), {}, options.trackers};
         invite_links.magnet.network = genesis->id();
 
         miner = std::make_unique<miner::Miner>(

@@ -27,6 +27,7 @@ assert all(peer.is_open() for peer in peers), "a new connection replaces only th
 
 member.start("--member", link=founder.magnet, mine=False)
 before = wait_for("the member to prove its wallet", members)
+assert "cannot" not in str(member.status()["advice"])
 newer = [connect() for _ in range(LIMIT)]
 for peer in peers:
     peer.wait_closed()
