@@ -8,6 +8,7 @@ from encoding import (RuleBroken, canonical, from_base64url, list_root, parse_js
                       require, sha256_hex)
 from forks import choose_head
 from image import image_of_text
+from links import is_member
 from params import factor_of, next_difficulty
 from ports import call
 from proofs import check_payload, check_proof_vector
@@ -50,6 +51,12 @@ def check_token(vector, folder):
 
 def token_facts(token):
     return {"id": token.id, "signing_hash": sha256_hex(token.signing_input)}
+
+
+def check_link(vector, folder):
+    key = read_key(vector["jwk"], 2_048)
+    return {"member": is_member(vector["token"], vector["network"],
+                                from_base64url(vector["tls_key"]), vector["now"], {key.kid: key})}
 
 
 def check_schema_vector(vector, folder):
@@ -128,7 +135,8 @@ def check_fork(vector, folder):
 CHECKS = {
     "encodings.json": check_encoding, "tokens.json": check_token, "schemas.json": check_schema_vector,
     "images.json": check_image, "calls.json": check_call, "trees.json": check_tree,
-    "chains.json": check_chain, "forks.json": check_fork, "proofs.json": check_proof_vector}
+    "chains.json": check_chain, "forks.json": check_fork, "proofs.json": check_proof_vector,
+    "links.json": check_link}
 PLACES = ("height", "entry", "place")  # optional members that say where a rule was broken
 
 
