@@ -16,6 +16,7 @@ void FileDownload::bytes_arrived(std::int64_t bytes, base::Time now) {
 }
 
 void FileDownload::block_read(base::Time now) {
+    is_being_read_ = true;
     bytes_ = std::max<std::int64_t>(bytes_, 0);
     progress_at_ = now;
 }

@@ -34,6 +34,8 @@ class FileDownload {
     /// The whole file has arrived, and the node has read one of its blocks.
     void block_read(base::Time now);
 
+    /// Returns true if `block_read` has been called.
+    [[nodiscard]] bool is_being_read() const { return is_being_read_; }
     /// Returns true if the download makes no progress and should be cancelled.
     [[nodiscard]] bool is_stuck(base::Time now) const;
     /// Returns true if the node should wait for this file instead of asking a peer at `peer_height`
@@ -47,6 +49,7 @@ class FileDownload {
     base::Time started_;
     std::int64_t bytes_ = -1;  // at the last progress; -1 until the metadata has arrived
     base::Time progress_at_;
+    bool is_being_read_ = false;
 };
 
 }  // namespace engine

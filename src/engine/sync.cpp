@@ -330,7 +330,8 @@ void Sync::tip_advanced(wire::PeerId peer, base::Time now) {
 
 bool Sync::is_catching_up(base::Time now) const {
     if (!last_advance_ || now.seconds >= last_advance_->at.seconds + kCatchUpSeconds) return false;
-    if (file_ && file_->from() == last_advance_->peer) return true;
+    // A file that has not arrived proves nothing: its peer may send it slowly on purpose.
+    if (file_ && file_->is_being_read() && file_->from() == last_advance_->peer) return true;
     const auto sender = downloads_.find(last_advance_->peer);
     if (sender == downloads_.end()) return false;
     // A stranger must not stop the miner with one valid block and a header of its own.

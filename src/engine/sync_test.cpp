@@ -226,6 +226,19 @@ TEST_F(SyncTest, downloads_one_file_at_a_time_and_no_more_files_of_a_peer_whose_
     EXPECT_TRUE(std::holds_alternative<wire::Message>(sync.next_step(peer, offer, ours, now)));
 }
 
+TEST_F(SyncTest, a_file_counts_as_catching_up_only_when_its_blocks_are_read) {
+    grow(2);
+    auto offer = hello();
+    offer.files = {{"blocks.txt", {base::sha256("slow")}, {0}, {4}}};
+    sync.consider(peer);
+    ASSERT_TRUE(std::holds_alternative<wire::FileOffer>(sync.next_step(peer, offer, ours, now)));
+    sync.file()->bytes_arrived(kStallBytes, now);
+    sync.tip_advanced(peer, now);
+    EXPECT_FALSE(sync.is_catching_up(now)) << "the block came in a message";
+    sync.file()->block_read(now);
+    EXPECT_TRUE(sync.is_catching_up(now));
+}
+
 TEST_F(SyncTest, catches_up_only_while_blocks_of_a_better_chain_arrive) {
     grow(40);
     EXPECT_FALSE(sync.is_catching_up(now));
