@@ -14,6 +14,7 @@ jot_check(plain_words ${root}/scripts/plain_words.py ${root})
 jot_check(plain_words_catches ${root}/scripts/plain_words.py --self-test)
 jot_check(format ${root}/scripts/format --check)
 jot_check(faults_tested ${root}/scripts/faults_tested.py ${root})
+jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(prototype_tested ${root}/scripts/prototype_tested.py ${root} ${CMAKE_BINARY_DIR})
 jot_check(prototype_tested_catches ${root}/scripts/prototype_tested.py --self-test)
 jot_check(missing_implementation ${python} ${root}/tests/modules/missing_implementation.py ${root} ${CMAKE_BINARY_DIR})
@@ -76,6 +77,10 @@ foreach(label functional foreign browser)
         set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 1800 SKIP_RETURN_CODE 77)
     endforeach()
 endforeach()
+
+# Each attack of scripts/pentest, without measurements.
+add_test(NAME pentest_brief COMMAND ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)
+set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
 
 # Installs the .deb on a bare Debian 12.  The first run downloads that system.
 add_test(NAME package_installs COMMAND ${python} ${root}/tests/package/package_installs.py)

@@ -55,6 +55,7 @@ TEST(Chain, refuses_a_block_with_a_wrong_member_by_its_rule) {
     EXPECT_TRUE(net.add(net.block_on(tip, entries)).has_value());
 }
 
+// Threat: forged-block
 TEST(Chain, refuses_a_block_without_work_or_with_another_signer) {
     TestNetwork net;
     const auto tip = net.chain->tip();
@@ -322,6 +323,7 @@ TEST(Verify, reports_the_rule_and_the_height_of_an_invalid_block) {
     EXPECT_NE(summary.error().detail.find("block 2"), std::string::npos);
 }
 
+// Threat: forged-block
 TEST(Verify, refuses_a_file_with_any_changed_byte) {
     TestNetwork net;
     ASSERT_TRUE(net.mine({net.tx("bob", 1, {note("x")})}).has_value());

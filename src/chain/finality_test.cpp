@@ -165,6 +165,7 @@ TEST(Finality, removes_a_lost_witness_after_finality_timeout_blocks) {
     EXPECT_GT(net.chain->final()->height().value, final + 100);
 }
 
+// Threat: equivocation
 TEST(Finality, two_conflicting_votes_cost_a_witness_its_role) {
     TestNetwork net;
     set_roles_of(net, "alice", {"miner", "witness"});
@@ -273,6 +274,7 @@ TEST(Finality, the_only_witness_can_replace_its_key) {
     EXPECT_GT(after.final, Height{16});
 }
 
+// Threat: rewritten-history
 TEST(Chain, prefers_a_justified_checkpoint_to_more_work) {
     TestNetwork net;
     const auto fork = net.chain->tip();
@@ -305,6 +307,7 @@ TEST(Chain, prefers_a_justified_checkpoint_to_more_work) {
     EXPECT_EQ(other.justified()->id(), voted->id());
 }
 
+// Threat: rewritten-history
 TEST(Chain, refuses_blocks_and_votes_below_the_final_block) {
     TestNetwork net;
     const auto early = net.chain->tip();

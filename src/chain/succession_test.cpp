@@ -112,6 +112,7 @@ TEST_F(SuccessionTest, a_step_does_not_lead_back_to_earlier_witnesses) {
     EXPECT_EQ(fault_of_last({both, alice, back}), Fault::bad_proof);
 }
 
+// Threat: forged-proof
 TEST_F(SuccessionTest, refuses_a_forged_signature_and_a_missing_key) {
     auto forged = step(8, record({"founder"}, {"founder"}), {"founder"});
     forged.signatures.begin()->second.back() ^= 1;

@@ -144,6 +144,7 @@ std::vector<Attack> attacks() {
 
 }  // namespace
 
+// Threat: costly-contract
 TEST(MaliciousFunction, ends_and_allocates_no_more_than_it_pays_for) {
     for (const auto& [name, moves, status, trap] : attacks()) {
         const auto [result, total, peak] = measure(make_function(moves), kGas);
@@ -177,6 +178,7 @@ TEST(MaliciousFunction, fails_at_the_same_instruction_with_any_sufficient_gas) {
     }
 }
 
+// Threat: costly-contract
 TEST(MaliciousFunction, pays_for_each_instruction_of_an_endless_loop) {
     auto function = make_function({});
     function.image.cells = {3, 3, 0, 0};  // one instruction that branches to itself

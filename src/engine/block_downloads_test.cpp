@@ -70,6 +70,7 @@ TEST_F(SeveralPeers, a_new_node_receives_no_more_from_five_peers_than_from_one) 
     EXPECT_TRUE(nodes.observed.disconnect_reasons.empty());
 }
 
+// Threat: withheld-data
 TEST_F(SeveralPeers, another_peer_sends_the_blocks_that_one_withholds) {
     connect(1);
     connect(2);
@@ -81,6 +82,7 @@ TEST_F(SeveralPeers, another_peer_sends_the_blocks_that_one_withholds) {
     EXPECT_TRUE(is_in_sync());
 }
 
+// Threat: withheld-data
 TEST_F(SeveralPeers, a_member_never_waits_for_a_stranger) {
     connect(1);
     answer_once(1);

@@ -82,6 +82,7 @@ TEST(Engine, counts_a_vote_that_arrived_before_its_block) {
     EXPECT_EQ(test.nodes.view(test.node).justified->height(), base::Height{4});
 }
 
+// Threat: vote-flood
 TEST(Engine, keeps_the_early_vote_of_a_witness_among_thousands_of_forged_ones) {
     NodeBelowCheckpoint test;
     std::vector<std::string> votes;

@@ -36,6 +36,7 @@ struct PeerWalletsTest : testing::Test {
 
 }  // namespace
 
+// Threat: revoked-wallet
 TEST_F(PeerWalletsTest, a_peer_is_a_member_from_its_registration_until_it_is_revoked) {
     ASSERT_TRUE(receive(token_of("carol")));
     EXPECT_FALSE(is_member());
@@ -55,6 +56,7 @@ TEST_F(PeerWalletsTest, only_the_present_key_of_a_wallet_counts) {
     EXPECT_EQ(wallets.wallet_of(peer), base::WalletId{net.key("bob").id().hash});
 }
 
+// Threat: copied-identity
 TEST_F(PeerWalletsTest, refuses_a_copied_token_and_a_forged_one_after_a_valid_one) {
     EXPECT_EQ(receive(*LinkSigner{net.signer("bob"), net.network(), {}}.renew(now)).fault(),
               Fault::payload_value);

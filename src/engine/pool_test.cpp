@@ -38,6 +38,7 @@ TEST(Pool, limits_the_transactions_of_one_wallet_and_removes_expired_ones) {
     EXPECT_TRUE(pool.empty());
 }
 
+// Threat: member-flood
 TEST(Pool, admins_go_first_in_a_tenth_of_the_block) {
     TestNetwork net{{.block_entries_max = 256}};
     Pool pool{net.chain->tip()};
@@ -62,6 +63,7 @@ TEST(Pool, does_not_keep_a_transaction_that_a_contract_refuses) {
     EXPECT_TRUE(pool.empty());
 }
 
+// Threat: member-flood
 TEST(Pool, limits_the_gas_of_failed_transactions_of_a_wallet) {
     TestNetwork net;
     Pool pool{net.chain->tip()};

@@ -39,6 +39,7 @@ TEST(Relay, completes_a_block_whose_entries_arrive_in_any_order) {
     EXPECT_FALSE(relay.take_complete(peer)) << "it was taken";
 }
 
+// Threat: low-work
 TEST(Relay, keeps_nothing_of_a_block_without_work_or_without_the_signature_of_a_miner) {
     TestNetwork net;
     const auto header = net.block_on(net.chain->tip(), {}).token.header;
@@ -57,6 +58,7 @@ TEST(Relay, keeps_nothing_of_a_block_without_work_or_without_the_signature_of_a_
     }
 }
 
+// Threat: withheld-data
 TEST(Relay, refuses_a_block_as_soon_as_its_entries_have_too_many_bytes) {
     TestNetwork net;
     std::vector<std::string> entries;

@@ -33,6 +33,7 @@ struct SchedulerTest : testing::Test {
 
 }  // namespace
 
+// Threat: message-flood
 TEST_F(SchedulerTest, members_go_first_then_addresses_take_turns) {
     add(1, "a");
     add(2, "a");
@@ -43,6 +44,7 @@ TEST_F(SchedulerTest, members_go_first_then_addresses_take_turns) {
     EXPECT_FALSE(scheduler.wait_ms(now_ms));
 }
 
+// Threat: message-flood
 TEST_F(SchedulerTest, an_empty_budget_delays_messages_and_survives_a_new_connection) {
     add(1, "a");
     ASSERT_TRUE(scheduler.pop(Scheduler::From::anyone, now_ms));
@@ -70,6 +72,7 @@ TEST_F(SchedulerTest, a_member_can_prove_its_wallet_beside_a_stranger_without_bu
     EXPECT_EQ(handle(), Order{2});
 }
 
+// Threat: member-flood
 TEST_F(SchedulerTest, all_connections_of_a_wallet_share_its_budget) {
     add(1, "a", "alice");
     add(2, "b", "alice");
@@ -77,6 +80,7 @@ TEST_F(SchedulerTest, all_connections_of_a_wallet_share_its_budget) {
     EXPECT_EQ(handle(wire::kMemberBudgetBurst), (Order{1, 3}));
 }
 
+// Threat: many-addresses
 TEST_F(SchedulerTest, many_addresses_get_no_more_than_the_budget_of_all_strangers) {
     for (std::uint64_t peer = 1; peer <= 100; ++peer) add(peer, std::to_string(peer), nullptr, 100);
     std::int64_t handled = 0;

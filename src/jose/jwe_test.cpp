@@ -50,6 +50,7 @@ TEST(Jwe, decrypts_what_it_encrypted) {
     EXPECT_EQ(decrypt_with_passphrase(jwe, kPassphrase), "the plaintext");
 }
 
+// Threat: key-file
 TEST(Jwe, refuses_a_wrong_passphrase) {
     const std::string jwe = encrypted("text");
     for (const std::string_view other : {"", "correct horse battery staple"})

@@ -73,6 +73,7 @@ TEST(Jws, accepts_the_header_members_in_any_order) {
     EXPECT_EQ(orders, 6);
 }
 
+// Threat: algorithm-confusion
 TEST(Jws, refuses_every_other_header) {
     const std::string kid = R"("kid":")" + kKid + '"';
     const std::string typ = R"("typ":"block+jwt")";
@@ -130,6 +131,7 @@ TEST(Jws, refuses_every_other_header) {
     }
 }
 
+// Threat: algorithm-confusion
 TEST(Jws, refuses_a_token_signed_with_the_public_key_as_secret) {
     const auto alice = test_keys::signer("alice");
     const std::string header =
@@ -142,6 +144,7 @@ TEST(Jws, refuses_a_token_signed_with_the_public_key_as_secret) {
     EXPECT_EQ(parse_jws(input + '.' + base::base64url(mac)).fault(), Fault::protected_header);
 }
 
+// Threat: algorithm-confusion
 TEST(Jws, refuses_a_token_of_another_type) {
     EXPECT_TRUE(parse_jws(good_token(), Typ::transaction));
     for (const auto typ :
@@ -171,6 +174,7 @@ TEST(Jws, refuses_tokens_without_three_non_empty_parts) {
     for (const auto& text : texts) EXPECT_EQ(parse_jws(text).fault(), Fault::token_parts) << text;
 }
 
+// Threat: forged-token
 TEST(Jws, accepts_only_one_text_of_a_signature) {
     const std::string token = good_token();
     const std::string_view alphabet =

@@ -85,6 +85,7 @@ TEST(Key, refuses_a_malformed_modulus) {
         EXPECT_EQ(PublicKey::from_modulus(modulus).fault(), Fault::weak_key);
 }
 
+// Threat: weak-key
 TEST(Key, refuses_keys_with_the_roca_weakness) {
     EXPECT_EQ(PublicKey::from_jwk(jwk(kRocaModulus)).fault(), Fault::weak_key);
     std::string neighbour = *base::base64url_decode(kRocaModulus);

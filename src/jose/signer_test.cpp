@@ -71,6 +71,7 @@ TEST(Signer, reads_pkcs_1_and_pkcs_8) {
     EXPECT_EQ((*from_pkcs1)->sign("text"), (*from_pkcs8)->sign("text"));
 }
 
+// Threat: weak-key
 TEST(Signer, refuses_weak_keys) {
     EXPECT_EQ(signer_from_der(generate(1024, 65537)).fault(), Fault::weak_key);
     EXPECT_EQ(signer_from_der(generate(2048, 3)).fault(), Fault::weak_key);

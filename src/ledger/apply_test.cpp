@@ -58,6 +58,7 @@ TEST(Transactions, charges_gas_for_each_byte_of_the_token) {
               8 * static_cast<std::int64_t>(padded.size() - plain.size()));
 }
 
+// Threat: replay
 TEST(Transactions, a_refused_call_uses_up_the_seq_and_changes_no_records) {
     TestNetwork net;
     const auto block = net.mine({net.tx("bob", 1, {note("kept?"), deny("no, thanks")})});
@@ -71,6 +72,7 @@ TEST(Transactions, a_refused_call_uses_up_the_seq_and_changes_no_records) {
     EXPECT_EQ(net.entry_fault(net.tx("bob", 1, {note("again")})), Fault::seq_used);
 }
 
+// Threat: replay
 TEST(Transactions, refuses_a_wrong_network_time_or_seq) {
     TestNetwork net;
     const auto id = net.network();
@@ -106,6 +108,7 @@ TEST(Transactions, refuses_unknown_actions_and_wrong_arguments) {
     EXPECT_EQ(net.entry_fault(net.tx("founder", 5, many)), Fault::fixed_gas);
 }
 
+// Threat: forged-token
 TEST(Transactions, refuses_a_tampered_token) {
     TestNetwork net;
     const auto token = net.tx("bob", 1, {note("x")});

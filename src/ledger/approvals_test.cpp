@@ -74,6 +74,7 @@ Json raise_interval() {
 
 }  // namespace
 
+// Threat: malicious-admin
 TEST_F(Admins, one_admin_alone_can_neither_stop_the_network_nor_act_for_others) {
     const auto new_key = net.set_key("alice", "carol");
     const auto register_miner = register_wallet_action(net.wallet_token("carol", true), {"miner"});
@@ -120,6 +121,7 @@ TEST_F(Admins, refuses_an_approval_if_an_action_is_no_longer_valid) {
     EXPECT_TRUE(is_open(change)) << "nothing happened";
 }
 
+// Threat: malicious-admin
 TEST_F(Admins, the_approval_of_a_removed_admin_does_not_count) {
     const auto change = apply("alice", propose({raise_interval()}));
     const auto removal = apply("founder", propose({net.set_roles("alice", {"miner"})}));

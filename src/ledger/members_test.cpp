@@ -55,6 +55,7 @@ TEST(Members, new_roles_apply_from_the_next_block_on) {
               Fault::missing_role);
 }
 
+// Threat: revoked-wallet
 TEST(Members, a_revoked_wallet_can_neither_send_nor_mine) {
     TestNetwork net;
     ASSERT_TRUE(net.mine({net.tx("bob", 1, {note("by bob")})}, "alice").has_value());

@@ -51,6 +51,7 @@ TEST_F(KeyFile, opens_with_the_passphrase_it_was_created_with) {
     EXPECT_EQ(wallet::open_key_file(path_, "Secret").fault(), Fault::wrong_passphrase);
 }
 
+// Threat: key-file
 TEST_F(KeyFile, is_readable_only_by_its_owner) {
     (void)wallet::create_key_file(path_, "secret");
     EXPECT_EQ(fs::status(path_).permissions(), fs::perms::owner_read | fs::perms::owner_write);

@@ -112,6 +112,7 @@ TEST(Passphrase, comes_from_the_environment) {
     unsetenv("JOTCHAIN_PASSPHRASE");
 }
 
+// Threat: passphrase
 TEST(Passphrase, is_typed_without_echo) {
     const Terminal terminal;
     ASSERT_TRUE(terminal.echoes());

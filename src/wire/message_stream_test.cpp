@@ -49,6 +49,7 @@ TEST(MessageStream, stops_at_a_full_window_until_the_receiver_has_handled_messag
     EXPECT_EQ(carry(sender, receiver).size(), 1U);
 }
 
+// Threat: message-flood
 TEST(MessageStream, refuses_a_peer_that_ignores_the_limits) {
     using namespace std::string_literals;
     for (const auto& prefix : {"\0\0\0\0"s, "\0\x08\0\1"s, "\x80\0\0\1"s})

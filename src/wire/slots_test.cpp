@@ -38,6 +38,7 @@ TEST_F(SlotsTest, a_new_connection_replaces_the_oldest_stranger_of_its_address_b
     EXPECT_EQ(slots.member_addresses(), std::set<std::string>{"a"});
 }
 
+// Threat: taken-slots
 TEST_F(SlotsTest, the_address_with_the_most_connections_gives_way_when_all_slots_are_taken) {
     for (int i = 0; i < kStrangerSlots - 2; ++i) ASSERT_EQ(add(std::to_string(i)), 0U);
     add("a");
@@ -47,6 +48,7 @@ TEST_F(SlotsTest, the_address_with_the_most_connections_gives_way_when_all_slots
     EXPECT_EQ(add("c"), 1U) << "among equals, the oldest";
 }
 
+// Threat: member-flood
 TEST_F(SlotsTest, a_wallet_has_two_slots_and_loses_them_when_it_is_revoked) {
     fill("a");
     for (const std::uint64_t peer : {1U, 2U, 3U}) EXPECT_TRUE(slots.set_wallet({peer}, alice));
@@ -58,6 +60,7 @@ TEST_F(SlotsTest, a_wallet_has_two_slots_and_loses_them_when_it_is_revoked) {
     EXPECT_TRUE(slots.member_addresses().empty());
 }
 
+// Threat: handshake-flood
 TEST_F(SlotsTest, limits_the_incoming_handshakes_of_an_address) {
     for (int i = 0; i < kHandshakesPerAddressBurst; ++i) {
         ASSERT_FALSE(is_refused("a"));
@@ -73,6 +76,7 @@ TEST_F(SlotsTest, limits_the_incoming_handshakes_of_an_address) {
     EXPECT_TRUE(is_refused("a", Slots::Kind::file));
 }
 
+// Threat: handshake-flood
 TEST_F(SlotsTest, keeps_handshakes_for_quiet_addresses_and_for_those_of_members) {
     add("office");
     ASSERT_TRUE(slots.set_wallet({1}, alice));

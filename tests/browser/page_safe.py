@@ -1,5 +1,6 @@
 """Attacks on the page: HTML and scripts in records and names are shown as text and never run, and the
 page notices if a node changes a block, a transaction or a key."""
+# Threat: script-in-record
 import json
 
 from devtools import Browser, Tab

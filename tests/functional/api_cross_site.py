@@ -1,6 +1,7 @@
 """The API refuses requests that a browser sends for a page of another site, and says why. It accepts
 requests of programs, and of browsers that open the node by IP address, localhost or a name from
 --api-name."""
+# Threat: cross-site
 import json
 
 from harness import create_network, fetch

@@ -1,5 +1,6 @@
 """120 connections request a state of several megabytes and do not read the response. The node does not keep
 a copy for each of them, and still responds to others."""
+# Threat: unread-answers
 import json
 import pathlib
 import re

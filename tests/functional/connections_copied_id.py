@@ -1,5 +1,6 @@
 """A malicious peer claims the id of an honest node.  The connection of the honest node remains, and the node
 is not blamed for what the malicious peer sends."""
+# Threat: copied-identity
 from harness import create_network, student, wait_for, wait_for_same_head
 from hostile_peer import HostilePeer
 

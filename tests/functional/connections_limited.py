@@ -1,5 +1,6 @@
 """A node keeps at most 16 connections of strangers from one IP address, so that one machine cannot use up all of them.
 A member with the same address gets in anyway, and strangers cannot replace it."""
+# Threat: taken-slots
 from harness import create_network, wait_for
 from hostile_peer import HostilePeer
 

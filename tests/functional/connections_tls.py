@@ -1,5 +1,6 @@
 """A client in Python opens TLS connections inside the gossip extension.  It is a member only with a link token that
 a registered wallet has signed for the client's own TLS key."""
+# Threat: tls-downgrade, copied-identity, inserted-message, junk-packets
 import contextlib
 import json
 import ssl

@@ -1,5 +1,6 @@
 """Only the owner can read a new data directory, with any umask.  A process that has a private key writes
 no core dump, even if the user has enabled core dumps."""
+# Threat: key-file
 import os
 import resource
 import stat

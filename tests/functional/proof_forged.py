@@ -1,6 +1,7 @@
 """An attacker creates a network with false records and a proof of one.  `verify` refuses this proof for everyone who
 knows the real network, also when the attacker changes it.  It accepts the proof of the real network, and says with
 --node whether the records have changed since."""
+# Threat: forged-proof
 import json
 
 from harness import FOLDER, TESTS, Node, claims_of, create_network, jotchain, student, wait_for

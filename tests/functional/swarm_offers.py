@@ -1,5 +1,6 @@
 """Peers offer files to a node.  A malicious peer can only cause a download: the node accepts only known file names,
 deletes files without valid blocks, and keeps its own files and torrents."""
+# Threat: planted-file, false-offers
 import os
 import pathlib
 import re
