@@ -25,7 +25,7 @@ std::string address(int port) { return "10.0.0.1:" + std::to_string(port); }
 
 }  // namespace
 
-TEST_F(KnownPeersTest, replaces_useful_peers_only_by_other_useful_peers) {
+TEST_F(KnownPeersTest, replaces_members_only_by_other_members) {
     for (int port = 1; port <= 30; ++port) peers.add_member(address(port));
     for (int port = 1'001; port <= 1'060; ++port) peers.add(address(port));
     auto list = saved();
@@ -35,11 +35,11 @@ TEST_F(KnownPeersTest, replaces_useful_peers_only_by_other_useful_peers) {
     for (int port = 31; port <= 33; ++port) peers.add_member(address(port));
     list = saved();
     ASSERT_EQ(list.size(), 32U);
-    EXPECT_EQ(list.front(), address(2)) << "only the oldest useful peer is missing";
+    EXPECT_EQ(list.front(), address(2)) << "only the oldest member is missing";
     EXPECT_EQ(list.back(), address(33));
 }
 
-TEST_F(KnownPeersTest, remembers_a_useful_peer_that_was_known_before) {
+TEST_F(KnownPeersTest, remembers_a_member_that_was_known_before) {
     peers.add(address(1));
     peers.add(address(2));
     peers.add_member(address(1));

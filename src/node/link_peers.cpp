@@ -23,9 +23,9 @@ std::vector<std::string> LinkPeers::choose(const std::vector<swarm::PeerStats>& 
     for (const auto& peer : connected) {
         const auto ip = parse_ip_address(peer.address);
         if (!ip || ip->scope == Scope::local || !wire::is_host_port(peer.address)) continue;
-        const bool is_useful = members_.contains(peer.peer);
-        if (!peer.outgoing && !is_useful) continue;
-        ranked[{ip->scope != Scope::global, !peer.outgoing, !is_useful, peer.peer}] = {peer.address,
+        const bool is_member = members_.contains(peer.peer);
+        if (!peer.outgoing && !is_member) continue;
+        ranked[{ip->scope != Scope::global, !peer.outgoing, !is_member, peer.peer}] = {peer.address,
                                                                                        ip->group};
     }
     std::vector<std::string> chosen;

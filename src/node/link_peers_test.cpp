@@ -29,7 +29,7 @@ TEST_F(LinkPeersTest, omits_addresses_that_other_machines_cannot_use) {
     EXPECT_EQ(peers.choose(connected), Addresses{});
 }
 
-TEST_F(LinkPeersTest, names_an_incoming_peer_only_if_it_was_useful) {
+TEST_F(LinkPeersTest, names_an_incoming_peer_only_if_it_is_a_member) {
     connect("192.0.2.1:1", false);
     peers.mark_member(connect("192.0.2.2:1", false));
     connect("192.0.2.3:1");
@@ -42,7 +42,7 @@ TEST_F(LinkPeersTest, gives_one_slot_to_each_address_group) {
     EXPECT_EQ(peers.choose(connected), (Addresses{"192.0.2.1:1", "[2001:db8::1]:1"}));
 }
 
-TEST_F(LinkPeersTest, prefers_public_addresses_then_useful_peers_then_older_connections) {
+TEST_F(LinkPeersTest, prefers_public_addresses_then_members_then_older_connections) {
     for (const char* address : {"192.168.0.1:1", "[fd00::1]:1", "172.31.0.1:1", "172.32.0.1:1"})
         connect(address);
     peers.mark_member(connect("10.0.0.1:1"));
