@@ -19,6 +19,9 @@ jot_module(wallet             USES base jose                         LINKS OpenS
 jot_module(node               USES base jose ledger chain wire engine api store swarm miner
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 
+if(JOT_TESTS)
+    target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
+endif()
 target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 # The web page is part of the program: page.cpp tells the assembler to include these files.
 set(web ${PROJECT_SOURCE_DIR}/web)

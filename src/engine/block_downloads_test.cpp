@@ -100,6 +100,19 @@ TEST_F(SeveralPeers, a_peer_that_sends_no_headers_cannot_stay_the_leader) {
     EXPECT_TRUE(is_in_sync());
 }
 
+TEST_F(SeveralPeers, many_false_offers_delay_the_blocks_only_once) {
+    auto lie = hello_of(net);
+    lie.height = {3};
+    for (std::uint64_t peer = 1; peer <= 8; ++peer) {
+        lie.files = {{"blocks.txt", {base::sha256(std::to_string(peer))}, {0}, {1'000}}};
+        nodes.connect_peer(node, {peer}, lie);
+    }
+    connect(9);
+    wait(kMetadataSeconds + 1);
+    answer_all(9);
+    EXPECT_TRUE(is_in_sync());
+}
+
 TEST_F(SeveralPeers, only_the_peer_that_sent_false_entries_is_disconnected) {
     connect(1);
     connect(2);

@@ -91,6 +91,7 @@ TEST(Engine, keeps_the_early_vote_of_a_witness_among_thousands_of_forged_ones) {
     const auto bob = test.net.key("bob").id();  // his wallet is registered, but is not a witness
     for (std::int64_t i = 0; i < 1'100; ++i) votes.push_back(test.forged_vote(bob, i));
     test.receive_votes(votes);
+    EXPECT_EQ(test.nodes.node(test.node).last_work().signatures, 0);
     test.receive_votes({test.net.vote("founder", *test.net.chain->tip())});
     test.nodes.restore_blocks(test.node, 3);
     EXPECT_EQ(test.nodes.view(test.node).justified->height(), base::Height{4});

@@ -85,6 +85,7 @@ class TestNode final : public Host {
     }
     [[nodiscard]] const View& view() const { return *view_; }
     [[nodiscard]] std::int64_t download_bytes() const { return driver_.engine().download_bytes(); }
+    [[nodiscard]] const Work& last_work() const { return driver_.engine().last_work(); }
     [[nodiscard]] wire::MemorySwarm& swarm() { return swarm_; }
 
     std::optional<chain::Draft> draft;  // for which the miner searches a nonce

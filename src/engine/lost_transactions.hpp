@@ -45,7 +45,8 @@ inline constexpr std::int64_t kLostSeconds = 7 * 24 * 60 * 60;
 /// lost transactions is removed, so one wallet cannot displace those of others.
 ///
 /// The list is not written to the disk.  The block log still contains the reverted blocks, so a
-/// node loses the same transactions again when it reads the log at its next start.
+/// node loses the same transactions again when it reads the log at its next start.  It saves the
+/// others with the pending ones.
 class LostTransactions {
   public:
     /// Remembers that a block with this transaction was reverted.  The transaction is pending

@@ -295,8 +295,10 @@ Sync::Step Sync::ask_blocks(const Turn& turn, HeaderChain& headers) {
 bool Sync::waits_for_file(const Turn& turn) const {
     if (!file_) return false;
     const auto source = downloads_.find(file_->from());
-    if (turn.download.is_member && (source == downloads_.end() || !source->second.is_member))
-        return false;
+    const bool is_of_stranger = source == downloads_.end() || !source->second.is_member;
+    // Otherwise strangers could take turns, and make the node wait for one false file after
+    // another.
+    if (is_of_stranger && (turn.download.is_member || last_file_failed_)) return false;
     return file_->is_worth_waiting(turn.chain.tip()->height(), turn.hello.height, turn.now);
 }
 
@@ -316,6 +318,7 @@ std::optional<wire::FileOffer> Sync::begin_file(const Turn& turn) {
 
 FileDownload Sync::end_file(bool has_failed) {
     auto file = *std::exchange(file_, std::nullopt);
+    last_file_failed_ = has_failed;
     if (const auto peer = downloads_.find(file.from()); has_failed && peer != downloads_.end())
         peer->second.file_failed = true;
     for (const auto& [peer, download] : downloads_) consider(peer);

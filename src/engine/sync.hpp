@@ -174,6 +174,7 @@ class Sync {
     BlockDownloads blocks_;
     bool has_changed_ = false;  // since `take_due_peers`
     std::optional<FileDownload> file_;
+    bool last_file_failed_ = false;
     std::optional<Advance> last_advance_;
 };
 

@@ -11,8 +11,9 @@ namespace node {
 namespace {
 
 constexpr const char* kName = "pending.txt";
-constexpr std::size_t kPendingBytesMax =
-    engine::kPoolBytesMax + engine::kPoolMax;  // with line ends
+constexpr std::size_t kPendingBytesMax = engine::kPoolBytesMax + engine::kPoolMax +
+                                         engine::kLostBytesMax +
+                                         engine::kLostMax;  // with line ends
 
 }  // namespace
 
@@ -23,6 +24,11 @@ void save_pending(const store::DataDir& dir, const engine::View& view) {
     });
     std::string text;
     for (const auto& [arrival, token] : tokens) text += *token + '\n';
+    for (const auto& lost : *view.lost) {
+        const auto expired_for = view.now.seconds - ledger::parse_tx(lost->token)->exp.seconds;
+        if (!lost->height && !lost->sent_again && expired_for < engine::kLostSeconds)
+            text += lost->token + '\n';
+    }
     dir.write_file(kName, text, 0600);
 }
 

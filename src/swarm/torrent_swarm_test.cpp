@@ -15,6 +15,7 @@
 #include <sstream>
 
 #include "base/torrent.hpp"
+#include "swarm/gossip_lt.hpp"
 #include "wire/peer_limits.hpp"
 
 namespace swarm {
@@ -200,6 +201,11 @@ TEST_F(TorrentSwarmTest, a_node_joins_with_the_genesis_id_and_one_address) {
     ASSERT_EQ(stats.torrents.size(), 1U);
     EXPECT_EQ(stats.torrents[0].total, 40'000);
     EXPECT_EQ(stats.torrents[0].progress, 1.0);
+}
+
+TEST(AddressGroup, is_an_ipv4_address_or_the_first_64_bits_of_an_ipv6_address) {
+    EXPECT_EQ(address_group_of(lt::make_address("::ffff:192.0.2.7")), "192.0.2.7");
+    EXPECT_EQ(address_group_of(lt::make_address("2001:db8:1:2:3:4:5:6")), "2001:db8:1:2::/64");
 }
 
 TEST_F(TorrentSwarmTest, sends_many_messages_without_delay) {

@@ -69,6 +69,7 @@ output = founder.cli("submit", "--final", json.dumps({"action": "vote_proposal",
 assert "in block " in output and "final after " in output.splitlines()[-1], output
 shown = founder.cli("submit", "--final", "--json", student(5))
 assert json.loads(shown)["final"] is True, shown
+assert 4096 * json.loads(shown)["receipt"]["gas"] <= founder.get("/v1/state/params/now")["params"]["block_gas_max"]
 
 # The second admin can lose the role, the last one cannot.
 output = founder.cli("roles", second.id, "--take", "admin")
