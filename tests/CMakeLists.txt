@@ -65,6 +65,15 @@ jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
 jot_check(sim_scenarios jotchain-sim --scenario all --seeds 6)
 
+# Strangers attack members: 26 seeds, or 2,000 with `scripts/test --long`.
+if(JOT_LONG_TESTS)
+    foreach(first RANGE 1 2000 250)
+        jot_check(sim_attacks_${first} jotchain-sim --attack all --seed ${first} --seeds 250)
+    endforeach()
+else()
+    jot_check(sim_attacks jotchain-sim --attack all --seeds 26)
+endif()
+
 # Scripts that run real nodes on loopback or in network namespaces, each in its own folder.  Scripts without `_` in their
 # names are modules that the tests import.  The exit code 77 means that the test could not run, because something that it
 # needs is missing.

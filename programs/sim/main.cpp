@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "contracts.hpp"
+#include "sim/attack_run.hpp"
 #include "sim/scenario.hpp"
 #include "sim/simulation.hpp"
 #include "sim_keys.hpp"
@@ -32,6 +33,7 @@ The same seed always gives the same result.
 jotchain-sim [--seed N] [--seeds COUNT] [--nodes N] [--hours N] [--partitions N]
              [--deep-at-least PERCENT] [--write DIR]
 jotchain-sim --scenario NAME[,NAME...]|all [--seed N] [--seeds COUNT]
+jotchain-sim --attack NAME|all [--seed N] [--seeds COUNT]
 
   --seed N                 first seed (default: 1)
   --seeds COUNT            number of simulations, each with the next seed (default: 1)
@@ -45,6 +47,8 @@ jotchain-sim --scenario NAME[,NAME...]|all [--seed N] [--seeds COUNT]
   --write DIR              write the chains to DIR/seed-N.txt, for `jotchain verify`
   --scenario NAME          run this scenario; for several or `all`, print the table of
                            docs/FINALITY.md
+  --attack NAME            simulate each seed with and without this attack of strangers, and print
+                           the table of docs/SIMULATED_ATTACKS.md; `all` takes the attacks in turn
 
 Example: jotchain-sim --seed 7 --nodes 5 --hours 2)";
 
@@ -99,7 +103,8 @@ struct Options {
     std::map<std::string_view, std::int64_t> numbers{
         {"--seed", 1},       {"--seeds", 1},         {"--nodes", 5},    {"--hours", 2},
         {"--partitions", 2}, {"--deep-at-least", 0}, {"--interval", 0}, {"--checkpoint", 0}};
-    std::map<std::string_view, std::string> texts{{"--scenario", ""}, {"--write", ""}};
+    std::map<std::string_view, std::string> texts{
+        {"--attack", ""}, {"--scenario", ""}, {"--write", ""}};
 };
 
 std::optional<Options> read_options(int argc, char** argv) {
@@ -222,6 +227,55 @@ int run_scenarios(Options& options) {
     return successful ? 0 : 1;
 }
 
+void print_attack_row(std::string_view name, const sim::AttackResult& result) {
+    fmt::print("| {} | {} | {} | {} | {} | {} | {} | {} | {} |\n", name,
+               result.times_to_block.size(), result.percentile_95(), result.connect_time,
+               result.catch_up_time, result.stranger_messages, result.stranger_microseconds / 1'000,
+               result.waiting_bytes / 1'024, result.download_bytes / 1'024);
+}
+
+/// Fails if a simulation has a fault, or if strangers more than double the time to a block.
+int run_attacks(Options& options) {
+    const auto& name = options.texts["--attack"];
+    const auto named = std::ranges::find(sim::attacks(), name, &sim::Attack::name);
+    if (name != "all" && named == sim::attacks().end()) {
+        fmt::print(stderr, "Unknown attack: {}. Choose all or one of:", name);
+        for (const auto& attack : sim::attacks()) fmt::print(stderr, " {}", attack.name);
+        fmt::print(stderr, "\n");
+        return 2;
+    }
+    const auto participants = create_participants(sim::kAttackWallets);
+    const auto genesis =
+        sim::create_network(participants, sim::kStart, sim::attack_genesis_options());
+    std::map<std::string, sim::AttackResult> by_attack;
+    sim::AttackResult with;
+    sim::AttackResult without;
+    for (std::int64_t i = 0; i < options.numbers["--seeds"]; ++i) {
+        const auto seed = static_cast<std::uint64_t>(options.numbers["--seed"] + i);
+        const auto& attack = name == "all" ? sim::attack_of(seed) : *named;
+        const auto command = fmt::format("jotchain-sim --attack {} --seed {}", attack.name, seed);
+        const auto baseline = sim::run_attack(nullptr, participants, genesis, seed);
+        print_faults(baseline.faults, command + " (the run without strangers)");
+        without.merge(baseline);
+        const auto result = sim::run_attack(&attack, participants, genesis, seed);
+        print_faults(result.faults, command);
+        with.merge(result);
+        by_attack[attack.name].merge(result);
+        std::fflush(stdout);
+    }
+    fmt::print(
+        "| attack | transactions | time to a block (ms) | connecting (ms) | catching up (ms) "
+        "| messages | processor (ms) | waiting (KiB) | downloads (KiB) |\n"
+        "|---|---|---|---|---|---|---|---|---|\n");
+    for (const auto& attack : sim::attacks())
+        if (by_attack.contains(attack.name)) print_attack_row(attack.name, by_attack[attack.name]);
+    print_attack_row("**with strangers**", with);
+    print_attack_row("**without strangers**", without);
+    const bool is_slow = with.percentile_95() > 2 * without.percentile_95();
+    if (is_slow) fmt::print("Strangers more than doubled the time to a block.\n");
+    return is_slow || !with.faults.empty() || !without.faults.empty() ? 1 : 0;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -243,6 +297,7 @@ int main(int argc, char** argv) {
         return 2;
     }
     try {
+        if (!options->texts["--attack"].empty()) return run_attacks(*options);
         return options->texts["--scenario"].empty() ? run_simulations(*options)
                                                     : run_scenarios(*options);
     } catch (const std::exception& error) {

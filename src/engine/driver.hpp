@@ -64,6 +64,7 @@ class Driver {
     /// Returns the milliseconds until there is a message to handle, or nullopt if none waits.
     std::optional<std::int64_t> wait_ms() { return scheduler_.wait_ms(host_.steady_ms()); }
     [[nodiscard]] const Engine& engine() const { return engine_; }
+    [[nodiscard]] const Scheduler& scheduler() const { return scheduler_; }
 
   private:
     void perform(Effects effects);

@@ -48,6 +48,7 @@ class Engine {
     [[nodiscard]] const Work& last_work() const { return work_; }
     /// The memory for headers and blocks of peers that are not in the chain yet.
     [[nodiscard]] std::int64_t download_bytes() const { return sync_.bytes() + relay_.bytes(); }
+    [[nodiscard]] const chain::Chain& chain() const { return chain_; }
 
   private:
     void on(const TokenSubmitted& event);

@@ -137,4 +137,11 @@ std::optional<std::int64_t> Scheduler::wait_ms(std::int64_t now_ms) {
     return std::min(member.value_or(stranger), stranger);
 }
 
+std::int64_t Scheduler::waiting_bytes() const {
+    std::int64_t sum = 0;
+    for (const auto& [id, peer] : peers_)
+        for (const auto& message : peer.messages) sum += std::ssize(message);
+    return sum;
+}
+
 }  // namespace engine

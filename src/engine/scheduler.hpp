@@ -53,6 +53,8 @@ class Scheduler {
     void charge(std::int64_t price, std::int64_t now_ms);
     /// Returns the milliseconds until `pop` has a message, or nullopt if none waits.
     [[nodiscard]] std::optional<std::int64_t> wait_ms(std::int64_t now_ms);
+    /// Adds up the lengths of all waiting messages.
+    [[nodiscard]] std::int64_t waiting_bytes() const;
 
   private:
     /// Connections with waiting messages, which take turns by the names of their budgets.

@@ -20,6 +20,7 @@ SimNetwork::SimNetwork(const Participants& participants, const Genesis& genesis,
       first_difficulty_{options.difficulty},
       random_{seed} {
     net_.set_delivery([this](const auto& from, const auto& to) {
+        if (is_stranger(from) || is_stranger(to)) return std::vector{kMilliseconds};
         return draw_delays(std::stoul(from), std::stoul(to));
     });
 }
@@ -55,6 +56,9 @@ SimNetwork::NodeIndex SimNetwork::add_node(std::size_t wallet) {
     Node& node = *nodes_.back();
     node.on_job = [this, index](std::uint64_t job, std::int64_t difficulty) {
         start_mining(index, job, difficulty);
+    };
+    node.on_sleep = [this, index](std::int64_t delay) {
+        schedule(delay, [this, index] { nodes_[index]->wake_up(); });
     };
     node.on_step = [this, index] {
         checker_.check(nodes_[index]->view());
@@ -97,6 +101,11 @@ void SimNetwork::start_mining(NodeIndex index, std::uint64_t job, std::int64_t d
 
 std::vector<std::int64_t> SimNetwork::draw_delays(NodeIndex from, NodeIndex to) {
     ++messages;
+    if (is_reliable_ && groups_[from] == groups_[to]) {
+        auto& arrival = last_arrivals_[{from, to}];
+        arrival = std::max(arrival, now() + random_.between(5, delay_max_));
+        return {arrival - now()};
+    }
     if (groups_[from] != groups_[to] || random_.one_in(loss_one_in_)) {
         ++lost;
         return {};

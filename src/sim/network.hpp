@@ -7,6 +7,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,10 @@ inline constexpr std::int64_t kMilliseconds = 1;
 inline constexpr std::int64_t kSeconds = 1'000 * kMilliseconds;
 inline constexpr std::int64_t kMinutes = 60 * kSeconds;
 inline constexpr std::int64_t kLossOneIn = 100;  // messages
+
+/// The name of a node is its index.  The names of strangers begin with this text.
+inline constexpr std::string_view kStrangerPrefix = "stranger ";
+inline bool is_stranger(std::string_view name) { return name.starts_with(kStrangerPrefix); }
 
 /// A simulated network: nodes, the connections between them, and virtual time in milliseconds.  It
 /// loses, duplicates and delays messages.  All random numbers come from one seed.
@@ -60,6 +65,11 @@ class SimNetwork {
         delay_max_ = delay_max;
         loss_one_in_ = loss_one_in;
     }
+    /// Makes each message arrive once and in order, as with TCP.
+    void set_reliable_links(std::int64_t delay_max) {
+        delay_max_ = delay_max;
+        is_reliable_ = true;
+    }
     /// Splits the network: `groups` has the group of each node.  Messages between groups are lost
     /// from now on.  The connections between them close after 10 seconds of silence.
     void split(std::vector<int> groups);
@@ -71,6 +81,8 @@ class SimNetwork {
     void connect(NodeIndex a, NodeIndex b);
     void disconnect(NodeIndex a, NodeIndex b);
 
+    /// Strangers connect through this.  Their messages take one millisecond and are never lost.
+    [[nodiscard]] wire::MemoryNetwork& connections() { return net_; }
     [[nodiscard]] Random& random() { return random_; }
     [[nodiscard]] InvariantChecker& checker() { return checker_; }
     /// Called after every step of every node.
@@ -90,6 +102,8 @@ class SimNetwork {
     std::int64_t first_difficulty_;
     std::int64_t delay_max_ = 400 * kMilliseconds;
     std::int64_t loss_one_in_ = kLossOneIn;
+    bool is_reliable_ = false;
+    std::map<std::pair<NodeIndex, NodeIndex>, std::int64_t> last_arrivals_;  // if reliable
     Random random_;
     InvariantChecker checker_;
     wire::MemoryNetwork net_;

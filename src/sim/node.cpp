@@ -50,6 +50,7 @@ void Node::crash() {
     answer_.reset();
     effects_left_.reset();
     peers_.clear();
+    slots_ = wire::Slots{};
     crashed_ = false;
     ++job_;
 }
@@ -98,22 +99,72 @@ void Node::finish_job(std::uint64_t job) {
 void Node::announce(const chain::ValidBlock& block) {
     wire::Head head{block.content.token.jws.token, {}};
     for (const auto& receipt : block.receipts) head.entries.push_back(receipt.id);
-    for (const auto peer : peers_) swarm_->send(peer, wire::encode(head));
+    for (const auto& [peer, connection] : peers_) swarm_->send(peer, wire::encode(head));
 }
 
 void Node::on_swarm_event(wire::SwarmEvent event) {
     if (!up()) return;
-    if (const auto* up = std::get_if<wire::PeerUp>(&event)) peers_.insert(up->peer);
-    if (const auto* down = std::get_if<wire::PeerDown>(&event)) peers_.erase(down->peer);
+    if (const auto* up = std::get_if<wire::PeerUp>(&event); up && !accept(*up)) return;
+    if (const auto* down = std::get_if<wire::PeerDown>(&event)) {
+        if (peers_.erase(down->peer) == 0) return;
+        slots_.remove(down->peer);
+    }
+    if (const auto* message = std::get_if<wire::MessageReceived>(&event))
+        ++peers_.at(message->peer).received;
     if (const auto* file = std::get_if<wire::FileFetched>(&event)) {
         const auto* text = net_.read(file->folder, file->name);
         if (text == nullptr) return;
         for (auto& read : engine::file_events(file->name, *text, file->id)) handle(std::move(read));
     } else {
         driver_->receive(std::move(event));
-        while (up() && driver_->handle_message()) {
-        }
+        handle_messages();
     }
+}
+
+bool Node::accept(const wire::PeerUp& up) {
+    const auto kind = up.outgoing ? wire::Slots::Kind::outgoing : wire::Slots::Kind::incoming;
+    const auto surplus = slots_.add(up.peer, up.address_group, kind, net_.now());
+    if (surplus == up.peer) {
+        swarm_->disconnect(up.peer);
+        return false;
+    }
+    if (surplus) close(*surplus, "a new connection took its slot");
+    peers_[up.peer] = {up.node};
+    return true;
+}
+
+void Node::close(wire::PeerId peer, const std::string& why) {
+    if (on_close) on_close(peers_.at(peer), why);
+    swarm_->disconnect(peer);
+}
+
+void Node::handle_messages() {
+    const auto time = net_.now();
+    while (up()) {
+        if (busy_until_us_ / 1'000 > time) return sleep_until(busy_until_us_ / 1'000);
+        const auto report = driver_->handle_message();
+        if (!report) {
+            if (const auto wait = driver_->wait_ms()) sleep_until((steady_ms() + *wait) * slowdown);
+            return;
+        }
+        busy_until_us_ =
+            std::max(busy_until_us_, time * 1'000) + report->work.duration() * slowdown;
+        auto& sender = peers_.at(report->peer);
+        ++sender.handled;
+        if (on_message) on_message(sender, report->work);
+    }
+}
+
+void Node::sleep_until(std::int64_t time) {
+    if (wake_up_at_ && *wake_up_at_ <= time) return;
+    wake_up_at_ = time;
+    if (on_sleep) on_sleep(time - net_.now());
+}
+
+void Node::wake_up() {
+    if (wake_up_at_ != net_.now()) return;  // a later call of `on_sleep` has replaced this time
+    wake_up_at_.reset();
+    handle_messages();
 }
 
 bool Node::may_continue() {
@@ -135,7 +186,12 @@ void Node::perform(engine::SendMessage effect) {
 void Node::perform(const engine::Disconnect& effect) {
     disconnects_.push_back(std::string{base::rule(effect.why.fault).number} + ' ' +
                            effect.why.detail);
-    swarm_->disconnect(effect.peer);
+    close(effect.peer, "rule " + disconnects_.back());
+}
+
+void Node::perform(const engine::SetPeerWallet& effect) {
+    peers_.at(effect.peer).is_member = effect.wallet.has_value();
+    if (!slots_.set_wallet(effect.peer, effect.wallet)) close(effect.peer, "no slot is free");
 }
 
 void Node::perform(const engine::DownloadFile& effect) {

@@ -2,15 +2,16 @@
 #pragma once
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "engine/driver.hpp"
 #include "sim/genesis.hpp"
 #include "wire/memory_swarm.hpp"
+#include "wire/slots.hpp"
 
 namespace sim {
 
@@ -32,9 +33,18 @@ struct Disk {
     std::optional<engine::VoteMemory> votes;  // none: `votes.json` is missing
 };
 
-/// A node with a real engine.  Its clock, disk, network and miner are simulated.
+/// A node with a real engine, scheduler and slots.  Its clock, disk, network and miner are
+/// simulated. After each message, it handles no other one for the time that `engine::Work`
+/// estimates.
 class Node final : public engine::Host {
   public:
+    struct Connection {
+        std::string name;  // of the peer
+        bool is_member = false;
+        std::int64_t received = 0;  // messages
+        std::int64_t handled = 0;
+    };
+
     Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signer, std::string name);
 
     /// Starts the node with the data on its disk.
@@ -47,6 +57,8 @@ class Node final : public engine::Host {
     [[nodiscard]] bool up() const { return driver_ != nullptr && !crashed_; }
 
     void tick();
+    /// Handles waiting messages.  Call this at the time that `on_sleep` has named.
+    void wake_up();
     /// Signs a transaction and submits it to this node.  Returns its id, or nothing if it was
     /// refused.
     std::optional<base::EntryId> submit(std::vector<base::Json> actions);
@@ -58,6 +70,8 @@ class Node final : public engine::Host {
     // For attackers, who do what an honest node would not do.
     void add_mined_block(chain::Block block) { handle(engine::BlockMined{std::move(block)}); }
     void add_vote(std::string token) { handle(engine::VoteSigned{std::move(token)}); }
+    /// Tells the node that this much of the file that it downloads has arrived.
+    void report_download(std::int64_t bytes) { handle(engine::DownloadProgress{bytes}); }
     /// Sends the block's token and the ids of its entries to all peers, as if it were the new tip.
     void announce(const chain::ValidBlock& block);
 
@@ -69,16 +83,27 @@ class Node final : public engine::Host {
     /// Called when the nonce for a draft was found.  If empty, the node signs the draft and adds
     /// the block.
     std::function<void(chain::Draft draft)> on_nonce;
+    /// Called when messages must wait for this number of milliseconds.
+    std::function<void(std::int64_t delay)> on_sleep;
+    /// Called after the node has handled a message.
+    std::function<void(const Connection& sender, const engine::Work& work)> on_message;
+    /// Called when the node closes a connection that it had accepted.
+    std::function<void(const Connection& peer, const std::string& why)> on_close;
 
     Clock clock;
     Disk disk;
     bool alone = false;  // mine without peers too; takes effect at the next start
+    /// The processor is slower than a real one by this factor.  Budgets fill more slowly by the
+    /// same factor, so they remain the same share of the processor.
+    std::int64_t slowdown = 1;
 
     [[nodiscard]] wire::MemorySwarm& swarm() { return *swarm_; }
     [[nodiscard]] jose::Signer& signer() const { return signer_; }
     [[nodiscard]] const engine::View& view() const { return *view_; }
+    [[nodiscard]] const engine::Driver& driver() const { return *driver_; }
+    [[nodiscard]] const std::map<wire::PeerId, Connection>& connections() const { return peers_; }
     [[nodiscard]] base::Time now() const override;
-    [[nodiscard]] std::int64_t steady_ms() const override { return net_.now(); }
+    [[nodiscard]] std::int64_t steady_ms() const override { return net_.now() / slowdown; }
     [[nodiscard]] std::int64_t blocks_mined() const { return blocks_mined_; }
     [[nodiscard]] std::int64_t reorganisations() const { return reorganisations_; }
     /// The largest number of blocks that one reorganisation replaced.
@@ -88,12 +113,17 @@ class Node final : public engine::Host {
 
   private:
     void on_swarm_event(wire::SwarmEvent event);
+    /// Returns false if the connection gets no slot.
+    bool accept(const wire::PeerUp& up);
+    void close(wire::PeerId peer, const std::string& why);
+    void handle_messages();
+    void sleep_until(std::int64_t time);
     void handle(engine::Event event) { driver_->handle(std::move(event)); }
 
     void perform(engine::Reply effect) override { answer_ = std::move(effect.answer); }
     void perform(engine::SendMessage effect) override;
     void perform(const engine::Disconnect& effect) override;
-    void perform(const engine::SetPeerWallet&) override {}
+    void perform(const engine::SetPeerWallet& effect) override;
     void perform(const engine::DownloadFile& effect) override;
     void perform(const engine::RemoveFile& effect) override { swarm_->forget(effect.id); }
     void perform(const engine::ShareFile& effect) override;
@@ -121,7 +151,10 @@ class Node final : public engine::Host {
     std::unique_ptr<wire::MemorySwarm> swarm_;
     bool crashed_ = false;
     std::optional<std::int64_t> effects_left_;
-    std::set<wire::PeerId> peers_;
+    std::map<wire::PeerId, Connection> peers_;
+    wire::Slots slots_;
+    std::int64_t busy_until_us_ = 0;
+    std::optional<std::int64_t> wake_up_at_;
     std::shared_ptr<const engine::View> view_;
     std::optional<engine::RequestDraft> draft_request_;
     std::optional<chain::Draft> draft_;

@@ -5,6 +5,7 @@
 
 #include "chain/test_network.hpp"
 #include "chain/verify.hpp"
+#include "sim/attack_run.hpp"
 #include "sim/random.hpp"
 #include "sim/scenario_run.hpp"
 #include "sim/simulation.hpp"
@@ -36,6 +37,19 @@ TEST(Simulation, the_same_seed_gives_the_same_chain) {
     EXPECT_EQ(result_text(options, first), result_text(options, second));
     EXPECT_EQ(first.chain, second.chain);
     EXPECT_NE(simulate({8, 1, 1}, participants).head, first.head);
+}
+
+TEST(Attack, the_same_seed_gives_the_same_result) {
+    auto participants = three_wallets();
+    for (const char* name : {"carol", "dave", "erin"})
+        participants.keys.push_back(test_keys::signer(name));
+    const auto genesis = create_network(participants, kStart, attack_genesis_options());
+    const Attack attack{"test", {Behaviour::withheld_data, Behaviour::low_work}, 4, 2};
+    const auto first = run_attack(&attack, participants, genesis, 1);
+    EXPECT_TRUE(first.faults.empty()) << first.faults.front();
+    EXPECT_GT(first.stranger_messages, 100);
+    EXPECT_GT(first.times_to_block.size(), 50U);
+    EXPECT_TRUE(first == run_attack(&attack, participants, genesis, 1));
 }
 
 TEST(Simulation, contains_failures_and_transactions) {
