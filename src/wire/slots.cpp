@@ -78,6 +78,10 @@ bool Slots::set_wallet(PeerId peer, std::optional<base::WalletId> wallet) {
     });
     if (others >= kSlotsPerWallet) wallet.reset();
     auto& connection = found->second;
+    if (connection.wallet) last_addresses_.erase(*connection.wallet);
+    if (wallet && std::ssize(last_addresses_) >= kConnectionsMax)
+        last_addresses_.erase(last_addresses_.begin());
+    if (wallet) last_addresses_[*wallet] = connection.address;
     if (connection.wallet && !wallet && find_surplus(connection)) {
         remove(peer);
         return false;
@@ -100,6 +104,7 @@ std::set<std::string> Slots::member_addresses() const {
     std::set<std::string> addresses;
     for (const auto& [id, connection] : connections_)
         if (connection.wallet) addresses.insert(connection.address);
+    for (const auto& [wallet, address] : last_addresses_) addresses.insert(address);
     return addresses;
 }
 

@@ -42,6 +42,8 @@ class Slots {
     void charge_flood(PeerId peer, std::int64_t now_ms);
 
     [[nodiscard]] bool is_member(PeerId peer) const;
+    /// Includes the last address of members that are not connected, so that they get in after a
+    /// restart.
     [[nodiscard]] std::set<std::string> member_addresses() const;
 
   private:
@@ -56,6 +58,7 @@ class Slots {
 
     std::int64_t per_address_;
     std::map<PeerId, Connection> connections_;
+    std::map<base::WalletId, std::string> last_addresses_;
     base::Buckets handshakes_;  // by address
     base::Bucket all_handshakes_{kHandshakes, 2 * kHandshakes, 0};
 };

@@ -80,6 +80,7 @@ TEST_F(SlotsTest, limits_the_incoming_handshakes_of_an_address) {
 TEST_F(SlotsTest, keeps_handshakes_for_quiet_addresses_and_for_those_of_members) {
     add("office");
     ASSERT_TRUE(slots.set_wallet({1}, alice));
+    slots.remove({1});
     for (int i = 0; i < 1'000; ++i) add(std::to_string(i % 50));
     EXPECT_FALSE(is_refused("quiet"));
     for (int i = 0; i < 1'000; ++i) add(std::to_string(i));
