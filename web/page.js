@@ -298,7 +298,8 @@ function showTiles() {
       status.head]],
     ["Pending", [formatNumber(status.pending),
       status.pending === 1 ? "transaction" : "transactions"]],
-    ["Peers", [formatNumber(status.connected_nodes), "connected"]],
+    ["Peers", [formatNumber(status.connected_nodes),
+      `this node is ${status.member ? "a member" : "a stranger"}`]],
     ["Mining", [status.mining ? "On" : status.may_mine ? "Idle" : "Off",
       `difficulty ${formatNumber(status.difficulty)}`]],
     ["Torrents", [formatNumber(status.torrents.length),
@@ -425,7 +426,9 @@ function showVotes(proposals) {
 
 function showSwarm() {
   const {status, network} = page;
-  const peers = status.peers.map((peer) => ({
+  // Two nodes can have several connections.
+  const byNode = new Map(status.peers.map((peer) => [peer.node + peer.wallet, peer]));
+  const peers = [...byNode.values()].map((peer) => ({
     key: peer.node + peer.address + peer.outgoing, text: JSON.stringify(peer),
     cells: () => [rowHead(peer.address),
       make("td", {}, peer.wallet ? make("bdi", {title: peer.wallet}, peer.name)

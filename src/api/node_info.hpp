@@ -49,6 +49,7 @@ struct NodeInfo {
     std::string magnet;
     std::string v1_magnet;
     bool magnet_is_local = false;  // the link works only on this machine
+    bool listens_locally = false;  // other machines cannot connect to the swarm
     std::int64_t swarm_port = 0;
     std::int64_t api_port = 0;
     std::int64_t attempts = 0;  // of the miner, since the start

@@ -133,6 +133,7 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
                        std::to_string(info.swarm_port) +
                        " of this machine, or restart this node with --peer HOST:PORT and the "
                        "address of another node.";
+    if (info.listens_locally) text += " To accept other machines, start it with --listen 0.0.0.0.";
     if (view.may_mine && !view.is_only_miner)
         text += " To mine without peers, start it with --alone.";
     return text;
@@ -229,13 +230,19 @@ std::string finality_advice(const engine::View& view, const NodeInfo& info) {
            "finality recover WALLET`.";
 }
 
+/// Returns nullopt unless the node uses the present key of a wallet that is not revoked.
+std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const NodeInfo& info) {
+    const auto key = base::id_from_text<base::KeyId>(info.wallet);
+    const auto own = key ? ledger::find_wallet_by_key(view.tip->state, *key) : std::nullopt;
+    return own && !own->revoked ? own : std::nullopt;
+}
+
 /// Changes that were proposed since the last transaction of the admin whose node this is.  Without
 /// this advice, an admin who only runs a node would not notice them.
 std::string approval_advice(const engine::View& view, const NodeInfo& info) {
     const auto& state = view.tip->state;
-    const auto key = base::id_from_text<base::KeyId>(info.wallet);
-    const auto own = key ? ledger::find_wallet_by_key(state, *key) : std::nullopt;
-    if (!own || own->revoked || !own->has_role("admin")) return {};
+    const auto own = find_own_wallet(view, info);
+    if (!own || !own->has_role("admin")) return {};
     const auto last_seen = ledger::last_seq(state, own->id).height;
     const auto waiting = std::ranges::count_if(
         ledger::find_open_changes(state, view.now), [&](const ledger::Change& change) {
@@ -364,8 +371,10 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"head", view.tip->id().hex()},
          {"head_age", view.now.seconds - view.tip->header().iat.seconds},
          {"height", view.tip->height().value},
+         {"listens_locally", info.listens_locally},
          {"lost", lost_summary(view)},
          {"may_mine", view.may_mine},
+         {"mine_option", view.miner.has_value()},
          {"mining", view.is_mining},
          {"name", chain::network_name(*view.genesis)},
          {"network", view.genesis->id().hex()},
@@ -378,6 +387,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"version", info.version},
          {"pending", static_cast<std::int64_t>(view.pending_count)},
          {"wallet", info.wallet}});
+    if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.last_refusal) {
         auto last = rule_document(view.last_refusal->why);
         last.set("age", view.now.seconds - view.last_refusal->when.seconds);

@@ -17,6 +17,7 @@
 #include "chain/genesis.hpp"
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
+#include "node/addresses.hpp"
 #include "node/draft_budget.hpp"
 #include "node/event_queue.hpp"
 #include "node/genesis_file.hpp"
@@ -265,6 +266,7 @@ struct Node::Impl final : engine::Host {
         now->magnet_is_local = wire::works_only_locally(invite_links.magnet);
         now->v1_magnet =
             invite_links.v1_link(http == nullptr ? std::vector<std::string>{} : http->urls());
+        now->listens_locally = wire::is_loopback(addresses_of(options.listen).front() + ":1");
         now->swarm_port = torrents->port();
         now->api_port = http == nullptr ? 0 : http->port();
         using Task = api::NodeInfo::Task;

@@ -10,8 +10,8 @@
 //   detect it within seconds.
 //
 // The frames of the extension carry a TLS connection, and that carries a wire::MessageStream.
-// Against abuse, Connections limits the number of connections and their useless packets, and a peer
-// that does not read is disconnected before its queue takes too much memory.
+// Against abuse, Connections limits the number of connections, GuardedPeer their useless packets,
+// and a peer that does not read is disconnected before its queue takes too much memory.
 //
 // A node can claim any id.  So no connection is closed or refused because of an id, and two nodes
 // that dial each other at the same time keep two connections.
@@ -27,7 +27,7 @@
 #include <optional>
 
 #include "base/hash.hpp"
-#include "swarm/gossip_lt.hpp"
+#include "swarm/guarded_peer_lt.hpp"
 #include "wire/message_stream.hpp"
 
 namespace swarm {
@@ -69,10 +69,10 @@ bool is_without_use(const lt::error_code& why) {
 
 /// A connection of the genesis torrent.  It is up as soon as the TLS handshake is complete.
 ///  Other BitTorrent clients can connect too, but never are up.
-class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_this<GossipPeer> {
+class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this<GossipPeer> {
   public:
     GossipPeer(std::shared_ptr<SharedState> state, lt::peer_connection_handle connection)
-        : state_{std::move(state)}, connection_{std::move(connection)}, id_{state_->next_peer++} {
+        : GuardedPeer{std::move(state), std::move(connection)} {
         if (connection_.is_outgoing()) state_->listening[id_] = connection_.remote();
     }
 
@@ -83,9 +83,8 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
         set_attempt("connected, but the peer has not sent the file yet");
         state_->connections.add(id_, connection_, wire::Slots::Kind::outgoing);
     }
-    /// libtorrent calls this also for incoming connections, before it sends anything.
-    bool on_handshake(lt::span<char const>) override {
-        set_no_delay(connection_);
+    bool on_handshake(lt::span<char const> reserved) override {
+        GuardedPeer::on_handshake(reserved);
         if (!connection_.is_outgoing())
             state_->connections.add(id_, connection_, wire::Slots::Kind::incoming);
         return true;
@@ -112,7 +111,7 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
                            : why.message());
         const auto native = connection_.native_handle();
         if (native && native->peer_info_struct() != nullptr) native->peer_info_struct()->seed = 0;
-        state_->connections.remove(id_);
+        GuardedPeer::on_disconnect(why);
         state_->listening.erase(id_);
         go_down();
     }
@@ -122,9 +121,6 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
     bool on_have_all() override { return hides_pieces(); }
     bool on_bitfield(const lt::bitfield&) override { return hides_pieces(); }
     bool on_have(lt::piece_index_t) override { return hides_pieces(); }
-    bool on_request(const lt::peer_request& request) override {
-        return !state_->connections.allow_request(id_, request);
-    }
     void tick() override;
 
     void send(std::string message);
@@ -151,9 +147,6 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
     void write_frame();
     void close(lt::error_code why, bool is_fault_of_peer = false);
 
-    std::shared_ptr<SharedState> state_;
-    lt::peer_connection_handle connection_;
-    wire::PeerId id_;
     int remote_id_ = 0;  // of our extension at the peer
     bool up_ = false;
     bool is_other_client_ = false;
@@ -161,7 +154,6 @@ class GossipPeer final : public lt::peer_plugin, public std::enable_shared_from_
     std::string node_;        // the id that the peer claims
     std::optional<TlsConnection> tls_;
     wire::MessageStream stream_;
-    std::int64_t message_bytes_ = 0;  // see Connections::limit_overhead
     std::size_t reported_bytes_ = 0;  // in the last MessageProgress
     Clock::time_point last_received_ = Clock::now();
     Clock::time_point last_sent_ = Clock::now();
@@ -270,15 +262,13 @@ void GossipPeer::disconnect_after_fault() {
 
 /// libtorrent calls this again for the same message as more of it arrives.
 bool GossipPeer::on_extended(int length, int id, lt::span<char const> body) {
-    if (id != kLocalId || !tls_) return false;
+    if (id != kLocalId || !tls_) return GuardedPeer::on_extended(length, id, body);
     if (connection_.is_disconnecting()) return true;
     last_received_ = Clock::now();
     const bool is_complete = body.size() >= length;
     if (length > kFrameBytesMax ||
         (is_complete && !receive({body.data(), static_cast<std::size_t>(length)})))
         disconnect_after_fault();
-    state_->connections.limit_overhead(id_, message_bytes_ +
-                                                static_cast<std::int64_t>(stream_.partial_bytes()));
     return true;
 }
 
@@ -292,11 +282,14 @@ bool GossipPeer::receive(std::string_view frame) {
         go_up();
     }
     if (!up_) return true;
+    allow_traffic(
+        -static_cast<std::int64_t>(stream_.partial_bytes()));  // it is counted again below
     auto messages = stream_.receive(*plain);
     if (!messages) return false;
+    allow_traffic(static_cast<std::int64_t>(stream_.partial_bytes()));
     state_->count_bytes(id_, std::ssize(frame), 0);
     for (auto& message : *messages) {
-        message_bytes_ += std::ssize(message) + std::ssize(message) / 32 + kMessageOverhead;
+        allow_traffic(std::ssize(message) + kMessageOverhead);
         if (!state_->releases_messages) stream_.release(message.size());
         state_->send_event(wire::MessageReceived{id_, std::move(message)});
     }
@@ -306,7 +299,6 @@ bool GossipPeer::receive(std::string_view frame) {
 
 void GossipPeer::send(std::string message) {
     if (queued_bytes() == 0) last_progress_ = Clock::now();
-    message_bytes_ += wire::window_bytes(message.size()) / 1'024;  // for the peer's window updates
     if (message.empty())
         stream_.send_heartbeat();
     else
@@ -365,6 +357,7 @@ void GossipPeer::write_frame() {
     frame += kExtended;
     frame += static_cast<char>(remote_id_);
     frame += message;
+    allow_traffic(std::ssize(frame));
     connection_.send_buffer(frame.data(), static_cast<int>(frame.size()));
     last_sent_ = Clock::now();
     state_->count_bytes(id_, 0, static_cast<std::int64_t>(message.size()));
@@ -372,7 +365,6 @@ void GossipPeer::write_frame() {
 
 void GossipPeer::tick() {
     const auto partial = stream_.partial_bytes();
-    state_->connections.limit_overhead(id_, message_bytes_ + static_cast<std::int64_t>(partial));
     if (!tls_) return;
     const auto now = Clock::now();
     const bool is_stalled = up_ ? queued_bytes() > 0 && now - last_progress_ > kStallMax

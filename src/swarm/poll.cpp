@@ -17,7 +17,6 @@ namespace swarm {
 namespace {
 
 constexpr std::chrono::milliseconds kPoll{200};
-constexpr std::chrono::milliseconds kPollUnderAttack{10};
 constexpr std::chrono::seconds kDialInterval{2};
 constexpr std::chrono::seconds kDialLostFor{600};  // after a connection broke
 
@@ -28,12 +27,7 @@ void TorrentSwarm::Impl::poll() {
     LocalSearch search{Clock::now()};
     std::vector<lt::alert*> alerts;
     while (!stopping) {
-        if (state->connections.is_under_attack()) {
-            post([shared = state] { shared->connections.limit_all_overhead(); });
-            std::this_thread::sleep_for(kPollUnderAttack);
-        } else {
-            session->wait_for_alert(kPoll);
-        }
+        session->wait_for_alert(kPoll);
         session->pop_alerts(&alerts);
         for (const lt::alert* alert : alerts) {
             try {

@@ -9,27 +9,21 @@
 
 #include <algorithm>
 
-#include "swarm/gossip_lt.hpp"
+#include "swarm/guarded_peer_lt.hpp"
 
 namespace swarm {
 
 namespace {
 
-class SegmentPeer final : public lt::peer_plugin {
+class SegmentPeer final : public GuardedPeer {
   public:
-    SegmentPeer(std::shared_ptr<SharedState> state, lt::peer_connection_handle connection)
-        : state_{std::move(state)}, connection_{std::move(connection)}, id_{state_->next_peer++} {}
+    using GuardedPeer::GuardedPeer;
     void on_connected() override { set_no_delay(connection_); }
-    bool on_handshake(lt::span<char const>) override {
-        set_no_delay(connection_);
+    bool on_handshake(lt::span<char const> reserved) override {
+        GuardedPeer::on_handshake(reserved);
         if (!connection_.is_outgoing())
             state_->connections.add(id_, connection_, wire::Slots::Kind::file);
         return true;
-    }
-    void on_disconnect(const lt::error_code&) override { state_->connections.remove(id_); }
-    void tick() override { state_->connections.limit_overhead(id_, 0); }
-    bool on_request(const lt::peer_request& request) override {
-        return !state_->connections.allow_request(id_, request);
     }
     bool on_have_all() override {
         knows_pieces_ = true;
@@ -45,9 +39,6 @@ class SegmentPeer final : public lt::peer_plugin {
     }
 
   private:
-    std::shared_ptr<SharedState> state_;
-    lt::peer_connection_handle connection_;
-    wire::PeerId id_;
     bool knows_pieces_ = false;
 };
 

@@ -27,7 +27,6 @@ namespace {
 
 constexpr int kFirstPort = 6881;
 constexpr int kLastPort = 6891;
-constexpr int kMetadataBytesMax = 4 << 20;
 
 /// With the usual limit of 1,024, connections could leave no descriptor for the files of the node.
 void raise_descriptor_limit() {
@@ -95,7 +94,6 @@ Pack settings(const SwarmOptions& options, int port) {
     s.set_int(Pack::alert_queue_size, 50'000);
     s.set_int(Pack::aio_threads, 2);
     s.set_int(Pack::unchoke_slots_limit, -1);
-    s.set_int(Pack::max_metadata_size, kMetadataBytesMax);
     s.set_int(Pack::max_peerlist_size, 1'000);
     s.set_int(Pack::listen_queue_size, 2'048);
     s.set_int(Pack::stop_tracker_timeout, 1);
@@ -119,7 +117,7 @@ std::unique_ptr<lt::session> open_session(const SwarmOptions& options) {
             is_wildcard(options.listen) ? find_common_port(options.listen, port) : port;
         if (!usable) continue;
         auto session =
-            std::make_unique<lt::session>(lt::session_params{settings(options, *usable)});
+            std::make_unique<lt::session>(lt::session_params{settings(options, *usable), {}});
         if (session->listen_port() == 0) continue;
         return session;
     }

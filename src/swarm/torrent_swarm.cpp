@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "swarm/torrent_swarm.hpp"
 
+#include <libtorrent/extensions/smart_ban.hpp>
+#include <libtorrent/extensions/ut_metadata.hpp>
+#include <libtorrent/extensions/ut_pex.hpp>
 #include <libtorrent/torrent_info.hpp>
 #include <libtorrent/torrent_status.hpp>
 
@@ -63,6 +66,11 @@ TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::mo
         return hashes.has_v2() && hashes.v2 == genesis ? make_gossip_plugin(shared)
                                                        : make_segment_plugin(shared);
     });
+    // The usual plugins of libtorrent come after ours, so that GuardedPeer sees their messages
+    // first.
+    for (const auto create :
+         {lt::create_ut_pex_plugin, lt::create_ut_metadata_plugin, lt::create_smart_ban_plugin})
+        session->add_extension(create);
     poller = std::thread{[this] { poll(); }};
 }
 

@@ -51,6 +51,7 @@ wait_for("the node to name the member", lambda: name_of(member) == "office-2" an
 assert name_of(stranger) == name_of(expired) == "stranger"
 status = node.cli("status")
 assert f"office-2 ({kid[:8]}…)" in status and "2 strangers" in status, status
+assert "is the member founder" in status and "only for this machine" in status, status
 
 # Tokens that were copied, forged, or made for something else.
 check_closed(token=of_node)

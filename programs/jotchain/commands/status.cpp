@@ -101,9 +101,8 @@ std::vector<std::string> list_peers(const Json& status) {
 
 std::string describe_mining(const Json& status) {
     const bool pending = number_of(status, "pending") > 0;
-    if (text_of(status, "wallet").empty()) return "off";
-    if (!flag_of(status, "may_mine"))
-        return "off: the node runs without --mine, or its wallet may not mine the next block";
+    if (!flag_of(status, "mine_option")) return "off";
+    if (!flag_of(status, "may_mine")) return "off: the wallet may not mine the next block";
     if (flag_of(status, "mining"))
         return fmt::format("{} attempts/s at difficulty {}",
                            number_of(status, "attempts_per_second"),
@@ -158,6 +157,14 @@ void print_status(const Json& status) {
     print_row("head", describe_head(status));
     print_row("final", describe_finality(status));
     print_row("sync", describe_sync(status));
+    print_row("this node",
+              status.find("member") != nullptr
+                  ? "is the member " + text_of(status, "member")
+                  : "is a stranger to its peers; with a registered wallet, start it with --member");
+    print_row(
+        "port",
+        std::to_string(number_of(status, "swarm_port")) +
+            (flag_of(status, "listens_locally") ? ", only for this machine; see --listen" : ""));
     print_row("peers", describe_peers(status));
     for (const auto& line : list_peers(status)) print_row("", line);
     print_row("pending", count(number_of(status, "pending"), "transaction"));
