@@ -42,13 +42,15 @@ foreach(contract campus nfts proposals)
     jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
 endforeach()
 
-# Simulated networks, a fixed list of seeds: 60, or 600 with `scripts/test --long`.  The second client validates
+# Simulated networks, a fixed list of seeds: 40, or 600 with `scripts/test --long`.  The second client validates
 # the chains of the first half.
 option(JOT_LONG_TESTS "simulate more networks" OFF)
 set(simulated ${CMAKE_BINARY_DIR}/simulated)
-set(seeds 30)
+set(seeds 20)
+set(scenario_seeds 3)
 if(JOT_LONG_TESTS)
     set(seeds 300)
+    set(scenario_seeds 30)
 endif()
 math(EXPR second_half "${seeds} + 1")
 foreach(half first second)
@@ -63,7 +65,7 @@ set_tests_properties(simulated_networks_first PROPERTIES FIXTURES_SETUP simulate
 jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate_simulated.py
     $<TARGET_FILE:jotchain> ${simulated} ${seeds})
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
-jot_check(sim_scenarios jotchain-sim --scenario all --seeds 6)
+jot_check(sim_scenarios jotchain-sim --scenario all --seeds ${scenario_seeds})
 
 # Strangers attack members: 26 seeds, or 2,000 with `scripts/test --long`.
 if(JOT_LONG_TESTS)

@@ -11,4 +11,5 @@ newcomer.host.line.limit("20mbit")  # otherwise, one peer could send everything 
 newcomer.start(link=with_addresses(peers[0].magnet, *(peer.address for peer in peers)))
 assert wait_for_same_head([peers[0], newcomer])["head"] == chain.tip.id
 ratio = newcomer.host.line.received_bytes() / len(chain.text())
-assert ratio <= 1.2, f"the newcomer received {ratio:.2f} times the size of the chain"
+print(f"The newcomer received {ratio:.3f} times the size of the chain.")
+assert ratio <= 1.2
