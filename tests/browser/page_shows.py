@@ -19,8 +19,8 @@ def submit_and_continue(node, action, **arguments):
 
 # Creates a block in which a transaction fails.  The node has no peer yet, so it only collects these
 # transactions, and `enrol_student` is valid because it arrives last.  But a block begins with the
-# transactions of admins, so it contains the enrolment before the
-# course.  Only this node mines, so that all three transactions are in one block.
+# transactions of admins, so it contains the enrolment before the course.  Only this node mines, so
+# that all three transactions are in one block.
 submit_and_continue(nodes[2], "register_student",
                     student={"id": "S001", "name": "Zoë Doe", "department": "CS"})
 submit_and_continue(nodes[2], "add_course",
