@@ -4,7 +4,7 @@ from harness import create_network, student, wait_for_same_head, wait_until_idle
 
 founder, second = create_network("damaged", 2)
 founder.start("--alone")
-second.start(link=founder.magnet)
+second.start("--member", link=founder.magnet, mine=False)  # with one miner, every block is in the best chain
 for number in range(1, 6):
     founder.cli("submit", student(number))
 before = wait_until_idle([founder, second])
