@@ -15,8 +15,7 @@
 namespace swarm {
 
 /// The BitTorrent connections of all torrents.  Closes those for which wire::Slots has no slot.
-///  Only the network thread may use this class, unless a comment
-/// says otherwise.
+/// Only the network thread may use this class, unless a comment says otherwise.
 class Connections {
   public:
     explicit Connections(std::int64_t per_address) : slots_{per_address} {}

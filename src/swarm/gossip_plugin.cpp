@@ -322,7 +322,7 @@ void GossipPeer::send_queue() {
         const auto plain = stream_.take_output(kFrameTextBytes);
         if (plain.empty()) return;
         if (queued_bytes() < queued) last_progress_ = Clock::now();
-        tls_->send(plain);
+        if (!tls_->send(plain)) return disconnect_after_fault();
         write_frame();
     }
 }
@@ -363,7 +363,7 @@ void GossipPeer::write_frame() {
     state_->count_bytes(id_, 0, static_cast<std::int64_t>(message.size()));
 }
 
-void GossipPeer::tick() {
+void GossipPeer::tick() try {
     const auto partial = stream_.partial_bytes();
     if (!tls_) return;
     const auto now = Clock::now();
@@ -375,6 +375,8 @@ void GossipPeer::tick() {
         state_->send_event(wire::MessageProgress{id_, static_cast<std::int64_t>(partial)});
     if (now - last_sent_ >= kHeartbeat) stream_.send_heartbeat();
     send_queue();
+} catch (const std::exception&) {  // libtorrent would pause the whole session
+    close_for_memory();
 }
 
 namespace {

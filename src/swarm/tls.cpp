@@ -95,9 +95,9 @@ std::optional<std::string> TlsConnection::receive(std::string_view bytes) {
     return text;
 }
 
-void TlsConnection::send(std::string_view text) {
+bool TlsConnection::send(std::string_view text) {
     std::size_t count = 0;
-    check_tls(SSL_write_ex(ssl_.get(), text.data(), text.size(), &count) == 1);
+    return SSL_write_ex(ssl_.get(), text.data(), text.size(), &count) == 1;
 }
 
 std::string TlsConnection::take_output() {

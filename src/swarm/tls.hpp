@@ -37,8 +37,9 @@ class TlsConnection {
     /// Returns the plain text that these bytes of the peer complete, or nullopt if they are not
     /// valid.  Then the connection cannot be used any more.
     std::optional<std::string> receive(std::string_view bytes);
-    /// Encrypts text for `take_output`.  Requires: `is_established`.
-    void send(std::string_view text);
+    /// Encrypts text for `take_output`.  Returns false if the peer prevents this, for example with
+    /// an incomplete key update.  Requires: the handshake has been completed.
+    [[nodiscard]] bool send(std::string_view text);
     /// Removes and returns the bytes for the peer.
     std::string take_output();
 

@@ -2,13 +2,16 @@
 a registered wallet has signed for the client's own TLS key."""
 # Threat: tls-downgrade, copied-identity, inserted-message, junk-packets
 import contextlib
+import hmac
 import json
+import re
 import ssl
 import struct
 
 import jwt
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from harness import FOLDER, TESTS, Node, create_network, wait_for
 from hostile_peer import IDENTITY, HostilePeer, TlsIdentity, bencode, hash_key
@@ -68,6 +71,26 @@ check_closed(identity=TlsIdentity(has_certificate=False))
 check_closed(identity=TlsIdentity(rsa.generate_private_key(65537, 2048)))
 check_closed(lambda peer: peer.send_frame(bencode({"t": "inv", "ids": b""})))
 check_closed(lambda peer: peer.send_frame(b"\x17\x03\x03\x00\x20" + bytes(32)))
+
+
+def send_incomplete_key_update(peer):
+    """OpenSSL cannot send until the rest arrives.  Python cannot make such a record, so this follows RFC 8446, 5.2."""
+    assert peer.tls.cipher()[0] == "TLS_AES_256_GCM_SHA384"
+    peer.receive("hello")
+    secret = bytes.fromhex(re.search(r"CLIENT_TRAFFIC_SECRET_0 \w+ (\w+)", (FOLDER / "secrets").read_text())[1])
+    key, iv = (hmac.digest(secret, bytes([0, size, len(label)]) + label + b"\0\1", "sha384")[:size]
+               for label, size in ((b"tls13 key", 32), (b"tls13 iv", 12)))
+    header = b"\x17\x03\x03\x00\x15"
+    with peer.sending:  # no heartbeat may follow
+        nonce = (int.from_bytes(iv) ^ peer.records_sent).to_bytes(12)
+        peer.send_frame(header + AESGCM(key).encrypt(nonce, b"\x18\0\0\1\x16", header))
+        peer.wait_closed()
+
+
+logged = TlsIdentity()
+logged.context.keylog_filename = FOLDER / "secrets"
+check_closed(send_incomplete_key_update, identity=logged)
+HostilePeer(node).receive("hello")
 
 # Floods that contain no message: heartbeats, and keep-alives of BitTorrent.
 check_closed(lambda peer: peer.send_plain(struct.pack(">I", 1 << 31) * 500_000), source="127.0.0.2")

@@ -127,6 +127,7 @@ class HostilePeer:
         self.sending = threading.RLock()
         self.window, self.window_changed, self.updates_window = WINDOW, threading.Condition(), True
         self.tls_in, self.tls_out, self.tls_lock = ssl.MemoryBIO(), ssl.MemoryBIO(), threading.Lock()
+        self.records_sent = 0  # after the TLS handshake
         self.tls = identity.context.wrap_bio(self.tls_in, self.tls_out)
         self.socket = socket.create_connection(
             ("127.0.0.1", node.port), 30, (source, 0) if source else None)
@@ -186,10 +187,11 @@ class HostilePeer:
     def send_plain(self, text):
         """Sends any bytes through TLS."""
         with self.sending:
-            for at in range(0, len(text), 32768):
+            for at in range(0, len(text), 16384):
                 with self.tls_lock:
-                    self.tls.write(text[at:at + 32768])
+                    self.tls.write(text[at:at + 16384])
                     records = self.tls_out.read()
+                self.records_sent += 1
                 self.send_frame(records)
 
     def send_frame(self, body):
