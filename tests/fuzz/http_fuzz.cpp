@@ -46,16 +46,26 @@ struct TestServer {
     }
 };
 
-/// Sends these bytes and returns everything that the server sends until it closes the connection.
-std::string exchange(int port, std::string_view first, std::string_view second) {
-    const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+/// Returns a connected socket.  A timer of libFuzzer can interrupt `connect`, and thousands of
+/// connections per second can use up the local ports for a moment.
+int connect_to(int port) {
     sockaddr_in to{};
     to.sin_family = AF_INET;
     to.sin_port = htons(static_cast<std::uint16_t>(port));
     to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    CHECK(fd >= 0);
+    while (true) {
+        const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        CHECK(fd >= 0);
+        if (::connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) == 0) return fd;
+        CHECK(errno == EINTR || errno == EADDRNOTAVAIL);
+        ::close(fd);
+    }
+}
+
+/// Sends these bytes and returns everything that the server sends until it closes the connection.
+std::string exchange(int port, std::string_view first, std::string_view second) {
+    const int fd = connect_to(port);
     ::setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &kReadTimeout, sizeof kReadTimeout);
-    CHECK(::connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) == 0);
     for (auto piece : {first, second}) {
         while (!piece.empty()) {
             const auto sent = ::send(fd, piece.data(), piece.size(), MSG_NOSIGNAL);
