@@ -16,8 +16,11 @@ void Connections::add(wire::PeerId peer, const lt::peer_connection_handle& conne
         close(*surplus, lt::errors::too_many_connections);
 }
 
-void Connections::remove(wire::PeerId peer, bool has_flooded) {
-    if (has_flooded) slots_.charge_flood(peer, now_ms());
+void Connections::charge_waste(const lt::peer_connection_handle& connection, std::int64_t bytes) {
+    slots_.charge_waste(address_group_of(connection.remote().address()), bytes, now_ms());
+}
+
+void Connections::remove(wire::PeerId peer) {
     const bool was_member = slots_.is_member(peer);
     slots_.remove(peer);
     connections_.erase(peer);

@@ -23,8 +23,9 @@ class Connections {
     /// May close this connection or another one.
     void add(wire::PeerId peer, const lt::peer_connection_handle& connection,
              wire::Slots::Kind kind);
-    /// After a flood, further connections from the same address must wait.
-    void remove(wire::PeerId peer, bool has_flooded);
+    void remove(wire::PeerId peer);
+    /// See wire::Slots::charge_waste.
+    void charge_waste(const lt::peer_connection_handle& connection, std::int64_t bytes);
     void set_wallet(wire::PeerId peer, std::optional<base::WalletId> wallet);
     [[nodiscard]] bool is_member(wire::PeerId peer) const { return slots_.is_member(peer); }
     /// Any thread may call this.

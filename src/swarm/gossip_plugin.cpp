@@ -111,9 +111,9 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
                            : why.message());
         const auto native = connection_.native_handle();
         if (native && native->peer_info_struct() != nullptr) native->peer_info_struct()->seed = 0;
+        go_down();
         GuardedPeer::on_disconnect(why);
         state_->listening.erase(id_);
-        go_down();
     }
     bool can_disconnect(const lt::error_code& why) override {
         return !tls_ || !is_without_use(why);
@@ -228,6 +228,9 @@ void GossipPeer::go_up() {
 void GossipPeer::go_down(bool reconnect) {
     if (!up_) return;
     up_ = false;
+    // An honest peer has at most one long answer on its way when the line is interrupted.
+    if (!state_->connections.is_member(id_))
+        state_->connections.charge_waste(connection_, stream_.unhandled_bytes());
     stream_ = {};
     state_->peers.erase(id_);
     {

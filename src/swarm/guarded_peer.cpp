@@ -17,6 +17,7 @@ constexpr int kUnsentBytesMax = 1 << 20;              // libtorrent buffers half
 constexpr int kFileBlockBytes = 16 * 1'024;           // what a BitTorrent client requests at once
 constexpr std::size_t kFileBlocksMax = 32'768;        // a client needs a new connection after 2 GiB
 constexpr std::size_t kRequestsPerBlock = 4;
+constexpr std::int64_t kFloodWasteBytes = 30 * wire::kWasteBytesPerHandshake;
 
 constexpr int kMetadataId = 2;             // under which libtorrent receives the messages of BEP 9
 constexpr std::int64_t kMetadataData = 1;  // `msg_type`
@@ -109,7 +110,8 @@ bool GuardedPeer::on_extended(int length, int id, lt::span<char const> body) {
 }
 
 void GuardedPeer::on_disconnect(const lt::error_code&) {
-    state_->connections.remove(id_, meter_->is_flooded);
+    if (meter_->is_flooded) state_->connections.charge_waste(connection_, kFloodWasteBytes);
+    state_->connections.remove(id_);
 }
 
 /// A peer that asks for the same parts of a file again and again counts as a flood.

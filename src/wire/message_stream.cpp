@@ -85,6 +85,11 @@ bool MessageStream::read_prefix() {
     return true;
 }
 
+std::int64_t MessageStream::unhandled_bytes() const {
+    const auto outstanding = incoming_length_ == 0 ? 0 : incoming_length_ - incoming_.size();
+    return kWindowBytes - receive_window_ - released_ - static_cast<std::int64_t>(outstanding);
+}
+
 void MessageStream::release(std::size_t message_bytes) {
     released_ += window_bytes(message_bytes);
     if (released_ >= kUpdateBytes) is_update_due_ = true;

@@ -35,6 +35,8 @@ class MessageStream {
 
     /// Of the messages that wait to be sent.
     [[nodiscard]] std::int64_t queued_bytes() const { return queued_bytes_; }
+    /// Of the messages that have arrived, completely or in part, and have not been released.
+    [[nodiscard]] std::int64_t unhandled_bytes() const;
     /// Of the message that has not arrived completely.
     [[nodiscard]] std::size_t partial_bytes() const { return incoming_.size(); }
 

@@ -44,7 +44,9 @@ TEST(MessageStream, stops_at_a_full_window_until_the_receiver_has_handled_messag
     EXPECT_EQ(carry(sender, receiver).size(), 1U);
     sender.send_heartbeat();
     EXPECT_EQ(sender.take_output(100).size(), 4U) << "heartbeats need no window";
+    EXPECT_EQ(receiver.unhandled_bytes(), window_bytes(kMessageBytesMax));
     receiver.release(kMessageBytesMax);
+    EXPECT_EQ(receiver.unhandled_bytes(), 0);
     EXPECT_TRUE(carry(receiver, sender).empty());
     EXPECT_EQ(carry(sender, receiver).size(), 1U);
 }

@@ -8,8 +8,6 @@ namespace wire {
 
 namespace {
 
-constexpr std::int64_t kFloodHandshakes = 30;  // what a flood costs
-
 /// An operator who allows more connections per address also allows more handshakes.
 std::int64_t scaled(std::int64_t limit, std::int64_t per_address) {
     return std::max(limit, limit * per_address / kSlotsPerAddress);
@@ -90,9 +88,8 @@ bool Slots::set_wallet(PeerId peer, std::optional<base::WalletId> wallet) {
     return true;
 }
 
-void Slots::charge_flood(PeerId peer, std::int64_t now_ms) {
-    if (const auto found = connections_.find(peer); found != connections_.end())
-        handshakes_.of(found->second.address, now_ms).overdraw(kFloodHandshakes, now_ms);
+void Slots::charge_waste(const std::string& address, std::int64_t bytes, std::int64_t now_ms) {
+    handshakes_.of(address, now_ms).overdraw(bytes / kWasteBytesPerHandshake, now_ms);
 }
 
 bool Slots::is_member(PeerId peer) const {

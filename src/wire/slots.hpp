@@ -38,8 +38,10 @@ class Slots {
     /// Says which wallet the peer has proved.  Returns false if the caller must close the
     /// connection: it is no longer that of a member, and no slot for strangers is free.
     [[nodiscard]] bool set_wallet(PeerId peer, std::optional<base::WalletId> wallet);
-    /// Delays further connections from the address of a peer that has flooded the node.
-    void charge_flood(PeerId peer, std::int64_t now_ms);
+    /// Delays further connections from an address that has sent bytes for which no budget has paid:
+    /// useless packets, or messages that still waited when the connection was closed.  Otherwise
+    /// each new connection could send a whole window for free.
+    void charge_waste(const std::string& address, std::int64_t bytes, std::int64_t now_ms);
 
     [[nodiscard]] bool is_member(PeerId peer) const;
     /// Includes the last address of members that are not connected, so that they get in after a

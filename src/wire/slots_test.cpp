@@ -70,7 +70,7 @@ TEST_F(SlotsTest, limits_the_incoming_handshakes_of_an_address) {
     EXPECT_FALSE(is_refused("a", Slots::Kind::outgoing));
     now_ms += 1'000;
     EXPECT_FALSE(is_refused("a"));
-    slots.charge_flood({last}, now_ms);
+    slots.charge_waste("a", kWindowBytes / 2, now_ms);
     now_ms += 10'000;
     EXPECT_TRUE(is_refused("a"));
     EXPECT_TRUE(is_refused("a", Slots::Kind::file));
