@@ -23,6 +23,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         -Wno-stringop-overflow -Wno-stringop-overread -Wno-maybe-uninitialized)
     if(CMAKE_UNITY_BUILD)  # g++ takes the sources that a unity file includes for headers
         add_compile_options(-Wno-subobject-linkage)
+        add_compile_options(--param=ggc-min-heapsize=900000)  # KiB; collecting garbage earlier takes a tenth of the time
     endif()
 else()  # Boost 1.74 asks clang for coroutines by the name that they had before C++20
     add_compile_definitions(BOOST_ASIO_HAS_CO_AWAIT BOOST_ASIO_HAS_STD_COROUTINE)

@@ -6,6 +6,21 @@
 
 namespace base {
 
+Bencode::Bencode() : value_{std::int64_t{0}} {}
+Bencode::Bencode(std::int64_t value) : value_{value} {}
+Bencode::Bencode(int value) : value_{std::int64_t{value}} {}
+Bencode::Bencode(std::string value) : value_{std::move(value)} {}
+Bencode::Bencode(std::string_view value) : value_{std::string{value}} {}
+Bencode::Bencode(const char* value) : value_{std::string{value}} {}
+Bencode::Bencode(List value) : value_{std::move(value)} {}
+Bencode::Bencode(Dict value) : value_{std::move(value)} {}
+Bencode::Bencode(const Bencode&) = default;
+Bencode::Bencode(Bencode&&) noexcept = default;
+Bencode& Bencode::operator=(const Bencode&) = default;
+Bencode& Bencode::operator=(Bencode&&) noexcept = default;
+Bencode::~Bencode() = default;
+bool Bencode::operator==(const Bencode& other) const { return value_ == other.value_; }
+
 namespace {
 
 constexpr std::size_t kNumberDigitsMax = 20;  // a 64-bit integer with its sign

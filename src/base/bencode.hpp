@@ -18,14 +18,20 @@ class Bencode {
     using List = std::vector<Bencode>;
     using Dict = std::map<std::string, Bencode, std::less<>>;
 
-    Bencode() : value_{std::int64_t{0}} {}
-    Bencode(std::int64_t value) : value_{value} {}
-    Bencode(int value) : value_{std::int64_t{value}} {}
-    Bencode(std::string value) : value_{std::move(value)} {}
-    Bencode(std::string_view value) : value_{std::string{value}} {}
-    Bencode(const char* value) : value_{std::string{value}} {}
-    Bencode(List value) : value_{std::move(value)} {}
-    Bencode(Dict value) : value_{std::move(value)} {}
+    Bencode();
+    Bencode(std::int64_t value);
+    Bencode(int value);
+    Bencode(std::string value);
+    Bencode(std::string_view value);
+    Bencode(const char* value);
+    Bencode(List value);
+    Bencode(Dict value);
+    // These are not inline, because each source file would need a second to compile them.
+    Bencode(const Bencode&);
+    Bencode(Bencode&&) noexcept;
+    Bencode& operator=(const Bencode&);
+    Bencode& operator=(Bencode&&) noexcept;
+    ~Bencode();
 
     /// Each of these returns null if the value has another type.
     [[nodiscard]] const std::int64_t* integer() const { return std::get_if<std::int64_t>(&value_); }
@@ -35,7 +41,7 @@ class Bencode {
     /// Returns the value of a member, or null if there is no such member or this is not a
     /// dictionary.
     [[nodiscard]] const Bencode* find(std::string_view name) const;
-    bool operator==(const Bencode& other) const { return value_ == other.value_; }
+    bool operator==(const Bencode& other) const;
 
   private:
     std::variant<std::int64_t, std::string, List, Dict> value_;

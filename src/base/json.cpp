@@ -10,6 +10,20 @@
 
 namespace base {
 
+Json::Json() = default;
+Json::Json(bool value) : value_{value} {}
+Json::Json(std::int64_t value) : value_{value} {}
+Json::Json(int value) : value_{std::int64_t{value}} {}
+Json::Json(std::string value) : value_{std::move(value)} {}
+Json::Json(std::string_view value) : value_{std::string{value}} {}
+Json::Json(const char* value) : value_{std::string{value}} {}
+Json::Json(Array value) : value_{std::move(value)} {}
+Json::Json(const Json&) = default;
+Json::Json(Json&&) noexcept = default;
+Json& Json::operator=(const Json&) = default;
+Json& Json::operator=(Json&&) noexcept = default;
+Json::~Json() = default;
+
 namespace {
 
 /// Returns the length of the valid UTF-8 sequence at the start of `text`, or 0 if there is none.

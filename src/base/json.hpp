@@ -21,7 +21,7 @@ class Json {
     using Array = std::vector<Json>;
     using Object = std::vector<JsonMember>;
 
-    Json() = default;  // null
+    Json();  // null
     Json(bool value);
     Json(std::int64_t value);
     Json(int value);
@@ -29,6 +29,13 @@ class Json {
     Json(std::string_view value);
     Json(const char* value);
     Json(Array value);
+    // These are not inline, because each source file would need a second to compile them.
+    Json(const Json&);
+    Json(Json&&) noexcept;
+    Json& operator=(const Json&);
+    Json& operator=(Json&&) noexcept;
+    ~Json();
+
     static Json object(std::initializer_list<JsonMember> members = {});
     /// Makes an object of members in any order.  Returns `json_duplicate_member` if a name occurs
     /// twice.
@@ -61,15 +68,6 @@ struct JsonMember {
     Json value;
     bool operator==(const JsonMember&) const = default;
 };
-
-// These are defined here because the variant needs the complete type JsonMember.
-inline Json::Json(bool value) : value_{value} {}
-inline Json::Json(std::int64_t value) : value_{value} {}
-inline Json::Json(int value) : value_{std::int64_t{value}} {}
-inline Json::Json(std::string value) : value_{std::move(value)} {}
-inline Json::Json(std::string_view value) : value_{std::string{value}} {}
-inline Json::Json(const char* value) : value_{std::string{value}} {}
-inline Json::Json(Array value) : value_{std::move(value)} {}
 
 inline constexpr std::int64_t kJsonIntegerMax = (std::int64_t{1} << 53) - 1;
 inline constexpr int kJsonDepthMax = 32;
