@@ -7,9 +7,19 @@
 #include <utility>
 #include <vector>
 
+#include "base/id.hpp"
 #include "base/result.hpp"
 
 namespace api {
+
+/// What a client has proved.  Its address proves nothing, because behind a reverse proxy all
+/// clients come from the loopback address.
+struct Caller {
+    bool has_api_key = false;              // it knows the content of `api.key`
+    std::optional<base::WalletId> wallet;  // of a valid access token
+    std::vector<std::string> scopes;       // of this token
+    std::string token_id;                  // its `jti`
+};
 
 /// An HTTP request, independent of the server that received it.  A header that the client did not
 /// send is empty.
@@ -26,6 +36,11 @@ struct Request {
     std::string origin = {};         // header Origin
     std::string fetch_site = {};     // header Sec-Fetch-Site, which only browsers send
     std::string fetch_mode = {};     // header Sec-Fetch-Mode
+    std::string authorization = {};  // header Authorization
+    std::string cookie = {};         // header Cookie
+    std::string range = {};          // header Range
+    bool tls = false;                // the connection is encrypted
+    Caller caller = {};              // set by the node, from `authorization` or `cookie`
 };
 
 struct Response {

@@ -63,6 +63,9 @@ constexpr std::array kRules{
     RULE(wrong_passphrase, "2.12", tokens, never, 422,
          "The passphrase is wrong, or the key file is damaged"),
     RULE(bad_proof, "2.13", tokens, never, 422, "The proof is invalid"),
+    RULE(bad_disclosure, "2.14", tokens, never, 422, "A disclosure is not valid"),
+    RULE(missing_disclosure, "2.15", tokens, entry, 422,
+         "The transaction has a new private value, but its disclosure is missing"),
 
     // 3 blocks
     RULE(block_too_large, "3.01", blocks, never, 422,
@@ -125,6 +128,8 @@ constexpr std::array kRules{
     RULE(pool_wallet_full, "4.09", transactions, entry, 503,
          "This wallet has too many pending transactions, or has sent too much data. Try again "
          "later"),
+    RULE(no_private_store, "4.10", transactions, entry, 409,
+         "This node cannot store private values"),
 
     // 5 actions
     RULE(unknown_action, "5.01", actions, entry, 422, "Unknown action"),

@@ -37,6 +37,8 @@ enum class Fault : std::uint8_t {
     bad_jwe,
     wrong_passphrase,
     bad_proof,
+    bad_disclosure,
+    missing_disclosure,
     // 3 blocks
     block_too_large,
     block_shape,
@@ -70,6 +72,7 @@ enum class Fault : std::uint8_t {
     seq_used,
     pool_full,
     pool_wallet_full,
+    no_private_store,
     // 5 actions and contracts
     unknown_action,
     missing_role,

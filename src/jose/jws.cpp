@@ -14,7 +14,7 @@ namespace {
 
 using base::Fault;
 
-constexpr std::array<std::pair<Typ, std::string_view>, 9> kTyps{{
+constexpr std::array<std::pair<Typ, std::string_view>, 10> kTyps{{
     {Typ::block, "block+jwt"},
     {Typ::transaction, "transaction+jwt"},
     {Typ::wallet, "wallet+jwt"},
@@ -24,6 +24,7 @@ constexpr std::array<std::pair<Typ, std::string_view>, 9> kTyps{{
     {Typ::link, "link+jwt"},
     {Typ::login, "login+jwt"},
     {Typ::access, "at+jwt"},
+    {Typ::reader, "reader+jwt"},
 }};
 
 struct JwsHeader {

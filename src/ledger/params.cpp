@@ -38,6 +38,7 @@ constexpr std::array kRows{
     Row{"interval_seconds", &Params::interval_seconds, 1, 3'600},
     Row{"key_bits_max", &Params::key_bits_max, 2'048, 4'096},
     Row{"miner_spacing", &Params::miner_spacing, 1, 64},
+    Row{"private_keep_seconds", &Params::private_keep_seconds, 0, 365 * 24 * 60 * 60},
     Row{"record_bytes_max", &Params::record_bytes_max, 1'024, kRecordBytesCeiling},
     Row{"segment_blocks_max", &Params::segment_blocks_max, 1, 1'000'000},
     Row{"segment_bytes_max", &Params::segment_bytes_max, 1'024, std::int64_t{1} << 32U},

@@ -21,8 +21,9 @@ struct Params {
     std::int64_t half_life_seconds = 300;
     std::int64_t interval_seconds = 2;
     std::int64_t key_bits_max = 2'048;
-    std::int64_t miner_spacing = 1;             // blocks; 1 means no limit
-    std::int64_t record_bytes_max = 16 * 1024;  // of a record that a contract writes
+    std::int64_t miner_spacing = 1;                        // blocks; 1 means no limit
+    std::int64_t private_keep_seconds = 7 * 24 * 60 * 60;  // after no record has the digest
+    std::int64_t record_bytes_max = 16 * 1024;             // of a record that a contract writes
     std::int64_t segment_blocks_max = 8'192;
     std::int64_t segment_bytes_max = 64 * 1024 * 1024;
     std::int64_t tx_gas_max = 1'000'000;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "jose/data_keys.hpp"
 #include "jose/jws.hpp"
 #include "node/logger.hpp"
 #include "wire/magnet.hpp"
@@ -19,7 +20,9 @@ struct Options {
     std::string listen = "127.0.0.1";  // address of the swarm
     int swarm_port = 0;                // 0: the first free port of 6881 to 6891; -1: any free port
     std::string api_address = "127.0.0.1";
-    int api_port = 0;                    // 0: any free port
+    int api_port = 0;      // 0: any free port
+    std::string tls_cert;  // path of the certificate of the API; empty: see docs/ACCESS.md
+    std::string tls_key;   // path of its private key
     std::vector<std::string> api_names;  // host names under which browsers may use the API
     std::int64_t api_rate = 200;  // units per second and address (api/limits.hpp); 0: no limit
     std::vector<std::string> announce;  // HOST:PORT for the magnet link; empty: from `listen`
@@ -39,6 +42,7 @@ struct Options {
     bool vote = false;                  // vote if the wallet is a witness; `mine` includes this
     bool vote_without_history = false;  // vote at once, regardless of `votes.json`
     int mining_threads = 1;
+    std::shared_ptr<const jose::DataKeys> data_keys;  // null: the node keeps no private values
     bool only_join = false;  // stop after the genesis file has been downloaded and validated
     std::string log_file;    // log to this file after the node is ready; empty: to the terminal
     std::function<void()> when_ready = [] {};  // called on the loop thread when the API is ready

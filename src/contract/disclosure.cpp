@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "contract/disclosure.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "base/base64url.hpp"
+#include "contract/schema.hpp"
+
+namespace contract {
+
+using base::Fault;
+using base::Json;
+using base::Refusal;
+
+namespace {
+
+constexpr std::string_view kPrivatePrefix = "private ";
+constexpr std::size_t kSaltLengthMin = 22;  // 128 bits in base64url
+
+/// Libraries for RFC 9901 would look for further digests in these members.
+bool has_reserved_member(const Json& value) {
+    if (const auto* items = value.array()) return std::ranges::any_of(*items, has_reserved_member);
+    return value.members() && std::ranges::any_of(*value.members(), [](const auto& member) {
+               return member.name == "..." || member.name == "_sd" ||
+                      has_reserved_member(member.value);
+           });
+}
+
+/// Gets a private value, the schema of its plain form, and a JSON pointer to it.
+using ReplacePrivate =
+    std::function<base::RuleResult<Json>(const Json&, const Json&, const std::string&)>;
+
+base::RuleResult<Json> replace_private(const Json& schema, const Json& value, const std::string& at,
+                                       const ReplacePrivate& replace) {
+    if (const auto plain = plain_schema(schema)) return replace(value, *plain, at);
+    Json result = value;
+    if (const Json* items = schema.find("items"); items && value.array())
+        for (std::size_t i = 0; i < value.array()->size(); ++i) {
+            auto item = replace_private(*items, value.array()->at(i), at + '/' + std::to_string(i),
+                                        replace);
+            if (!item) return item;
+            result.array()->at(i) = std::move(*item);
+        }
+    if (const Json* properties = schema.find("properties"); properties && value.members())
+        for (const auto& [name, old] : *value.members()) {
+            const Json* property = properties->find(name);
+            if (property == nullptr) continue;
+            auto member = replace_private(*property, old, json_pointer_step(at, name), replace);
+            if (!member) return member;
+            result.set(name, std::move(*member));
+        }
+    return result;
+}
+
+base::RuleResult<void> check_plain(const Json& value, const Json& schema, const std::string& at) {
+    if (value.is_null()) return {};
+    const auto parsed = Schema::parse(schema);
+    if (!parsed)
+        return Refusal{Fault::bad_arguments, at + ": the schema of the private value is not valid"};
+    const auto valid = parsed->check(value);
+    if (valid) return {};
+    const auto& detail = valid.error().detail;
+    return Refusal{Fault::bad_arguments, at + detail.substr(detail.starts_with("/:") ? 1 : 0)};
+}
+
+}  // namespace
+
+std::string digest_of(std::string_view disclosure) {
+    return base::base64url(base::view(base::sha256(disclosure)));
+}
+
+Disclosure make_disclosure(std::string_view salt, Json value) {
+    const auto text = base::base64url(base::write_json(Json::Array{base::base64url(salt), value}));
+    return {text, digest_of(text), std::move(value)};
+}
+
+base::RuleResult<Disclosure> parse_disclosure(std::string_view text) {
+    if (text.size() > kDisclosureBytesMax)
+        return Refusal{Fault::bad_disclosure, "it has more than 16 KiB"};
+    const auto json = base::parse_json(base::base64url_decode(text).value_or(""));
+    const auto* parts = json ? json->array() : nullptr;
+    if (parts == nullptr || parts->size() != 2 || parts->front().string() == nullptr)
+        return Refusal{Fault::bad_disclosure, "it is not [SALT, VALUE] in base64url"};
+    if (parts->front().string()->size() < kSaltLengthMin)
+        return Refusal{Fault::bad_disclosure, "its salt has fewer than 22 characters"};
+    if (has_reserved_member(parts->back()))
+        return Refusal{Fault::bad_disclosure, "its value has a member `...` or `_sd`"};
+    return Disclosure{std::string{text}, digest_of(text), parts->back()};
+}
+
+std::vector<std::string_view> find_digests(std::string_view text) {
+    // This cannot be part of a string, where each quotation mark has a backslash before it.
+    constexpr std::string_view kStart = R"({"...":")";
+    std::vector<std::string_view> digests;
+    for (auto at = text.find(kStart); at != std::string_view::npos; at = text.find(kStart, at)) {
+        const auto begin = at + kStart.size();
+        for (at = begin; at < text.size() && text[at] != '"';) at += text[at] == '\\' ? 2U : 1U;
+        if (at + 1 < text.size() && text[at + 1] == '}')
+            digests.push_back(text.substr(begin, at - begin));
+    }
+    return digests;
+}
+
+const std::string* digest_in(const Json& value) {
+    const auto* items = value.array();
+    if (items == nullptr || items->size() != 1 || !base::has_members(items->front(), {"..."}))
+        return nullptr;
+    return items->front().find("...")->string();
+}
+
+Json sealed_value(std::string digest) {
+    return Json::Array{Json::object({{"...", std::move(digest)}})};
+}
+
+base::RuleResult<SdJwt> parse_sd_jwt(std::string_view text) {
+    auto end = text.find('~');
+    SdJwt result{std::string{text.substr(0, end)}, {}};
+    if (end == std::string_view::npos) return result;
+    if (!text.ends_with('~')) return Refusal{Fault::bad_disclosure, "the last `~` is missing"};
+    std::set<std::string> digests;
+    for (auto begin = end + 1; begin < text.size(); begin = end + 1) {
+        end = text.find('~', begin);
+        auto disclosure = parse_disclosure(text.substr(begin, end - begin));
+        if (!disclosure) return disclosure.error();
+        if (!digests.insert(disclosure->digest).second)
+            return Refusal{Fault::bad_disclosure, "it occurs twice"};
+        result.disclosures.push_back(std::move(*disclosure));
+    }
+    return result;
+}
+
+std::string write_sd_jwt(const SdJwt& sd_jwt) {
+    std::string text = sd_jwt.token;
+    for (const auto& disclosure : sd_jwt.disclosures) text += '~' + disclosure.text;
+    return sd_jwt.disclosures.empty() ? text : text + '~';
+}
+
+Json private_schema(const Json& value_schema) {
+    auto schema = *base::parse_json(R"({"type":"array","maxItems":1,"items":{
+        "type":"object","additionalProperties":false,"required":["..."],
+        "properties":{"...":{"type":"string","minLength":43,"maxLength":43}}}})");
+    schema.set("description", std::string{kPrivatePrefix} + base::write_json(value_schema));
+    return schema;
+}
+
+std::optional<Json> plain_schema(const Json& schema) {
+    const Json* items = schema.find("items");
+    const Json* properties = items ? items->find("properties") : nullptr;
+    if (properties == nullptr || properties->find("...") == nullptr) return std::nullopt;
+    // Without a valid description the value is still private, so that no client sends it in plain.
+    const Json* description = schema.find("description");
+    const auto* text = description ? description->string() : nullptr;
+    if (text == nullptr || !text->starts_with(kPrivatePrefix)) return Json{};
+    return base::parse_json(text->substr(kPrivatePrefix.size())).value_or(Json{});
+}
+
+base::RuleResult<Json> seal(const Json& schema, const Json& arguments,
+                            const std::function<std::string(std::size_t)>& random_bytes,
+                            std::vector<Disclosure>& disclosures) {
+    const auto seal_one = [&](const Json& value, const Json& plain,
+                              const std::string& at) -> base::RuleResult<Json> {
+        if (digest_in(value) || (value.array() && value.array()->empty())) return value;
+        if (const auto valid = check_plain(value, plain, at); !valid) return valid.error();
+        disclosures.push_back(make_disclosure(random_bytes(kSaltBytes), value));
+        if (disclosures.back().text.size() > kDisclosureBytesMax)
+            return Refusal{Fault::bad_arguments, at + ": a private value has at most 12,000 bytes"};
+        return sealed_value(disclosures.back().digest);
+    };
+    return replace_private(schema, arguments, "", seal_one);
+}
+
+base::RuleResult<std::vector<std::string>> check_disclosures(
+    const Json& schema, const Json& arguments, std::span<const Disclosure> disclosures) {
+    std::vector<std::string> digests;
+    const auto check_one = [&](const Json& value, const Json& plain,
+                               const std::string& at) -> base::RuleResult<Json> {
+        const auto* digest = digest_in(value);
+        if (digest == nullptr) return value;
+        const auto found = std::ranges::find(disclosures, *digest, &Disclosure::digest);
+        if (found == disclosures.end()) return value;
+        if (const auto valid = check_plain(found->value, plain, at); !valid) return valid.error();
+        digests.push_back(*digest);
+        return value;
+    };
+    if (const auto valid = replace_private(schema, arguments, "", check_one); !valid)
+        return valid.error();
+    return digests;
+}
+
+Json reveal(const Json& value, const std::function<std::optional<Json>(const std::string&)>& open) {
+    if (const auto* digest = digest_in(value)) return open(*digest).value_or(value);
+    Json result = value;
+    if (auto* items = result.array())
+        for (Json& item : *items) item = reveal(item, open);
+    if (const auto* members = value.members())
+        for (const auto& [name, member] : *members) result.set(name, reveal(member, open));
+    return result;
+}
+
+}  // namespace contract
