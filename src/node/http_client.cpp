@@ -40,6 +40,11 @@ struct Address {
     [[nodiscard]] std::string origin() const { return (tls ? "https://" : "http://") + host_port; }
 };
 
+/// Other characters could end a line of the request and begin another header.
+bool is_visible_ascii(std::string_view text) {
+    return std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
+}
+
 Address parse_url(const std::string& url) {
     Address to;
     to.tls = url.starts_with("https://");
@@ -102,6 +107,8 @@ std::string header_value(std::string_view head, std::string_view name) {
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body,
                        int timeout_seconds) {
     const auto address = parse_url(url);
+    if (!is_visible_ascii(body.bearer))
+        throw ConnectionError{"The access token contains characters that HTTP does not allow."};
     Socket socket;
     connect(socket, address, timeout_seconds);
     std::optional<TlsClient> tls;
@@ -110,6 +117,8 @@ HttpReply http_request(std::string_view method, const std::string& url, const Ht
     out += ' ' + address.path + " HTTP/1.1\r\nHost: " + address.host_port +
            "\r\nConnection: close\r\nContent-Length: " + std::to_string(body.bytes.size()) + "\r\n";
     if (!body.type.empty()) out.append("Content-Type: ").append(body.type).append("\r\n");
+    if (!body.bearer.empty())
+        out.append("Authorization: Bearer ").append(body.bearer).append("\r\n");
     out.append("\r\n").append(body.bytes);
     for (std::string_view rest = out; !rest.empty();) {
         const auto sent =

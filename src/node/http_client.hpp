@@ -18,10 +18,11 @@ struct HttpReply {
     std::string body;
 };
 
-/// The body of a POST request.
+/// The body of a POST request, and the credential of any request.
 struct HttpBody {
     std::string_view type;  // e.g. application/json
     std::string_view bytes;
+    std::string_view bearer = {};  // sent as `Authorization: Bearer …` (RFC 6750)
 };
 
 /// Sends a request to `http://HOST:PORT/PATH` or `https://…` and returns the response, which has at

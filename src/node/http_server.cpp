@@ -81,6 +81,13 @@ struct Promise {
     ~Promise() { pending->set(problem(500)); }
 };
 
+/// If one of these headers occurred twice, a proxy and this server could use different values.
+bool has_valid_headers(const Parser::value_type& request) {
+    const auto hosts = request.count(http::field::host);
+    return (hosts == 1 || (hosts == 0 && request.version() < 11)) &&
+           request.count(http::field::authorization) <= 1;
+}
+
 bool is_bad_syntax(const error_code& error) {
     return error.category() == http::make_error_code(http::error::bad_method).category();
 }
@@ -268,7 +275,7 @@ struct HttpServer::Impl {
                 response = problem(413);
             else if (error && !is_bad_syntax(error))
                 co_return;
-            else if (error || (header.version() >= 11 && header.count(http::field::host) == 0))
+            else if (error || !has_valid_headers(header))
                 response = problem(400);
             if (!response && !parser.is_done()) {
                 parser.eager(true);
@@ -326,6 +333,12 @@ struct HttpServer::Impl {
         request.origin = text(header[http::field::origin]);
         request.fetch_site = text(header["Sec-Fetch-Site"]);
         request.fetch_mode = text(header["Sec-Fetch-Mode"]);
+        request.authorization = text(header[http::field::authorization]);
+        for (auto [at, end] = header.equal_range(http::field::cookie); at != end; ++at)
+            request.cookie += (request.cookie.empty() ? "" : "; ") + text(at->value());
+        // No file has a validator that If-Range could match (RFC 9110 section 13.1.5).
+        if (header.count(http::field::if_range) == 0)
+            request.range = text(header[http::field::range]);
         return request;
     }
 

@@ -126,6 +126,8 @@ TEST(Http, refuses_malformed_and_too_large_requests_with_the_right_status) {
                             "\r\n\r\n"),
               431);
     EXPECT_EQ(server.status("GET / HTTP/1.1\r\nConnection: close\r\n\r\n"), 400);  // no Host
+    EXPECT_EQ(server.status("GET /" + end + "Host: i\r\n\r\n"), 400);
+    EXPECT_EQ(server.status("GET /" + end + "Authorization: a\r\nAuthorization: b\r\n\r\n"), 400);
     EXPECT_EQ(server.status("nonsense\r\n\r\n"), 400);
     EXPECT_EQ(server.status("GET /" + end + "Content-Length: 1\r\nContent-Length: 2\r\n\r\nx"),
               400);
