@@ -9,14 +9,18 @@ jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE c
 jot_module(testnet   PURE     USES base jose ledger chain)
 jot_module(lang      PURE     USES base oisc contract)
 jot_module(workbench PURE     USES contract lang)
-jot_module(engine    PURE     USES base ledger chain wire            TESTS_USE testnet)
-jot_module(api       PURE     USES base ledger chain engine lang     TESTS_USE testnet)
+jot_module(private_data PURE  USES base jose contract ledger chain wire
+                         TESTS_USE testnet lang)
+jot_module(engine    PURE     USES base contract ledger chain wire private_data
+                         TESTS_USE testnet)
+jot_module(api       PURE     USES base contract ledger chain private_data engine lang
+                         TESTS_USE testnet)
 jot_module(sim       PURE     USES base jose ledger chain testnet wire engine)
 jot_module(store              USES base)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
-jot_module(node               USES base jose ledger chain wire engine api store swarm miner
+jot_module(node               USES base jose ledger chain wire private_data engine api store swarm miner
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 
 if(JOT_TESTS)

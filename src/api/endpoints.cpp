@@ -12,6 +12,7 @@
 
 #include "api/documents.hpp"
 #include "api/functions.hpp"
+#include "api/private_values.hpp"
 #include "api/respond.hpp"
 #include "api/status.hpp"
 #include "base/nearest.hpp"
@@ -287,9 +288,12 @@ Outcome get_chain(const NodeRequest& request) { return document(chain_document(r
 Outcome get_transaction(const NodeRequest& request) {
     const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
     if (!id) return refused({Fault::bad_hex, "expected the id of a transaction"});
-    const auto found = transaction_document(request.view, *id);
-    return found.is_null() ? not_found("This node knows no transaction with this id.")
-                           : document(found);
+    auto found = transaction_document(request.view, *id);
+    if (found.is_null()) return not_found("This node knows no transaction with this id.");
+    if (const Json* token = found.find("token"))
+        if (auto copies = copies_of(request.view, *token->string()))
+            found.set("private", std::move(*copies));
+    return document(found);
 }
 
 /// Also accepts the thumbprint of the wallet's current key, which differs from the id if the key
@@ -316,10 +320,15 @@ Outcome get_torrent(const NodeRequest& request) {
 }
 
 Outcome submit_token(const NodeRequest& request) {
-    std::string token = request.http.body;
-    if (token.ends_with('\n')) token.pop_back();
+    std::string_view body = request.http.body;
+    if (body.ends_with('\n')) body.remove_suffix(1);
+    auto submitted = contract::parse_sd_jwt(body);
+    if (!submitted) return refused(submitted.error());
+    auto& [token, disclosures] = *submitted;
     if (token.size() > ledger::kEntryBytesMax) return refused(Fault::token_too_large);
-    return Command{SubmitToken{std::move(token)}};
+    if (!disclosures.empty() && !request.http.loopback && !request.http.tls)
+        return problem(403, "Forbidden", "Send private values only over HTTPS.");
+    return Command{SubmitToken{std::move(token), std::move(disclosures)}};
 }
 
 Outcome export_blocks(const NodeRequest& request) {
@@ -364,6 +373,12 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/state/{collection}", get_collection, anyone,
              "Returns the records of a collection."},
     Endpoint{"GET", "/v1/state/{collection}/{key}", get_record, anyone, "Returns a record."},
+    Endpoint{"GET", "/v1/private/{collection}", get_private_collection, reader,
+             "Returns the records of a collection with their private values."},
+    Endpoint{"GET", "/v1/private/{collection}/{key}", get_private_record, reader,
+             "Returns a record with its private values."},
+    Endpoint{"GET", "/v1/disclosures/{transaction}", get_disclosures, reader,
+             "Returns the private values of a lost transaction to its sender."},
     Endpoint{"GET", "/v1/history/{collection}/{key}", get_history, anyone,
              "Lists the versions of a record, newest first."},
     Endpoint{

@@ -9,6 +9,7 @@
 
 #include "api/node_info.hpp"
 #include "api/request.hpp"
+#include "contract/disclosure.hpp"
 #include "engine/view.hpp"
 
 namespace api {
@@ -16,12 +17,14 @@ namespace api {
 /// Who may use an endpoint.  `refuse_access` in respond.cpp checks this for all endpoints.
 enum class Access : std::uint8_t {
     anyone,
+    reader,         // with the API key, or with an access token that has the scope `private`
     node_operator,  // the client must run on the node's own machine
 };
 
 /// Tells the engine to do something.  The response follows when the engine has answered.
 struct SubmitToken {
     std::string token;
+    std::vector<contract::Disclosure> disclosures = {};
 };
 struct ExportBlocks {
     base::Height from;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/respond.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -69,6 +70,11 @@ std::variant<Match, Response> find_endpoint(const Request& request) {
 std::optional<Response> refuse_access(Access access, const Request& request) {
     switch (access) {
         case Access::anyone: return std::nullopt;
+        case Access::reader:
+            if (request.caller.has_api_key ||
+                std::ranges::count(request.caller.scopes, "private") > 0)
+                return std::nullopt;
+            return problem(401, "Unauthorized", "Sign in to read private values.");
         case Access::node_operator:
             if (request.loopback) return std::nullopt;
             break;
@@ -114,7 +120,13 @@ namespace {
 
 Response present_one(const engine::Acceptance& accepted) {
     auto json = Json::object({{"id", accepted.id.hex()}, {"status", "pending"}});
-    if (!accepted.warning.empty()) json.set("warning", accepted.warning);
+    auto warning = accepted.warning;
+    if (accepted.is_saved) json.set("private", *accepted.is_saved ? "saved" : "only_here");
+    if (accepted.is_saved == false)
+        warning += std::string{warning.empty() ? "" : " "} +
+                   "Only this node has the private values. If its disk fails, they are lost. It "
+                   "copies them as soon as it reaches another member that may read them.";
+    if (!warning.empty()) json.set("warning", warning);
     return document(202, "application/json", json);
 }
 

@@ -71,6 +71,8 @@ std::optional<Response> refuse_other_type(const Request& request, std::string_vi
     given = given.substr(0, given.find(';'));
     while (given.ends_with(' ')) given.remove_suffix(1);
     if (equal_ignoring_case(given, type)) return std::nullopt;
+    if (type == "application/jwt" && equal_ignoring_case(given, "application/sd-jwt"))
+        return std::nullopt;
     return problem(415, "Unsupported Media Type",
                    "Send this request with Content-Type: " + std::string{type});
 }

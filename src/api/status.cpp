@@ -10,6 +10,7 @@
 
 #include "api/documents.hpp"
 #include "api/lost.hpp"
+#include "api/private_values.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
 #include "engine/clock_check.hpp"
@@ -388,6 +389,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"pending", static_cast<std::int64_t>(view.pending_count)},
          {"wallet", info.wallet}});
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
+    if (view.private_values) document.set("private", private_status(view));
     if (view.last_refusal) {
         auto last = rule_document(view.last_refusal->why);
         last.set("age", view.now.seconds - view.last_refusal->when.seconds);

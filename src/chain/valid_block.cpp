@@ -119,6 +119,9 @@ ValidBlockPtr make_valid_block(const ValidBlockPtr& parent, Block block, Executi
     for (std::size_t i = 0; i < executed.receipts.size(); ++i)
         valid->entries =
             valid->entries.put(executed.receipts[i].id.hash, {header.height, static_cast<int>(i)});
+    valid->digests = parent->digests;
+    for (const auto& receipt : executed.receipts)
+        valid->digests.apply(receipt.id, receipt.digests, header.iat);
     valid->receipts = std::move(executed.receipts);
     valid->segments = segment_position(block, parent.get(), parent->params());
     valid->content = std::move(block);

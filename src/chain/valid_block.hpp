@@ -42,6 +42,7 @@ struct ValidBlock {
     MerkleList history;  // of the ids of all blocks, including this one
     std::vector<ledger::Receipt> receipts;
     ledger::Trie<EntryPosition> entries;  // of the whole chain, by entry id
+    ledger::DigestIndex digests;          // of the whole chain
 
     ValidBlock() = default;
     ValidBlock(ValidBlock&&) = delete;

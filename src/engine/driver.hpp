@@ -29,6 +29,7 @@ class Host {
     virtual void perform(StartMining effect) = 0;
     virtual void perform(const StopMining& effect) = 0;
     virtual void perform(const StoreBlock& effect) = 0;
+    virtual void perform(StorePrivate effect) = 0;
     virtual void perform(PublishView effect) = 0;
     virtual void perform(const LogLine& effect) = 0;
     /// Writes to the disk for what the vote is, then signs it.  Returns the token.

@@ -8,6 +8,8 @@
 
 #include "base/torrent.hpp"
 #include "engine/answers.hpp"
+#include "private_data/exchange.hpp"
+#include "private_data/submission.hpp"
 
 namespace engine {
 
@@ -48,7 +50,8 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
     : chain_{genesis, options.pinned},
       pool_{std::move(genesis)},
       voters_{options.witnesses.begin(), options.witnesses.end()},
-      miner_{options.miner, options.alone} {}
+      miner_{options.miner, options.alone},
+      exchange_{std::move(options.exchange)} {}
 
 Effects Engine::step(Event event, base::Time now) {
     now_ = now;
@@ -67,7 +70,7 @@ Effects Engine::step(Event event, base::Time now) {
     if (chain_.tip() != old_tip)
         for (const auto peer : peers_.all()) update_wallet(peer);
     continue_sync();
-    work_.signatures = cache_.verifier.count() - signatures;
+    work_.signatures += cache_.verifier.count() - signatures;
     work_.failed_gas = pool_.take_failed_gas();
     // While the node starts, its own segments are read last.  None may be written again before
     // that.
@@ -85,10 +88,22 @@ Effects Engine::step(Event event, base::Time now) {
 }
 
 void Engine::on(const TokenSubmitted& event) {
-    const auto outcome = pool_.add(event.token, now_, cache_);
+    const auto check_disclosures = [&](const auto& tx,
+                                       const auto& written) -> base::RuleResult<void> {
+        if (!event.disclosures.empty() && exchange_ == nullptr)
+            return Refusal{Fault::no_private_store, "start it with a wallet and --member"};
+        return private_data::check_submission(tx, event.disclosures, written, chain_.tip()->state,
+                                              cache_);
+    };
+    const auto outcome = pool_.add(event.token, now_, cache_, check_disclosures);
     const auto warning = describe_clock_error(clock_.error());
     if (const auto* added = std::get_if<Pool::Added>(&outcome)) {
-        replies_.push_back(Reply{event.ticket, Acceptance{added->id, warning}});
+        // The values are on the disk before any peer hears of their transaction.
+        if (!event.disclosures.empty())
+            perform(exchange_->submit(event.ticket, event.token, event.disclosures,
+                                      private_situation()));
+        else
+            replies_.push_back(Reply{event.ticket, Acceptance{added->id, warning}});
         if (!added->is_new) return;
         if (const auto tx = ledger::verify_tx(event.token, chain_.tip()->state, cache_))
             lost_.transaction_seen(**tx, pool_.find(added->id)->wallet);
@@ -239,6 +254,7 @@ void Engine::on(const Tick&) {
     lost_.clean_up(*chain_.tip(), now_);
     sync_.check_speed(now_);
     for (const auto peer : peers_.all()) update_wallet(peer);  // link tokens expire
+    if (exchange_) perform(exchange_->tick(private_situation()));
     std::vector<wire::PeerId> late;
     std::vector<wire::PeerId> silent;
     for (const auto peer : peers_.all()) {
@@ -440,6 +456,7 @@ void Engine::publish_view(const MinerPolicy::Situation& now_situation) {
     view->files = files_.list(tip);
     view->last_refusal = last_refusal_;
     view->clock_error = clock_.error();
+    if (exchange_) view->private_values = exchange_->snapshot();
     view->now = now_;
     effects_.push_back(PublishView{std::move(view)});
 }

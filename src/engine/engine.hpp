@@ -21,6 +21,12 @@
 #include "engine/sync.hpp"
 #include "engine/voter.hpp"
 
+namespace private_data {
+class Exchange;
+struct Output;
+struct Situation;
+}  // namespace private_data
+
 namespace engine {
 
 /// What the operator decided.  The consensus rules are in the chain.
@@ -29,6 +35,8 @@ struct Options {
     bool alone = false;                                       // mine without peers too
     std::vector<Witness> witnesses = {};                      // vote with these keys
     std::optional<ledger::Checkpoint> pinned = std::nullopt;  // see chain::Chain
+    /// With what it has restored from the disk.  Null if the node keeps no private values.
+    std::shared_ptr<private_data::Exchange> exchange = nullptr;
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,
@@ -80,6 +88,7 @@ class Engine {
     void on_message(wire::PeerId from, const wire::Headers& message);
     void on_message(wire::PeerId from, const wire::GetBlocks& message);
     void on_message(wire::PeerId from, wire::Blocks message);
+    void on_message(wire::PeerId from, const wire::PrivateMessage& message);
 
     /// Where a block comes from, which decides what happens besides its validation.
     struct Source {
@@ -101,6 +110,8 @@ class Engine {
 
     [[nodiscard]] MinerPolicy::Situation situation();
     void mine(const MinerPolicy::Situation& now_situation);
+    [[nodiscard]] private_data::Situation private_situation();
+    void perform(private_data::Output output);
     void seed_final_segment();
     void complete_block(wire::PeerId from);
     void continue_sync();
@@ -141,6 +152,7 @@ class Engine {
     std::vector<Voter> voters_;  // the present key of our wallet first
     MinerPolicy miner_;
     ClockCheck clock_;
+    std::shared_ptr<private_data::Exchange> exchange_;  // may be null
 
     bool is_restoring_ = false;     // this event brings something from the disk at start
     bool is_reading_file_ = false;  // the same, or a block of a file that a peer offered

@@ -135,6 +135,7 @@ class TestNode final : public Host {
         keep(effect);
     }
     void perform(const StoreBlock& effect) override { keep(effect); }
+    void perform(StorePrivate effect) override { keep(std::move(effect)); }
     void perform(PublishView effect) override {
         view_ = effect.view;
         keep(std::move(effect));

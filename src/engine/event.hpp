@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "chain/draft.hpp"
+#include "contract/disclosure.hpp"
 #include "engine/view.hpp"
 #include "wire/messages.hpp"
 #include "wire/swarm.hpp"
@@ -23,6 +24,7 @@ using Ticket = std::uint64_t;
 struct TokenSubmitted {
     Ticket ticket = 0;
     std::string token;
+    std::vector<contract::Disclosure> disclosures = {};
 };
 /// The miner has found a nonce for our draft, and the node has signed the block.
 struct BlockMined {
@@ -35,6 +37,7 @@ struct VoteSigned {
 /// The node has signed a new link token (see LinkSigner).
 struct LinkSigned {
     std::string token;
+    std::string reader_token = {};  // if the node keeps private values
 };
 /// A peer has sent a message.
 struct PeerMessage {
@@ -106,7 +109,8 @@ using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, P
 /// The transaction is pending.
 struct Acceptance {
     base::EntryId id;
-    std::string warning = {};  // why this node does not mine it; empty if it does
+    std::string warning = {};           // why this node does not mine it; empty if it does
+    std::optional<bool> is_saved = {};  // if it has private values: a second node has them
 };
 /// A contract refused the transaction in a dry run.
 struct ContractRefusal {
@@ -189,6 +193,11 @@ struct SignVote {
 struct StoreBlock {
     std::string lines;
 };
+/// Change the file of private values, as private_data::Writes describes it.  The changes must be on
+/// the disk before the next effect is performed.
+struct StorePrivate {
+    std::vector<std::pair<base::Hash, std::optional<std::string>>> writes;
+};
 /// Show this snapshot to the other threads.
 struct PublishView {
     std::shared_ptr<const View> view;
@@ -197,9 +206,9 @@ struct PublishView {
 struct LogLine {
     std::string text;
 };
-using Effect =
-    std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile, ShareFile,
-                 RequestDraft, StartMining, StopMining, SignVote, StoreBlock, PublishView, LogLine>;
+using Effect = std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile,
+                            ShareFile, RequestDraft, StartMining, StopMining, SignVote, StoreBlock,
+                            StorePrivate, PublishView, LogLine>;
 /// The node performs effects in order.
 using Effects = std::vector<Effect>;
 

@@ -10,6 +10,7 @@
 #include "base/work.hpp"
 #include "engine/answers.hpp"
 #include "engine/engine.hpp"
+#include "private_data/exchange.hpp"
 
 namespace engine {
 
@@ -64,6 +65,9 @@ void Engine::on(const PeerDown& event) {
 void Engine::on(LinkSigned event) {
     link_token_ = std::move(event.token);
     for (const auto peer : peers_.all()) send(peer, wire::Identity{link_token_});
+    if (exchange_ == nullptr) return;
+    exchange_->set_token(std::move(event.reader_token));
+    perform(exchange_->tick(private_situation()));
 }
 
 void Engine::on(const wire::MessageProgress& event) {
@@ -293,6 +297,41 @@ void Engine::on_message(wire::PeerId from, const wire::Headers& message) {
 void Engine::on_message(wire::PeerId from, wire::Blocks message) {
     if (auto fault = sync_.receive_blocks(from, std::move(message)))
         punish(from, std::move(*fault));
+}
+
+void Engine::on_message(wire::PeerId from, const wire::PrivateMessage& message) {
+    if (exchange_ && wallets_.wallet_of(from))
+        perform(exchange_->receive(from, message, private_situation()));
+}
+
+private_data::Situation Engine::private_situation() {
+    const auto find_pending = [this](const base::EntryId& id) {
+        const auto* pending = pool_.find(id);
+        return pending ? &pending->digests : nullptr;
+    };
+    private_data::Situation result{chain_.tip(), chain_.final(), now_, cache_, {}, find_pending};
+    for (const auto peer : peers_.ready()) {
+        if (!wallets_.wallet_of(peer)) continue;
+        // If `disconnect` has kept a peer with a forged token, the key is not that of the wallet.
+        auto wallet = cache_.wallets.find_by_key(result.tip->state, wallets_.key_of(peer));
+        if (wallet && wallet->id == wallets_.wallet_of(peer))
+            result.members[peer] = {std::move(wallet),
+                                    peers_.hello(peer)->head == result.tip->id()};
+    }
+    return result;
+}
+
+void Engine::perform(private_data::Output output) {
+    // What these cost, as a number of signatures.
+    constexpr std::int64_t kKeyAgreement = 4;
+    constexpr std::int64_t kWrite = 25;
+    work_.signatures +=
+        kKeyAgreement * output.key_agreements + (output.writes.empty() ? 0 : kWrite);
+    if (!output.writes.empty()) effects_.push_back(StorePrivate{std::move(output.writes)});
+    for (const auto& [peer, message] : output.messages) send(peer, message);
+    for (const auto& [ticket, id, is_saved] : output.answers)
+        replies_.push_back(
+            Reply{ticket, Acceptance{id, describe_clock_error(clock_.error()), is_saved}});
 }
 
 void Engine::add_downloaded_blocks() {

@@ -31,6 +31,10 @@ class PeerWallets {
     [[nodiscard]] std::optional<base::WalletId> wallet_of(wire::PeerId peer) const {
         return peers_.at(peer).wallet;
     }
+    /// The key with which a member has proved its wallet.
+    [[nodiscard]] const base::KeyId& key_of(wire::PeerId peer) const {
+        return peers_.at(peer).token->jws.kid;
+    }
 
   private:
     struct Peer {

@@ -43,16 +43,22 @@ ledger::TxContext Pool::next_block_context(base::Time now) const {
             tip_->state,   chain::next_difficulty(chain::header_parent(*tip_), params)};
 }
 
-Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::ValidationCache& cache) {
-    return insert(token, now, cache, true);
+Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
+                        const Condition& condition) {
+    return insert(token, now, cache, true, condition);
 }
 
 Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::ValidationCache& cache,
-                           bool is_charged) {
+                           bool is_charged, const Condition& condition) {
     const base::EntryId id{base::sha256(token)};
-    if (pending_.find(id.hash) != nullptr) return Added{id, false};
+    const bool is_pending = find(id) != nullptr;
+    if (is_pending && !condition) return Added{id, false};
     const auto tx = ledger::verify_tx(token, tip_->state, cache);
     if (!tx) return tx.error();
+    if (is_pending) {
+        if (const auto allowed = condition(**tx, {}); !allowed) return allowed.error();
+        return Added{id, false};
+    }
     const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
     // The cache may have verified the token on a branch that contains the wallet.
     if (sender == nullptr) return Refusal{Fault::unknown_wallet};
@@ -85,6 +91,13 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
         charge_and_remember(receipt->gas);
         return *receipt;
     }
+    ledger::DigestIndex digests;
+    digests.apply(id, receipt->digests, now);
+    if (condition)
+        if (const auto allowed = condition(**tx, digests); !allowed) {
+            failed_.charge(sender->id, receipt->gas, now);
+            return allowed.error();
+        }
     // A byte that nodes store costs the same gas in a token and in a record of a contract.
     const auto stored = receipt->gas / ledger::kTokenByteGas;
     if (is_limited && !allowance_.covers(sender->id, stored, now)) {
@@ -99,7 +112,7 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     state_->apply(attempt.diff());
     pending_ =
         pending_.put(id.hash, PendingTransaction{std::string{token}, id, sender->id, (*tx)->seq,
-                                                 receipt->gas, (*tx)->exp, next_arrival_});
+                                                 receipt->gas, (*tx)->exp, next_arrival_, digests});
     if (arrivals_.empty()) pending_since_ = now;
     arrivals_.emplace(next_arrival_++, id);
     wallets_[sender->id].emplace((*tx)->seq, id);

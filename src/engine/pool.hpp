@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <map>
 #include <memory>
@@ -39,7 +40,11 @@ class Pool {
     /// If a contract refuses the transaction, the outcome is the receipt.  A transaction that is
     /// refused leaves no trace in the pool.
     using Outcome = std::variant<Added, ledger::Receipt, base::Refusal>;
-    Outcome add(std::string_view token, base::Time now, ledger::ValidationCache& cache);
+    /// A further condition for a valid transaction, which gets the private values that it writes.
+    using Condition = std::function<base::RuleResult<void>(const ledger::Transaction&,
+                                                           const ledger::DigestIndex&)>;
+    Outcome add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
+                const Condition& condition = {});
 
     /// Updates the pool for a new tip.  Transactions in `reverted`, from blocks that left the
     /// chain, return to the pool if they are still valid.  Returns the transactions of both kinds
@@ -86,7 +91,7 @@ class Pool {
   private:
     /// Transactions that were accepted before are not charged to their wallet again.
     Outcome insert(std::string_view token, base::Time now, ledger::ValidationCache& cache,
-                   bool is_charged);
+                   bool is_charged, const Condition& condition = {});
     [[nodiscard]] bool has_space(std::size_t token_bytes) const;
     /// Removes transactions of larger wallets until a token of this length fits in.  Returns false
     /// if the sender itself would become the largest wallet.

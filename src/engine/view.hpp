@@ -13,6 +13,10 @@
 #include "engine/lost_transactions.hpp"
 #include "wire/messages.hpp"
 
+namespace private_data {
+struct Snapshot;
+}
+
 namespace engine {
 
 /// A transaction in the pool.
@@ -23,7 +27,8 @@ struct PendingTransaction {
     std::int64_t seq = 0;
     std::int64_t gas = 0;  // that it used when the pool executed it
     base::Time exp;
-    std::uint64_t arrival = 0;  // transactions with lower numbers arrived earlier
+    std::uint64_t arrival = 0;         // transactions with lower numbers arrived earlier
+    ledger::DigestIndex digests = {};  // the private values that it writes
 };
 
 /// The last token, block, message or file that this node refused.
@@ -90,6 +95,7 @@ struct View {
     bool is_downloading = false;         // a file of blocks
     std::vector<wire::FileOffer> files;  // that this node seeds
     std::optional<LastRefusal> last_refusal;
+    std::shared_ptr<const private_data::Snapshot> private_values;  // null if the node keeps none
 };
 
 }  // namespace engine

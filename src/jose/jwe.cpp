@@ -10,9 +10,11 @@
 
 #include "base/assert.hpp"
 #include "base/base64url.hpp"
+#include "base/hash.hpp"
 #include "base/json.hpp"
 #include "jose/openssl_call.hpp"
 #include "jose/secret.hpp"
+#include "jose/value_jwe.hpp"
 
 namespace jose {
 
@@ -159,7 +161,7 @@ struct Parts {
     std::string tag;
 };
 
-base::Result<Parts> split(std::string_view jwe) {
+base::Result<Parts> split(std::string_view jwe, std::size_t wrapped_size = kWrappedSize) {
     if (jwe.size() > kJweBytesMax || std::ranges::count(jwe, '.') != 4) return Fault::bad_jwe;
     const auto header = jwe.substr(0, jwe.find('.'));
     std::array<std::string, 4> parts;
@@ -174,7 +176,7 @@ base::Result<Parts> split(std::string_view jwe) {
     auto& [wrapped_key, iv, ciphertext, tag] = parts;
     // A shorter tag would be easier to forge.  GCM handles an IV of another length differently (RFC
     // 7518 section 5.3).
-    if (wrapped_key.size() != kWrappedSize || iv.size() != kIvSize || tag.size() != kTagSize)
+    if (wrapped_key.size() != wrapped_size || iv.size() != kIvSize || tag.size() != kTagSize)
         return Fault::bad_jwe;
     return Parts{header, std::move(wrapped_key), std::move(iv), std::move(ciphertext),
                  std::move(tag)};
@@ -223,6 +225,136 @@ base::Result<std::string> decrypt_with_passphrase(std::string_view jwe,
             decrypt_gcm(content_key, parts->iv, parts->header, parts->ciphertext, parts->tag);
     if (!plaintext) ERR_clear_error();
     return plaintext;
+}
+
+// The functions of value_jwe.hpp.
+
+namespace {
+
+using AgreementKey = OpenSslPtr<EVP_PKEY, EVP_PKEY_free>;
+constexpr std::string_view kAgreementAlg = "ECDH-ES+A256KW";
+
+base::Json direct_header() { return base::Json::object({{"alg", "dir"}, {"enc", kEnc}}); }
+base::Json agreement_header(const base::Json& ephemeral) {
+    return base::Json::object({{"alg", kAgreementAlg}, {"enc", kEnc}, {"epk", ephemeral}});
+}
+base::Json x25519_jwk(std::string_view x) {
+    return base::Json::object({{"crv", "X25519"}, {"kty", "OKP"}, {"x", base::base64url(x)}});
+}
+
+std::string write_value_jwe(const base::Json& members, std::string wrapped_key, const Secret& key,
+                            std::string iv, std::string_view plaintext) {
+    std::string jwe = base::base64url(base::write_json(members));
+    const auto encrypted = encrypt_gcm(key.bytes, iv, jwe, plaintext);
+    for (const auto& part : {wrapped_key, iv, encrypted.ciphertext, encrypted.tag})
+        jwe += '.' + base::base64url(part);
+    return jwe;
+}
+
+base::Json members_of(const Parts& parts) {
+    return base::parse_json(base::base64url_decode(parts.header).value_or(""))
+        .value_or(base::Json{});
+}
+
+Fault refuse_value_jwe() {
+    ERR_clear_error();
+    return Fault::bad_jwe;
+}
+
+base::Result<std::string> read_value_jwe(const Parts& parts, const Secret& key) {
+    auto plaintext = decrypt_gcm(key, parts.iv, parts.header, parts.ciphertext, parts.tag);
+    if (!plaintext) return refuse_value_jwe();
+    return plaintext;
+}
+
+AgreementKey load_agreement_key(const Secret& key) {
+    return AgreementKey{check_openssl(
+        EVP_PKEY_new_raw_private_key(EVP_PKEY_X25519, nullptr, bytes(key.bytes), key.bytes.size()),
+        "EVP_PKEY_new_raw_private_key")};
+}
+
+base::Json public_jwk_of(const AgreementKey& key) {
+    std::string x(kKeySize, '\0');
+    auto size = x.size();
+    check_openssl(EVP_PKEY_get_raw_public_key(key.get(), bytes(x), &size),
+                  "EVP_PKEY_get_raw_public_key");
+    return x25519_jwk(x);
+}
+
+/// X25519, then the Concat KDF of RFC 7518 section 4.6.2 without `apu` and `apv`.  OpenSSL refuses
+/// keys of a low order.
+bool agree_on_key(const AgreementKey& own, const base::Json& other, Secret& key) {
+    using namespace std::string_view_literals;
+    if (!is_agreement_jwk(other)) return false;
+    const auto x = *base::base64url_decode(*other.find("x")->string());
+    const AgreementKey peer{
+        check_openssl(EVP_PKEY_new_raw_public_key(EVP_PKEY_X25519, nullptr, bytes(x), x.size()),
+                      "EVP_PKEY_new_raw_public_key")};
+    const OpenSslPtr<EVP_PKEY_CTX, EVP_PKEY_CTX_free> context{
+        check_openssl(EVP_PKEY_CTX_new(own.get(), nullptr), "EVP_PKEY_CTX_new")};
+    Secret shared{std::string(kKeySize, '\0')};
+    auto size = kKeySize;
+    if (EVP_PKEY_derive_init(context.get()) != 1 ||
+        EVP_PKEY_derive_set_peer(context.get(), peer.get()) != 1 ||
+        EVP_PKEY_derive(context.get(), bytes(shared.bytes), &size) != 1)
+        return false;
+    // Round 1, the secret, the algorithm with its length, two empty names, and 256 bits.
+    auto hash = base::sha256_of(
+        {"\0\0\0\1"sv, shared.bytes, "\0\0\0\16"sv, kAgreementAlg, "\0\0\0\0\0\0\0\0\0\0\1\0"sv});
+    key.bytes = base::view(hash);
+    OPENSSL_cleanse(hash.data(), hash.size());
+    return true;
+}
+
+}  // namespace
+
+std::string encrypt_directly(std::string_view plaintext, const Secret& key,
+                             const RandomBytes& random_bytes) {
+    JOT_ASSERT(key.bytes.size() == kKeySize);
+    return write_value_jwe(direct_header(), "", key, random_bytes(kIvSize), plaintext);
+}
+
+base::Result<std::string> decrypt_directly(std::string_view jwe, const Secret& key) {
+    JOT_ASSERT(key.bytes.size() == kKeySize);
+    const auto parts = split(jwe, 0);
+    if (!parts || members_of(*parts) != direct_header()) return Fault::bad_jwe;
+    return read_value_jwe(*parts, key);
+}
+
+base::Json agreement_jwk(const Secret& private_key) {
+    return public_jwk_of(load_agreement_key(private_key));
+}
+
+bool is_agreement_jwk(const base::Json& jwk) {
+    const auto* member = jwk.find("x");
+    if (member == nullptr || member->string() == nullptr) return false;
+    const auto x = base::base64url_decode(*member->string());
+    return x && x->size() == kKeySize && jwk == x25519_jwk(*x);
+}
+
+base::Result<std::string> encrypt_for(std::string_view plaintext, const base::Json& recipient,
+                                      const RandomBytes& random_bytes) {
+    const auto ephemeral = load_agreement_key(Secret{random_bytes(kKeySize)});
+    Secret key{""};
+    if (!agree_on_key(ephemeral, recipient, key)) return refuse_value_jwe();
+    const Secret content_key{random_bytes(kKeySize)};
+    return write_value_jwe(agreement_header(public_jwk_of(ephemeral)),
+                           wrap_key(key, content_key.bytes), content_key, random_bytes(kIvSize),
+                           plaintext);
+}
+
+base::Result<std::string> decrypt_as_recipient(std::string_view jwe, const Secret& private_key) {
+    const auto parts = split(jwe);
+    if (!parts) return Fault::bad_jwe;
+    const auto members = members_of(*parts);
+    const auto* ephemeral = members.find("epk");
+    Secret key{""};
+    Secret content_key{std::string(kKeySize, '\0')};
+    if (ephemeral == nullptr || members != agreement_header(*ephemeral) ||
+        !agree_on_key(load_agreement_key(private_key), *ephemeral, key) ||
+        !unwrap_key(key, parts->wrapped_key, content_key))
+        return refuse_value_jwe();
+    return read_value_jwe(*parts, content_key);
 }
 
 }  // namespace jose

@@ -75,6 +75,7 @@ void fail(Receipt& receipt, int action, contract::CallResult result) {
     receipt.message = std::move(result.message);
     receipt.trap = std::move(result.trap);
     receipt.events.clear();
+    receipt.digests.clear();
 }
 
 /// Executes the actions in order, up to the first that fails.
@@ -100,6 +101,7 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
             fail(receipt, static_cast<int>(i), std::move(result));
             return {};
         }
+        find_digest_changes(tx.actions[i], changes, result.diff, receipt.digests);
         changes.apply(result.diff);
         for (auto& event : result.events) {
             event.action = static_cast<int>(i);

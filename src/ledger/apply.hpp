@@ -9,6 +9,7 @@
 
 #include "contract/contract.hpp"
 #include "jose/jws.hpp"
+#include "ledger/digests.hpp"
 #include "ledger/params.hpp"
 #include "ledger/state.hpp"
 #include "ledger/tx.hpp"
@@ -62,6 +63,7 @@ struct Receipt {
     std::string message;  // if the contract refused it
     std::string trap;     // if it trapped: an explanation, which is not part of the receipt's line
     std::vector<contract::Event> events;
+    std::vector<DigestChange> digests = {};  // not part of the receipt's line
 };
 
 /// Returns false for the receipt of a vote.  Only votes use no gas.

@@ -30,6 +30,7 @@
 #include "node/miner_jobs.hpp"
 #include "node/pending_file.hpp"
 #include "node/pinned_block.hpp"
+#include "node/private_file.hpp"
 #include "node/resource_monitor.hpp"
 #include "node/swarm_options.hpp"
 #include "node/tick.hpp"
@@ -72,6 +73,7 @@ struct Node::Impl final : engine::Host {
 
     store::DataDir dir{options.home};
     std::unique_ptr<store::BlockLog> block_log;
+    std::unique_ptr<PrivateFile> private_file;
     struct VotingKey {
         jose::Signer& signer;
         VoteStore last_vote;
@@ -158,6 +160,9 @@ struct Node::Impl final : engine::Host {
         block_log->append(block.lines, [&] { trace("written", " bytes of a block are written"); });
         trace("synced", " bytes of a block are on the disk");
     }
+    void perform(engine::StorePrivate what) override {
+        private_file->write(std::move(what.writes));
+    }
     void perform(engine::PublishView what) override { view.set(std::move(what.view)); }
     void perform(const engine::LogLine& line) override { log.write("log", line.text); }
     std::string sign(const engine::SignVote& vote) override {
@@ -176,7 +181,8 @@ struct Node::Impl final : engine::Host {
             std::visit([&](auto& request) { return event_of(ticket, request); }, command.command));
     }
     static engine::Event event_of(engine::Ticket ticket, api::SubmitToken& request) {
-        return engine::TokenSubmitted{ticket, std::move(request.token)};
+        return engine::TokenSubmitted{ticket, std::move(request.token),
+                                      std::move(request.disclosures)};
     }
     static engine::Event event_of(engine::Ticket ticket, const api::ExportBlocks& request) {
         return engine::ExportRequested{ticket, request.from, request.to};
@@ -235,7 +241,14 @@ struct Node::Impl final : engine::Host {
     }
     void renew_link_token() {
         if (auto token = link_signer ? link_signer->renew(now()) : std::nullopt)
-            driver->handle(engine::LinkSigned{std::move(*token)});
+            driver->handle(engine::LinkSigned{std::move(*token), sign_reader_token()});
+    }
+    std::string sign_reader_token() {
+        if (private_file == nullptr) return {};
+        const auto jwk = jose::agreement_jwk(options.data_keys->agreement);
+        const auto& network = driver->engine().chain().genesis()->id();
+        return jose::sign_token(*signer, jose::Typ::reader,
+                                private_data::reader_payload(network, jwk, now()));
     }
 
     void loop() {
@@ -331,6 +344,12 @@ struct Node::Impl final : engine::Host {
         engine::Options to;
         to.alone = options.alone;
         to.pinned = PinnedBlock{dir, network}.read();
+        if (signer != nullptr && options.data_keys != nullptr) {
+            to.exchange = std::make_shared<private_data::Exchange>(
+                signer->key().id(), options.data_keys, random_bytes, options.alone);
+            private_file = std::make_unique<PrivateFile>(options.home, options.data_keys,
+                                                         random_bytes, *to.exchange, log);
+        }
         if (signer == nullptr || (!options.mine && !options.vote)) return to;
         if (options.mine) to.miner = signer->key().id();
         const auto add = [&](jose::Signer& key, const char* file) {

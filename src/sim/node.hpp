@@ -131,6 +131,7 @@ class Node final : public engine::Host {
     void perform(engine::StartMining effect) override;
     void perform(const engine::StopMining&) override { draft_.reset(); }
     void perform(const engine::StoreBlock& effect) override { disk.blocks += effect.lines; }
+    void perform(engine::StorePrivate) override {}  // simulated nodes keep no private values
     void perform(engine::PublishView effect) override { set_view(std::move(effect.view)); }
     void perform(const engine::LogLine&) override {}
     std::string sign(const engine::SignVote& vote) override;

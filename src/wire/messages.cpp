@@ -76,6 +76,37 @@ Bencode::Dict members(const Blocks& m) {
             {"lines", texts(m.lines)}};
 }
 
+Bencode item_list(const std::vector<PrivateItem>& items) {
+    Bencode::List list;
+    for (const auto& item : items)
+        list.emplace_back(Bencode::Dict{{"id", base::view(item.id.hash)},
+                                        {"reader", base::view(item.reader.hash)},
+                                        {"text", item.text},
+                                        {"transaction", base::view(item.transaction.hash)}});
+    return list;
+}
+Bencode::Dict members(const PrivateStatus& m) {
+    return {{"t", "private_status"}, {"deleted", m.deleted.value}, {"readers", texts(m.readers)}};
+}
+Bencode::Dict members(const PutPrivate& m) {
+    return {{"t", "put_private"}, {"items", item_list(m.items)}};
+}
+Bencode::Dict members(const PrivateStored& m) {
+    return {{"t", "private_stored"}, {"ids", ids(m.ids)}};
+}
+Bencode::Dict members(const GetPrivate& m) {
+    return {{"t", "get_private"},
+            {"ids", ids(m.ids)},
+            {"reader", base::view(m.reader.hash)},
+            {"route", static_cast<int>(m.route)}};
+}
+Bencode::Dict members(const PrivateItems& m) {
+    return {{"t", "private"}, {"items", item_list(m.items)}, {"route", static_cast<int>(m.route)}};
+}
+Bencode::Dict members(const PrivateMessage& message) {
+    return std::visit([](const auto& m) { return members(m); }, message);
+}
+
 // Decoding.
 
 /// Reads members by name.  After a missing or invalid member, `failed` returns true.
@@ -164,6 +195,41 @@ std::vector<FileOffer> read_files(Reader& reader) {
     return files;
 }
 
+std::vector<PrivateItem> read_items(Reader& reader) {
+    const auto is_allowed = [](char c) {
+        return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
+               c == '-' || c == '_' || c == '.';
+    };
+    std::vector<PrivateItem> items;
+    const auto* list = reader.list("items", kIdsMax);
+    if (list == nullptr) return items;
+    for (const auto& entry : *list) {
+        Reader item{entry};
+        items.push_back({item.id<base::ValueId>("id"), item.id<base::EntryId>("transaction"),
+                         item.id<ReaderId>("reader"), item.bytes("text", kPrivateTextBytesMax)});
+        if (item.failed() || !std::ranges::all_of(items.back().text, is_allowed)) reader.fail();
+    }
+    return items;
+}
+
+Route read_route(Reader& reader, Route last) {
+    const auto number = reader.number("route");
+    if (number > static_cast<int>(last)) reader.fail();
+    return static_cast<Route>(number);
+}
+
+std::optional<PrivateMessage> read_private(std::string_view name, Reader& r) {
+    if (name == "private_status")
+        return PrivateStatus{{r.number("deleted")}, r.texts("readers", kPrivateItemsMax)};
+    if (name == "put_private") return PutPrivate{read_items(r)};
+    if (name == "private_stored") return PrivateStored{r.ids<base::ValueId>("ids", kIdsMax)};
+    if (name == "get_private")
+        return GetPrivate{r.ids<base::ValueId>("ids", kPrivateItemsMax), r.id<ReaderId>("reader"),
+                          read_route(r, Route::forwarded)};
+    if (name == "private") return PrivateItems{read_items(r), read_route(r, Route::returned)};
+    return std::nullopt;
+}
+
 std::optional<Message> read(std::string_view name, Reader& r) {
     if (name == "hello")
         return Hello{r.id<base::NetworkId>("network"),
@@ -177,8 +243,11 @@ std::optional<Message> read(std::string_view name, Reader& r) {
     if (name == "inv") return Inv{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "get") return Get{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "entries") return Entries{r.texts("tokens", kIdsMax)};
-    if (name == "head")
-        return Head{r.bytes("token", kTokenBytesMax), r.ids<base::EntryId>("entries", kIdsMax)};
+    if (name == "head") {
+        auto token = r.bytes("token", kTokenBytesMax);
+        if (token.empty() || token.contains('\n')) r.fail();
+        return Head{std::move(token), r.ids<base::EntryId>("entries", kIdsMax)};
+    }
     if (name == "get_headers") return GetHeaders{r.ids<base::BlockId>("locator", kLocatorMax)};
     if (name == "headers") {
         const auto more = r.number("more");
@@ -193,7 +262,7 @@ std::optional<Message> read(std::string_view name, Reader& r) {
     if (name == "blocks")
         return Blocks{r.id<base::BlockId>("first"), r.number("from"),
                       r.texts("lines", kMessageBytesMax / 8)};
-    return std::nullopt;
+    return read_private(name, r);
 }
 
 }  // namespace

@@ -95,8 +95,62 @@ struct Blocks {
     bool operator==(const Blocks&) const = default;
 };
 
-using Message =
-    std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks, Identity>;
+// Messages about private values.  Nodes exchange them only with members.
+
+inline constexpr std::size_t kPrivateItemsMax = 256;  // ids in `get_private`, tokens in a status
+inline constexpr std::size_t kPrivateTextBytesMax = 24 * 1024;
+inline constexpr std::size_t kPrivateItemOverhead = 160;  // bytes of an item besides its text
+
+/// The encryption key of one node of a member (private_data/readers.hpp).
+using ReaderId = base::Id<struct ReaderKind>;
+
+struct PrivateItem {
+    base::ValueId id;
+    base::EntryId transaction;
+    ReaderId reader;   // zero: `text` is a disclosure; otherwise its JWE for this node
+    std::string text;  // base64url and dots
+    bool operator==(const PrivateItem&) const = default;
+};
+/// The way of a request and its answer, if the node that is asked lacks the values.
+enum class Route : std::uint8_t {
+    direct = 0,
+    forwarded = 1,  // between that node and another one of its peers
+    returned = 2,   // the answer of this peer, on its way back to the reader
+};
+
+/// The height up to which the sender has deleted values, and `reader+jwt` tokens that it knows.
+struct PrivateStatus {
+    base::Height deleted;
+    std::vector<std::string> readers;
+    bool operator==(const PrivateStatus&) const = default;
+};
+/// Asks the receiver to keep new values.  It answers with PrivateStored.
+struct PutPrivate {
+    std::vector<PrivateItem> items;
+    bool operator==(const PutPrivate&) const = default;
+};
+/// These values are on the disk of the sender.
+struct PrivateStored {
+    std::vector<base::ValueId> ids;
+    bool operator==(const PrivateStored&) const = default;
+};
+/// Asks for values for a reader.  The receiver answers with PrivateItems.
+struct GetPrivate {
+    std::vector<base::ValueId> ids;
+    ReaderId reader;
+    Route route = Route::direct;  // never `returned`
+    bool operator==(const GetPrivate&) const = default;
+};
+struct PrivateItems {
+    std::vector<PrivateItem> items;
+    Route route = Route::direct;
+    bool operator==(const PrivateItems&) const = default;
+};
+using PrivateMessage =
+    std::variant<PrivateStatus, PutPrivate, PrivateStored, GetPrivate, PrivateItems>;
+
+using Message = std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks,
+                             Identity, PrivateMessage>;
 
 /// Encodes a message as a bencoded dictionary (BEP 3), with its name in the member `t`.
 /// Requires: the lists are within the limits above, and the result is within kMessageBytesMax.

@@ -19,22 +19,28 @@ std::vector<AnyId> ids(std::size_t count) {
 }
 
 std::vector<Message> examples() {
-    return {Hello{{base::sha256("n")},
-                  {7},
-                  base::uint128{1} << 100U,
-                  {base::sha256("h")},
-                  {4},
-                  {2},
-                  {{"blocks.txt", {base::sha256("t")}, {0}, {7}}}},
-            Inv{ids<base::EntryId>(3)},
-            Get{ids<base::EntryId>(2)},
-            Entries{{"a.b.c", "d.e.f"}},
-            Head{"a.b.c", ids<base::EntryId>(2)},
-            GetHeaders{ids<base::BlockId>(5)},
-            Headers{{"a.b.c"}, true},
-            GetBlocks{ids<base::BlockId>(2), 4},
-            Blocks{{base::sha256("b")}, 0, {"a.b.c", "d.e.f"}},
-            Identity{"a.b.c"}};
+    return {
+        Hello{{base::sha256("n")},
+              {7},
+              base::uint128{1} << 100U,
+              {base::sha256("h")},
+              {4},
+              {2},
+              {{"blocks.txt", {base::sha256("t")}, {0}, {7}}}},
+        Inv{ids<base::EntryId>(3)},
+        Get{ids<base::EntryId>(2)},
+        Entries{{"a.b.c", "d.e.f"}},
+        Head{"a.b.c", ids<base::EntryId>(2)},
+        GetHeaders{ids<base::BlockId>(5)},
+        Headers{{"a.b.c"}, true},
+        GetBlocks{ids<base::BlockId>(2), 4},
+        Blocks{{base::sha256("b")}, 0, {"a.b.c", "d.e.f"}},
+        Identity{"a.b.c"},
+        PrivateMessage{PrivateStatus{{4}, {"a.b.c"}}},
+        PrivateMessage{PutPrivate{{{{base::sha256("v")}, {base::sha256("t")}, {}, "WyJd"}}}},
+        PrivateMessage{PrivateStored{ids<base::ValueId>(2)}},
+        PrivateMessage{GetPrivate{ids<base::ValueId>(2), {base::sha256("r")}, Route::forwarded}},
+        PrivateMessage{PrivateItems{{{{}, {}, {base::sha256("r")}, "a..b.c.d"}}, Route::returned}}};
 }
 
 }  // namespace

@@ -75,8 +75,24 @@ FileOffer make_offer(InputReader& reader) {
     return {name, reader.id<base::TorrentId>(), {ends.first}, {ends.second}};
 }
 
+PrivateMessage make_private_message(InputReader& reader) {
+    std::vector<PrivateItem> items(reader.number(3));
+    for (auto& item : items)
+        item = {reader.id<base::ValueId>(), reader.id<base::EntryId>(), reader.id<ReaderId>(),
+                base::base64url(reader.bytes(reader.number(99)))};
+    switch (reader.number(4)) {
+        case 0: return PrivateStatus{{reader.non_negative()}, reader.lines()};
+        case 1: return PutPrivate{items};
+        case 2: return PrivateStored{reader.ids<base::ValueId>(0, kIdsMax)};
+        case 3:
+            return GetPrivate{reader.ids<base::ValueId>(0, kPrivateItemsMax), reader.id<ReaderId>(),
+                              static_cast<Route>(reader.number(1))};
+        default: return PrivateItems{items, static_cast<Route>(reader.number(2))};
+    }
+}
+
 Message make_message(InputReader& reader) {
-    switch (reader.number(9)) {
+    switch (reader.number(10)) {
         case 0: {
             Hello hello;
             hello.network = reader.id<base::NetworkId>();
@@ -96,6 +112,7 @@ Message make_message(InputReader& reader) {
         case 6: return Headers{reader.lines(), reader.number(1) == 1};
         case 7: return GetBlocks{reader.ids<base::BlockId>(1, kBlocksMax), reader.non_negative()};
         case 8: return Identity{reader.line()};
+        case 9: return make_private_message(reader);
         default: return Blocks{reader.id<base::BlockId>(), reader.non_negative(), reader.lines()};
     }
 }
@@ -143,6 +160,26 @@ struct IsValid {
     }
     bool operator()(const Identity& m) const { return m.token.size() <= 65'536; }
     bool operator()(const Blocks& m) const { return m.from >= 0 && lines(m.lines); }
+
+    static bool items(const std::vector<PrivateItem>& list) {
+        return list.size() <= 4'096 && std::ranges::all_of(list, [](const PrivateItem& item) {
+                   return item.text.size() <= 24'576 && !item.text.contains('"');
+               });
+    }
+    bool operator()(const PrivateStatus& m) const {
+        return m.deleted.value >= 0 && m.readers.size() <= 256 && lines(m.readers);
+    }
+    bool operator()(const PutPrivate& m) const { return items(m.items); }
+    bool operator()(const PrivateStored& m) const {
+        return m.ids.size() <= 4'096 && distinct(m.ids);
+    }
+    bool operator()(const GetPrivate& m) const {
+        return m.ids.size() <= 256 && distinct(m.ids) && static_cast<int>(m.route) <= 1;
+    }
+    bool operator()(const PrivateItems& m) const {
+        return items(m.items) && static_cast<int>(m.route) <= 2;
+    }
+    bool operator()(const PrivateMessage& m) const { return std::visit(*this, m); }
 };
 
 }  // namespace

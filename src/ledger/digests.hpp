@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which private value a digest in a record stands for.
+//
+// Digests are public, so anyone who may write a grade can submit the digest of a name as that
+// grade. If rights belonged to digests, readers of grades could then read the name.  So a private
+// value is identified by its digest together with the transaction that brought it.  It belongs to
+// the records that this transaction wrote, and to those into which a contract has moved it from
+// there.
+//
+// All nodes derive this from the blocks, but no root hash depends on it.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "ledger/state.hpp"
+
+namespace ledger {
+
+using base::ValueId;
+/// SHA-256(transaction ‖ digest).
+ValueId value_id(const base::EntryId& transaction, std::string_view digest);
+
+/// What one call of a contract did with one digest in one record.
+struct DigestChange {
+    enum class Kind : std::uint8_t {
+        written,  // it comes from the arguments
+        moved,    // the call has removed it from the record `from`
+        removed,
+    };
+    Kind kind = Kind::written;
+    RecordKey record;
+    std::string digest;
+    RecordKey from = {};
+};
+
+/// Appends the changes of a call, the removals last.  `before` is the state before the call.
+void find_digest_changes(const base::Json& action, const contract::RecordView& before,
+                         const RecordDiff& diff, std::vector<DigestChange>& changes);
+
+/// What the ledger knows about a private value.
+struct PrivateValue {
+    base::EntryId transaction;
+    std::string digest;
+    /// How many records of each collection have it.  After its removal, the last collection.
+    std::map<std::string, int> collections = {};
+    std::optional<base::Time> removed = {};  // time of the block since which no record has it
+};
+
+/// Returns true if the wallet is not revoked and has the role `reads_COLLECTION`.
+bool may_read(const Wallet& wallet, std::string_view collection);
+bool may_read(const Wallet& wallet, const PrivateValue& value);
+
+/// All private values of a chain.  Cheap to copy, and a change does not affect the copies.
+class DigestIndex {
+  public:
+    void apply(const base::EntryId& transaction, std::span<const DigestChange> changes,
+               base::Time time);
+
+    /// Returns null if no record has ever had the value.
+    [[nodiscard]] const PrivateValue* find(const ValueId& id) const {
+        return values_.find(id.hash);
+    }
+    /// Returns null if the record does not have the digest, or has only a copy of it.
+    [[nodiscard]] const ValueId* find_id(const RecordKey& record, std::string_view digest) const;
+    [[nodiscard]] const Trie<PrivateValue>& values() const { return values_; }
+
+  private:
+    void add(const DigestChange& change, const ValueId& id, PrivateValue value);
+    void remove(const DigestChange& change, base::Time time);
+
+    Trie<PrivateValue> values_;
+    Trie<ValueId> ids_;  // by record and digest
+};
+
+}  // namespace ledger

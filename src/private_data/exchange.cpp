@@ -1,0 +1,382 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "private_data/exchange.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace private_data {
+
+using wire::PeerId;
+using wire::PrivateItem;
+using wire::Route;
+
+namespace {
+
+constexpr int kCopiesMax = 3;      // members to which a new value is pushed
+constexpr int kRecipientsMax = 8;  // nodes for which a value is deposited
+constexpr int kOpenGetsMax = 2;    // for one peer; the same number of forwarded ones
+constexpr std::int64_t kAnswerSeconds = 30;
+
+/// Collects the items of one message.
+class ItemList {
+  public:
+    /// Adds all of the items, or none if they do not fit.
+    bool add(const std::vector<PrivateItem>& items) {
+        auto bytes = bytes_;
+        for (const auto& item : items) bytes += item.text.size() + wire::kPrivateItemOverhead;
+        if (bytes > wire::kLinesBytesMax) return false;
+        bytes_ = bytes;
+        items_.insert(items_.end(), items.begin(), items.end());
+        return true;
+    }
+    std::vector<PrivateItem> take() { return std::move(items_); }
+
+  private:
+    std::vector<PrivateItem> items_;
+    std::size_t bytes_ = 0;
+};
+
+bool is_encrypted(const PrivateItem& item) { return item.reader != wire::ReaderId{}; }
+
+/// If the clock is behind, a value must not look older than its transaction.
+base::Time time_of_receipt(const Situation& situation) {
+    return std::max(situation.now, situation.tip->header().iat);
+}
+
+}  // namespace
+
+Exchange::Exchange(const base::KeyId& key, std::shared_ptr<const jose::DataKeys> keys,
+                   jose::RandomBytes random_bytes, bool alone)
+    : key_{key},
+      keys_{std::move(keys)},
+      random_bytes_{std::move(random_bytes)},
+      own_id_{reader_id(key, jose::agreement_jwk(keys_->agreement))},
+      is_current_{alone} {}
+
+void Exchange::restore(const base::Hash& key, const base::Json& saved) {
+    if (saved.find("disclosure")) values_.restore({key}, saved);
+    if (saved.find("deposit")) deposits_.restore(saved);
+    if (saved.find("token")) readers_.restore(saved);
+}
+
+// Pushing new values.
+
+Output Exchange::submit(std::uint64_t ticket, const std::string& token,
+                        std::span<const contract::Disclosure> disclosures,
+                        const Situation& situation) {
+    const base::EntryId tx{base::sha256(token)};
+    Submission submission{{ticket, tx}, {}, situation.now};
+    std::map<ValueId, int> copies;
+    for (const auto& disclosure : disclosures) {
+        const auto id = ledger::value_id(tx, disclosure.digest);
+        const bool is_used = situation.find_used(id, tx) != nullptr;
+        values_.add(id, {{tx, time_of_receipt(situation)}, disclosure.text, is_used},
+                    output_.writes);
+        if (values_.only_here().contains(id)) submission.ids.push_back(id);
+    }
+    const auto push = [&](std::vector<ValueId> ids, std::span<const Readers::Reader> readers) {
+        for (const auto& [peer, member] : situation.members) {
+            std::erase_if(ids, [&](const ValueId& id) { return copies[id] >= kCopiesMax; });
+            auto message = pack(ids, *member.wallet, readers, situation);
+            if (message.items.empty()) continue;
+            for (const auto& item : message.items) ++copies[item.id];
+            output_.messages.emplace_back(peer, wire::Entries{{token}});
+            put(peer, std::move(message));
+            submission.deadline = {situation.now.seconds + kHandOverSeconds};
+        }
+    };
+    auto rest = submission.ids;
+    push(rest, {});
+    std::erase_if(rest, [&](const ValueId& id) { return copies[id] > 0; });
+    if (!rest.empty()) push(rest, readers_.all(situation));
+    submissions_.push_back(std::move(submission));
+    return finish(situation);
+}
+
+wire::PutPrivate Exchange::pack(std::span<const ValueId> ids, const ledger::Wallet& member,
+                                std::span<const Readers::Reader> readers,
+                                const Situation& situation) {
+    ItemList list;
+    for (const auto& id : ids) {
+        const auto& stored = *values_.find(id);
+        const auto* value = situation.find_used(id, stored.origin.transaction);
+        if (value == nullptr) continue;
+        std::vector<PrivateItem> items;
+        if (may_read(member, *value))
+            items.push_back({id, value->transaction, {}, stored.disclosure});
+        else
+            for (const auto& reader : readers) {
+                if (std::ssize(items) == kRecipientsMax) break;
+                // A deposit for this node alone would be lost together with its disk.
+                if (reader.id == own_id_ || !may_read(*reader.wallet, *value)) continue;
+                if (auto item = encrypt(id, reader)) items.push_back(std::move(*item));
+            }
+        if (!list.add(items)) break;
+    }
+    return {list.take()};
+}
+
+std::optional<PrivateItem> Exchange::encrypt(const ValueId& id, const Readers::Reader& reader) {
+    const auto& stored = *values_.find(id);
+    ++output_.key_agreements;
+    auto jwe = jose::encrypt_for(stored.disclosure, reader.jwk, random_bytes_);
+    if (!jwe) return std::nullopt;
+    return PrivateItem{id, stored.origin.transaction, reader.id, std::move(*jwe)};
+}
+
+void Exchange::put(PeerId to, wire::PutPrivate message) {
+    auto& peer = peers_[to];
+    ++peer.open_puts;
+    for (const auto& item : message.items)
+        if (is_encrypted(item)) peer.deposited.insert(item.id);
+    send(to, std::move(message));
+}
+
+/// Offers some of the values that are only here to one member, those of waiting clients first.
+void Exchange::repeat_hand_over(const Situation& situation) {
+    const auto& only_here = values_.only_here();
+    std::vector<PeerId> idle;
+    for (const auto& [id, peer] : peers_)
+        if (peer.open_puts == 0) idle.push_back(id);
+    if (only_here.empty() || idle.empty() || !is_current_) return;
+    std::vector<ValueId> ids;
+    std::set<ValueId> seen;
+    for (const auto& submission : submissions_)
+        for (const auto& id : submission.ids) {
+            const bool is_late =
+                situation.now.seconds > submission.deadline.seconds - kHandOverSeconds + 1;
+            if (seen.insert(id).second && is_late && only_here.contains(id)) ids.push_back(id);
+        }
+    auto next = only_here.upper_bound(last_repeated_);
+    for (; next != only_here.end() && ids.size() < wire::kPrivateItemsMax; ++next)
+        if (!seen.contains(last_repeated_ = *next)) ids.push_back(*next);
+    if (next == only_here.end()) last_repeated_ = {};
+    const auto to = choose(idle);
+    auto message = pack(ids, *situation.members.at(to).wallet, readers_.all(situation), situation);
+    if (!message.items.empty()) put(to, std::move(message));
+}
+
+void Exchange::on(PeerId from, const wire::PutPrivate& message, const Situation& situation) {
+    const auto& depositor = situation.members.at(from).wallet->id;
+    const auto deposit = [&](const PrivateItem& item) {
+        const auto* value = situation.find_used(item.id, item.transaction);
+        return value && value->transaction == item.transaction &&
+               deposits_.add(item, depositor, time_of_receipt(situation), output_.writes);
+    };
+    std::set<ValueId> stored;
+    for (const auto& item : message.items)
+        if (is_encrypted(item) ? deposit(item) : accept(item, situation)) stored.insert(item.id);
+    send(from, wire::PrivateStored{{stored.begin(), stored.end()}});
+}
+
+bool Exchange::accept(const PrivateItem& item, const Situation& situation) {
+    const auto* value = situation.find_used(item.id, item.transaction);
+    const auto own = own_wallet(situation);
+    if (!value || !own || !may_read(*own, *value)) return false;
+    if (values_.find(item.id)) return true;
+    auto text = item.text;
+    if (is_encrypted(item)) {
+        ++output_.key_agreements;
+        text = jose::decrypt_as_recipient(text, keys_->agreement).value_or("");
+    }
+    if (contract::digest_of(text) != value->digest || !contract::parse_disclosure(text))
+        return false;
+    values_.add(item.id, {{value->transaction, time_of_receipt(situation)}, std::move(text)},
+                output_.writes);
+    missing_.remove(item.id);
+    return true;
+}
+
+void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situation& situation) {
+    auto& peer = peers_[from];
+    peer.open_puts = std::max(peer.open_puts - 1, 0);
+    peer.last_answer = situation.now;
+    for (const auto& id : message.ids) {
+        const auto* stored = values_.find(id);
+        const auto* value = stored ? situation.find_used(id, stored->origin.transaction) : nullptr;
+        // Anyone can compute the ids, so only a member that can have the value may confirm it.
+        if (peer.deposited.erase(id) > 0 ||
+            (value && may_read(*situation.members.at(from).wallet, *value)))
+            values_.mark_copied(id, output_.writes);
+    }
+}
+
+// Pulling missing values.
+
+void Exchange::request_missing(const Situation& situation) {
+    missing_.update(situation.tip, own_wallet(situation).get(), values_);
+    while (const auto* first = missing_.first_due(situation.now)) {
+        const auto& value = *situation.tip->digests.find(*first);
+        std::vector<PeerId> peers;
+        std::vector<PeerId> readers;
+        for (const auto& [id, member] : situation.members) {
+            const auto& peer = peers_[id];
+            const bool is_silent = peer.open_gets == kOpenGetsMax &&
+                                   situation.now.seconds > peer.last_answer.seconds + 2;
+            if (is_silent) continue;
+            peers.push_back(id);
+            if (may_read(*member.wallet, value)) readers.push_back(id);
+        }
+        // Readers usually have a value, but its sender and members with deposits can have it too.
+        if (!readers.empty() && missing_.attempts(*first) % 2 == 0) peers = readers;
+        std::erase_if(peers, [&](PeerId id) { return peers_[id].open_gets == kOpenGetsMax; });
+        if (peers.empty()) return;
+        const auto to = choose(peers);
+        ++peers_[to].open_gets;
+        send(to, wire::GetPrivate{missing_.take_due(situation.now), own_id_, Route::direct});
+    }
+}
+
+void Exchange::on(PeerId from, const wire::GetPrivate& message, const Situation& situation) {
+    const bool is_direct = message.route == Route::direct;
+    const auto reader = readers_.find(message.reader, situation);
+    const auto asker = is_direct ? situation.members.at(from).wallet
+                       : reader  ? reader->wallet
+                                 : nullptr;
+    ItemList list;
+    wire::GetPrivate rest{{}, message.reader, Route::forwarded};
+    for (const auto& id : message.ids) {
+        const auto* value = situation.find_used(id);
+        if (!is_current_ || !value || !asker || !may_read(*asker, *value)) continue;
+        std::vector<PrivateItem> items;
+        if (const auto* stored = values_.find(id); !stored) {
+            items = deposits_.find(id, message.reader);
+            // A deposit can be false.  If this node may read the value, it asks for it itself.
+            if (!missing_.contains(id)) rest.ids.push_back(id);
+        } else if (is_direct) {
+            items.push_back({id, value->transaction, {}, stored->disclosure});
+        } else if (auto item = encrypt(id, *reader)) {
+            items.push_back(std::move(*item));
+        }
+        list.add(items);
+    }
+    send(from, wire::PrivateItems{list.take(), message.route});
+    if (is_direct && !rest.ids.empty()) forward(from, std::move(rest), situation);
+}
+
+void Exchange::forward(PeerId from, wire::GetPrivate request, const Situation& situation) {
+    std::vector<PeerId> others;
+    for (const auto& [id, member] : situation.members)
+        if (id != from && std::ssize(peers_[id].askers) < kOpenGetsMax) others.push_back(id);
+    if (others.empty()) return;
+    const auto to = choose(others);
+    peers_[to].askers.push_back(from);
+    // The other node charges its work to this one.  The asker pays twice as much here, so it cannot
+    // use up our budget there.
+    output_.key_agreements += 2 * std::ssize(request.ids);
+    send(to, std::move(request));
+}
+
+void Exchange::on(PeerId from, const wire::PrivateItems& message, const Situation& situation) {
+    auto& peer = peers_[from];
+    peer.last_answer = situation.now;
+    switch (message.route) {
+        case Route::forwarded:
+            if (peer.askers.empty()) return;
+            if (situation.members.contains(peer.askers.front()) && !message.items.empty())
+                send(peer.askers.front(), wire::PrivateItems{message.items, Route::returned});
+            return peer.askers.pop_front();
+        case Route::direct: peer.open_gets = std::max(peer.open_gets - 1, 0); break;
+        case Route::returned: break;
+    }
+    wire::PrivateStored stored;
+    for (const auto& item : message.items)
+        if (missing_.contains(item.id) && accept(item, situation)) stored.ids.push_back(item.id);
+    if (!stored.ids.empty()) send(from, std::move(stored));
+    request_missing(situation);
+}
+
+// Members and time.
+
+void Exchange::on(PeerId from, const wire::PrivateStatus& message, const Situation& situation) {
+    deleted_by_members_[situation.members.at(from).wallet->id] =
+        std::min(message.deleted, situation.tip->height());
+    for (const auto& token : message.readers) readers_.add(token, situation, output_.writes);
+}
+
+void Exchange::update_peers(const Situation& situation) {
+    std::erase_if(peers_,
+                  [&](const auto& peer) { return !situation.members.contains(peer.first); });
+    bool has_new_member = false;
+    for (const auto& [id, member] : situation.members) {
+        auto& peer = peers_[id];
+        // A peer ignores our requests while it does not know our wallet.
+        const bool is_new = member.has_our_tip && !peer.sent_height;
+        const bool is_idle = peer.open_puts + peer.open_gets == 0 && peer.askers.empty();
+        if (is_new || is_idle ||
+            situation.now.seconds > peer.last_answer.seconds + kAnswerSeconds) {
+            peer.open_puts = peer.open_gets = 0;
+            peer.askers.clear();
+            peer.last_answer = situation.now;
+        }
+        std::erase_if(peer.deposited,
+                      [&](const ValueId& value) { return !values_.only_here().contains(value); });
+        // A member with the same tip knows all wallets that have signed our tokens.
+        if (!member.has_our_tip) continue;
+        is_current_ = true;
+        has_new_member = has_new_member || is_new;
+        wire::PrivateStatus status{values_.deleted_up_to(), readers_.take_newer(peer.sent_readers)};
+        if (std::exchange(peer.sent_height, status.deleted) != status.deleted ||
+            !status.readers.empty())
+            send(id, std::move(status));
+    }
+    if (has_new_member) missing_.ask_again();
+}
+
+Output Exchange::tick(const Situation& situation) {
+    if (!started_) {
+        started_ = time_of_receipt(situation);
+        const bool is_empty = values_.count() + deposits_.count() == 0;
+        is_current_ = is_current_ || is_empty || !readers_.has_other_than(own_id_);
+    }
+    is_current_ = is_current_ || situation.final->header().iat > *started_;
+    values_.sweep(situation, output_.writes);
+    deposits_.sweep(situation, output_.writes);
+    if (const auto own = own_wallet(situation); own && !own->revoked) {
+        readers_.add(own_token_, situation, output_.writes);
+        update_peers(situation);
+        repeat_hand_over(situation);
+    }
+    request_missing(situation);
+    return finish(situation);
+}
+
+Output Exchange::receive(PeerId from, const wire::PrivateMessage& message,
+                         const Situation& situation) {
+    if (!situation.members.contains(from)) return {};
+    std::visit([&](const auto& what) { on(from, what, situation); }, message);
+    return finish(situation);
+}
+
+void Exchange::send(PeerId to, wire::PrivateMessage message) {
+    output_.messages.emplace_back(to, std::move(message));
+}
+
+/// By chance, so that a member who withholds values cannot arrange to be asked each time.
+PeerId Exchange::choose(const std::vector<PeerId>& peers) const {
+    std::size_t number = 0;
+    for (const char byte : random_bytes_(4))
+        number = number * 256 + static_cast<unsigned char>(byte);
+    return peers.at(number % peers.size());
+}
+
+std::shared_ptr<const ledger::Wallet> Exchange::own_wallet(const Situation& situation) const {
+    return situation.cache.wallets.find_by_key(situation.tip->state, key_);
+}
+
+Output Exchange::finish(const Situation& situation) {
+    std::erase_if(submissions_, [&](const Submission& submission) {
+        auto answer = submission.answer;
+        answer.is_saved = std::ranges::none_of(
+            submission.ids, [&](const ValueId& id) { return values_.only_here().contains(id); });
+        if (!answer.is_saved && situation.now < submission.deadline) return false;
+        output_.answers.push_back(answer);
+        return true;
+    });
+    snapshot_ = std::make_shared<const Snapshot>(Snapshot{
+        key_, values_.all(), values_.count(), missing_.count(), std::ssize(values_.only_here()),
+        deposits_.count(), is_current_, values_.deleted_up_to(), deleted_by_members_});
+    return std::exchange(output_, {});
+}
+
+}  // namespace private_data

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// How private values get from the node to which they were submitted to the nodes of readers.
+//
+// The ledger has only digests.  If the only disk with the values fails, they are lost, so the first
+// node pushes them to a second one before it answers its client.  All other readers pull what they
+// lack.  A digest proves a value, so it does not matter who delivers it.
+//
+// Two offices behind NAT may have only a node in common that may read nothing.  Such a node keeps
+// deposits, and forwards requests to its other peers.  In both cases the values are encrypted for
+// the node of the reader.
+#pragma once
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "contract/disclosure.hpp"
+#include "jose/data_keys.hpp"
+#include "jose/value_jwe.hpp"
+#include "private_data/deposits.hpp"
+#include "private_data/missing_values.hpp"
+#include "private_data/readers.hpp"
+#include "private_data/snapshot.hpp"
+
+namespace private_data {
+
+/// A client waits at most this long for a second node.
+inline constexpr std::int64_t kHandOverSeconds = 8;
+
+/// What the engine must do, in the order of these members.
+struct Output {
+    Writes writes;
+    std::vector<std::pair<wire::PeerId, wire::Message>> messages;
+    struct Answer {
+        std::uint64_t ticket = 0;
+        base::EntryId transaction;
+        bool is_saved = false;  // on a second node
+    };
+    std::vector<Answer> answers;
+    std::int64_t key_agreements = 0;  // that it has computed, for the budget of the peer
+};
+
+/// Makes all decisions about private values.  Pure, except for the source of random bytes.
+class Exchange {
+  public:
+    /// `key` is that of the node's wallet.  With `alone`, the node shows its values without waiting
+    /// for another member.
+    Exchange(const base::KeyId& key, std::shared_ptr<const jose::DataKeys> keys,
+             jose::RandomBytes random_bytes, bool alone = false);
+
+    /// Takes an entry of Output::writes from before the start.
+    void restore(const base::Hash& key, const base::Json& saved);
+    /// Takes the `reader+jwt` of this node.
+    void set_token(std::string token) { own_token_ = std::move(token); }
+
+    /// Takes the values of a pending transaction.  This or a later output has the answer.
+    Output submit(std::uint64_t ticket, const std::string& token,
+                  std::span<const contract::Disclosure> disclosures, const Situation& situation);
+    /// Ignores messages of strangers.
+    Output receive(wire::PeerId from, const wire::PrivateMessage& message,
+                   const Situation& situation);
+    /// Call this every second.
+    Output tick(const Situation& situation);
+
+    [[nodiscard]] std::shared_ptr<const Snapshot> snapshot() const { return snapshot_; }
+
+  private:
+    /// A member answers each `put_private` and `get_private`, in order.
+    struct Peer {
+        int open_puts = 0;
+        int open_gets = 0;
+        std::deque<wire::PeerId> askers;  // of the requests that were forwarded to this peer
+        base::Time last_answer;
+        std::set<ValueId> deposited;  // and not yet confirmed
+        std::uint64_t sent_readers = 0;
+        std::optional<base::Height> sent_height;
+    };
+    struct Submission {
+        Output::Answer answer;
+        std::vector<ValueId> ids;
+        base::Time deadline;
+    };
+
+    void on(wire::PeerId from, const wire::PrivateStatus& message, const Situation& situation);
+    void on(wire::PeerId from, const wire::PutPrivate& message, const Situation& situation);
+    void on(wire::PeerId from, const wire::PrivateStored& message, const Situation& situation);
+    void on(wire::PeerId from, const wire::GetPrivate& message, const Situation& situation);
+    void on(wire::PeerId from, const wire::PrivateItems& message, const Situation& situation);
+
+    /// Returns what a member gets of these values: those that it may read, and deposits of the
+    /// others for `readers`.
+    wire::PutPrivate pack(std::span<const ValueId> ids, const ledger::Wallet& member,
+                          std::span<const Readers::Reader> readers, const Situation& situation);
+    std::optional<wire::PrivateItem> encrypt(const ValueId& id, const Readers::Reader& reader);
+    void put(wire::PeerId to, wire::PutPrivate message);
+    void repeat_hand_over(const Situation& situation);
+    /// Stores a value of a peer if it is true, and if this node may read it.
+    bool accept(const wire::PrivateItem& item, const Situation& situation);
+    void forward(wire::PeerId from, wire::GetPrivate request, const Situation& situation);
+    void request_missing(const Situation& situation);
+    void update_peers(const Situation& situation);
+    void send(wire::PeerId to, wire::PrivateMessage message);
+    wire::PeerId choose(const std::vector<wire::PeerId>& peers) const;
+    [[nodiscard]] std::shared_ptr<const ledger::Wallet> own_wallet(
+        const Situation& situation) const;
+    Output finish(const Situation& situation);
+
+    base::KeyId key_;
+    std::shared_ptr<const jose::DataKeys> keys_;
+    jose::RandomBytes random_bytes_;
+    wire::ReaderId own_id_;
+    std::string own_token_;
+
+    Values values_;
+    Deposits deposits_;
+    Readers readers_;
+    MissingValues missing_;
+
+    std::map<wire::PeerId, Peer> peers_;
+    std::map<base::WalletId, base::Height> deleted_by_members_;
+    std::vector<Submission> submissions_;
+    ValueId last_repeated_;
+    std::optional<base::Time> started_;
+    bool is_current_;
+    Output output_;
+    std::shared_ptr<const Snapshot> snapshot_;
+};
+
+}  // namespace private_data

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <map>
+
+#include "private_data/values.hpp"
+
+namespace private_data {
+
+/// The private values of a node at one moment.  It is immutable, so all threads may read it.
+struct Snapshot {
+    base::KeyId key;  // of the node's wallet
+    ledger::Trie<StoredValue> values;
+    std::int64_t count = 0;
+    std::int64_t missing = 0;
+    std::int64_t only_here = 0;
+    std::int64_t deposits = 0;
+    /// While this is false, the node may run from an old backup, and must show no values.
+    bool is_current = false;
+    base::Height deleted_up_to;
+    std::map<base::WalletId, base::Height> deleted_by_members;  // as they have stated it
+};
+
+}  // namespace private_data

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "private_data/submission.hpp"
+
+#include <set>
+#include <string>
+
+#include "ledger/functions.hpp"
+
+namespace private_data {
+
+base::RuleResult<void> check_submission(const ledger::Transaction& tx,
+                                        std::span<const contract::Disclosure> disclosures,
+                                        const ledger::DigestIndex& written,
+                                        const ledger::State& state,
+                                        ledger::ValidationCache& cache) {
+    std::set<std::string> matched;
+    for (const auto& action : tx.actions) {
+        if (disclosures.empty()) break;
+        const auto function = ledger::find_function(state, *action.find("action")->string(), cache);
+        if (function == nullptr) continue;
+        const auto digests =
+            contract::check_disclosures(function->params.document(), action, disclosures);
+        if (!digests) return digests.error();
+        matched.insert(digests->begin(), digests->end());
+    }
+    if (matched.size() < disclosures.size())
+        return base::Refusal{base::Fault::bad_disclosure,
+                             "it matches no private argument of the transaction"};
+    base::RuleResult<void> result;
+    written.values().for_each([&](const base::Hash&, const ledger::PrivateValue& value) {
+        if (!matched.contains(value.digest))
+            result = base::Refusal{base::Fault::missing_disclosure, "digest " + value.digest};
+    });
+    return result;
+}
+
+}  // namespace private_data

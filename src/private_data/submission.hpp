@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <span>
+
+#include "contract/disclosure.hpp"
+#include "ledger/apply.hpp"
+
+namespace private_data {
+
+/// Checks what a client has sent with a transaction.  `written` contains the values that the
+/// transaction writes into records.  Refuses with `bad_disclosure`, `bad_arguments` or
+/// `missing_disclosure`.  These are no consensus rules, because other nodes see only the token.
+base::RuleResult<void> check_submission(const ledger::Transaction& tx,
+                                        std::span<const contract::Disclosure> disclosures,
+                                        const ledger::DigestIndex& written,
+                                        const ledger::State& state, ledger::ValidationCache& cache);
+
+}  // namespace private_data
