@@ -11,6 +11,19 @@ namespace engine {
 
 using chain::note;
 
+TEST(Engine, without_a_wallet_refuses_private_values) {
+    TestNetwork net;
+    EngineNetwork nodes{net};
+    const auto node = nodes.add_node();
+    const auto effects =
+        nodes.handle(node, TokenSubmitted{1,
+                                          net.tx("bob", 1, {chain::note("x")}),
+                                          {contract::make_disclosure("0123456789abcdef", "Zoë")}});
+    EXPECT_EQ(std::get<base::Refusal>(find_effect<Reply>(effects)->answer).fault,
+              Fault::no_private_store);
+    EXPECT_EQ(nodes.view(node).pending_count, 0U);
+}
+
 TEST(Engine, a_transaction_submitted_to_one_node_is_mined_by_another_and_reaches_all) {
     TestNetwork net;
     EngineNetwork nodes{net};

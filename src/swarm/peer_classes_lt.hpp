@@ -26,6 +26,7 @@ class PeerClasses {
     void count_connection(const std::string& address_group);
     /// Tells libtorrent the class of each address, if one has changed.
     void update(std::set<std::string> members);
+    [[nodiscard]] bool has_busy_address() const { return !busy_.empty(); }
 
   private:
     void write_filter() const;

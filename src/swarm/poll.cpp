@@ -7,6 +7,7 @@
 #include <libtorrent/torrent_info.hpp>
 
 #include <system_error>
+#include <thread>
 
 #include "swarm/impl_lt.hpp"
 #include "swarm/local_search.hpp"
@@ -17,6 +18,7 @@ namespace swarm {
 namespace {
 
 constexpr std::chrono::milliseconds kPoll{200};
+constexpr std::chrono::milliseconds kFloodPause{20};
 constexpr std::chrono::seconds kDialInterval{2};
 constexpr std::chrono::seconds kDialLostFor{600};  // after a connection broke
 
@@ -27,6 +29,8 @@ void TorrentSwarm::Impl::poll() {
     LocalSearch search{Clock::now()};
     std::vector<lt::alert*> alerts;
     while (!stopping) {
+        // In a flood of connections, waking this thread for each one costs more than refusing it.
+        if (classes->has_busy_address()) std::this_thread::sleep_for(kFloodPause);
         session->wait_for_alert(kPoll);
         session->pop_alerts(&alerts);
         for (const lt::alert* alert : alerts) {

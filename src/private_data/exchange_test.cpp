@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "private_data/exchange.hpp"
+
+#include <gtest/gtest.h>
+
+#include "chain/test_network.hpp"
+#include "lang/compiler.hpp"
+#include "private_data/submission.hpp"
+
+namespace private_data {
+
+using base::Fault;
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kDay = 24 * 60 * 60;
+constexpr const char* kContract = R"(version 1;
+type Person { name: private string(1..20); }
+collection students: Person;
+collection alumni: Person;
+action enrol(name: private string(1..20)) { students["k"] = { name }; }
+action graduate() { alumni["k"] = students["k"]; delete students["k"]; }
+action copy() { alumni["k"] = students["k"]; }
+action replace(name: private string(1..20)) { alumni["k"] = { name }; delete students["k"]; }
+action erase() { delete students["k"]; delete alumni["k"]; }
+)";
+
+/// The nodes share one chain.  The founder and alice may read students, bob may read alumni.
+struct PrivateData : testing::Test {
+    struct Node {
+        std::string wallet;
+        wire::PeerId id;
+        std::set<Node*> peers = {};
+        std::map<base::Hash, std::string> disk = {};
+        std::unique_ptr<Exchange> exchange = {};
+        chain::ValidBlockPtr old_tip = {};  // set while the node lags behind
+        std::shared_ptr<const Snapshot> operator->() const { return exchange->snapshot(); }
+    };
+
+    PrivateData() {
+        std::vector<Json> actions{
+            net.set_roles("founder", {"admin", "miner", "witness", "reads_students"}),
+            net.set_roles("alice", {"miner", "reads_students"}),
+            net.set_roles("bob", {"reads_alumni"})};
+        const auto contract = lang::compile(kContract);
+        for (const auto& action : contract.value().actions) {
+            auto payload = lang::payload(action, "");
+            payload.set("iat", 0);
+            actions.push_back(testnet::register_function(net.signer("founder"), payload));
+        }
+        mine(actions);
+        for (auto* node : nodes) start(*node);
+    }
+
+    std::string mine(std::vector<Json> actions) {
+        const auto token = net.tx("founder", ++seq, std::move(actions));
+        EXPECT_EQ(net.mine({token}).value()->receipts.at(0).status, contract::Status::applied);
+        return token;
+    }
+    std::string call(const char* action) { return mine({Json::object({{"action", action}})}); }
+    Json with_name(const char* action) const {
+        return Json::object({{"action", action}, {"name", contract::sealed_value(name.digest)}});
+    }
+    ValueId submit(Node& node) {
+        const auto token = mine({with_name("enrol")});
+        perform(node, node.exchange->submit(1, token, {&name, 1}, situation(node)));
+        return ledger::value_id({base::sha256(token)}, name.digest);
+    }
+
+    void start(Node& node) {
+        const std::string key(32, node.wallet[0]);
+        const std::shared_ptr<const jose::DataKeys> keys{
+            new jose::DataKeys{jose::Secret{key}, jose::Secret{key}}};
+        node.exchange = std::make_unique<Exchange>(net.key(node.wallet).id(), keys, random);
+        for (const auto& [id, text] : node.disk)
+            node.exchange->restore(id, *base::parse_json(text));
+        node.exchange->set_token(reader_token(node.wallet, key, now));
+        run(1);
+    }
+    std::string reader_token(const std::string& wallet, std::string key, base::Time time) {
+        return jose::sign_token(
+            net.signer(wallet), jose::Typ::reader,
+            reader_payload(net.network(), jose::agreement_jwk(jose::Secret{key}), time));
+    }
+    void connect(Node& a, Node& b) {
+        a.peers.insert(&b);
+        b.peers.insert(&a);
+        run(10);
+    }
+    static void disconnect(Node& node) {
+        for (auto* peer : std::exchange(node.peers, {})) peer->peers.erase(&node);
+    }
+    void run(int seconds) {
+        for (; seconds > 0; --seconds, ++now.seconds)
+            for (auto* node : nodes)
+                if (node->exchange) perform(*node, node->exchange->tick(situation(*node)));
+    }
+    Situation situation(const Node& node) {
+        const auto tip = node.old_tip ? node.old_tip : net.chain->tip();
+        Situation result{
+            tip, final ? final : tip, now, net.cache, {}, [](const auto&) { return nullptr; }};
+        for (const auto* peer : node.peers)
+            result.members[peer->id] = {
+                net.cache.wallets.find_by_key(tip->state, net.key(peer->wallet).id()),
+                peer->old_tip == node.old_tip};
+        return result;
+    }
+    void perform(Node& node, const Output& output) {
+        for (const auto& [key, text] : output.writes) {
+            node.disk.erase(key);
+            if (text) node.disk[key] = *text;
+        }
+        for (const auto& answer : output.answers) is_saved = answer.is_saved;
+        for (const auto& [to, message] : output.messages) {
+            auto& peer = *nodes.at(to.value);
+            const auto bytes = wire::encode(message);
+            if (bytes.contains(name.text)) have_seen.insert(peer.wallet);
+            const auto decoded = wire::decode(bytes).value();
+            if (const auto* what = std::get_if<wire::PrivateMessage>(&decoded);
+                what && peer.exchange)
+                perform(peer, peer.exchange->receive(node.id, *what, situation(peer)));
+        }
+    }
+
+    chain::TestNetwork net;
+    std::int64_t seq = 4;
+    base::Time now{chain::kStart + 100};
+    chain::ValidBlockPtr final;  // null: the tip
+    jose::RandomBytes random = [this](std::size_t size) {
+        return std::string{base::view(seed = base::sha256(base::view(seed))).substr(0, size)};
+    };
+    base::Hash seed{};
+    const contract::Disclosure name = contract::make_disclosure(random(16), "Zoë");
+    Node founder{"founder", {0}};
+    Node alice{"alice", {1}};
+    Node bob{"bob", {2}};
+    const std::vector<Node*> nodes{&founder, &alice, &bob};
+    std::optional<bool> is_saved;
+    std::set<std::string> have_seen;  // the plain disclosure, in a message
+};
+
+}  // namespace
+
+// Threat: private-gossip, lost-values
+TEST_F(PrivateData, a_value_is_saved_when_a_second_reader_has_it) {
+    connect(founder, alice);
+    connect(founder, bob);
+    const auto id = submit(founder);
+    EXPECT_EQ(is_saved, true);
+    EXPECT_TRUE(alice.disk.contains(id.hash));
+    run(10);
+    EXPECT_EQ(have_seen, std::set<std::string>{"alice"});
+    EXPECT_EQ(bob->deposits, 0);
+}
+
+TEST_F(PrivateData, a_silent_reader_delays_the_answer_and_the_copy_follows_after_a_restart) {
+    connect(founder, alice);
+    alice.exchange.reset();
+    submit(founder);
+    EXPECT_FALSE(is_saved.has_value());
+    run(kHandOverSeconds + 1);
+    EXPECT_EQ(is_saved, false);
+    start(founder);
+    EXPECT_EQ(founder->only_here, 1);
+    start(alice);
+    run(5);
+    EXPECT_EQ(founder->only_here, 0);
+    EXPECT_EQ(alice->count, 1);
+}
+
+// Threat: private-gossip, lost-values
+TEST_F(PrivateData, a_member_without_the_role_keeps_an_encrypted_deposit_for_30_days) {
+    connect(alice, bob);
+    disconnect(alice);
+    connect(founder, bob);
+    submit(founder);
+    EXPECT_EQ(is_saved, true);
+    disconnect(founder);
+    now.seconds += 29 * kDay;
+    start(bob);
+    connect(alice, bob);
+    EXPECT_EQ(alice->count, 1);
+    EXPECT_TRUE(have_seen.empty());
+    EXPECT_EQ(bob->deposits, 1);
+    now.seconds += kDay;
+    run(1);
+    EXPECT_EQ(bob->deposits, 0);
+}
+
+TEST_F(PrivateData, a_member_without_the_role_forwards_the_request_of_a_new_reader) {
+    connect(founder, alice);
+    submit(founder);
+    disconnect(alice);
+    alice.disk.clear();
+    start(alice);
+    connect(founder, bob);
+    connect(alice, bob);
+    EXPECT_EQ(alice->count, 1);
+    EXPECT_EQ(bob->deposits, 0);
+    EXPECT_FALSE(have_seen.contains("bob"));
+}
+
+TEST_F(PrivateData, a_moved_value_has_the_readers_of_its_new_collection) {
+    submit(founder);
+    call("graduate");
+    connect(founder, bob);
+    connect(founder, alice);
+    now.seconds += 8 * kDay;
+    run(1);
+    EXPECT_EQ(have_seen, std::set<std::string>{"bob"});
+    EXPECT_EQ(bob->count, 1);
+    EXPECT_EQ(alice->missing, 0);
+}
+
+// Threat: copied-digest
+TEST_F(PrivateData, a_copied_digest_and_one_from_the_arguments_open_nothing) {
+    connect(founder, bob);
+    for (const auto& action : {Json::object({{"action", "copy"}}), with_name("replace")}) {
+        const auto id = submit(founder);
+        mine({action});
+        run(10);
+        perform(founder,
+                founder.exchange->receive(bob.id, wire::GetPrivate{{id}, {}}, situation(founder)));
+        EXPECT_TRUE(have_seen.empty());
+        call("erase");
+    }
+}
+
+// Threat: false-value
+TEST_F(PrivateData, a_false_value_and_a_deposit_without_a_transaction_are_not_stored) {
+    const auto id = submit(founder);
+    connect(alice, bob);
+    const auto disk = alice.disk;
+    const std::vector<wire::PrivateItem> items{
+        {id, {}, {}, contract::make_disclosure(random(16), "Eve").text},
+        {{base::sha256("unknown")}, {}, {base::sha256("reader")}, "a.b.c.d.e"}};
+    perform(alice, alice.exchange->receive(bob.id, wire::PutPrivate{items}, situation(alice)));
+    perform(alice, alice.exchange->receive(bob.id, wire::PrivateItems{items}, situation(alice)));
+    EXPECT_EQ(alice.disk, disk);
+    EXPECT_EQ(alice->missing, 1);
+}
+
+// Threat: deleted-value
+TEST_F(PrivateData, a_value_is_deleted_when_its_removal_is_final_and_seven_days_old) {
+    connect(founder, alice);
+    const auto id = submit(founder);
+    const auto before = net.chain->tip();
+    call("erase");
+    now.seconds += 6 * kDay;
+    run(2);
+    EXPECT_EQ(founder->count, 1);
+    final = before;
+    now.seconds += kDay;
+    run(2);
+    EXPECT_EQ(founder->count, 1);
+    EXPECT_EQ(founder->deleted_up_to, before->height());
+    final = nullptr;
+    run(2);
+    EXPECT_FALSE(founder.disk.contains(id.hash) || alice.disk.contains(id.hash));
+    EXPECT_EQ(founder->deleted_by_members.at({net.key("alice").id().hash}),
+              net.chain->tip()->height());
+}
+
+// Threat: lost-values
+TEST_F(PrivateData, missing_blocks_and_a_lost_role_delete_nothing) {
+    const auto before = net.chain->tip();
+    submit(alice);
+    mine({net.set_roles("alice", {"miner"})});
+    now.seconds += 400 * kDay;
+    run(1);
+    alice.old_tip = before;
+    start(alice);
+    EXPECT_EQ(alice->count, 1);
+}
+
+TEST_F(PrivateData, the_value_of_a_lost_transaction_is_deleted_when_no_block_can_contain_it) {
+    const auto token = net.tx("founder", seq + 1, {with_name("enrol")});
+    perform(founder, founder.exchange->submit(1, token, {&name, 1}, situation(founder)));
+    net.now = now = {now.seconds + 9 * kDay};
+    run(1);
+    EXPECT_EQ(founder->count, 1);
+    ASSERT_TRUE(net.add(net.block_on(net.chain->tip(), {}, "founder", 2 * kDay)));
+    run(1);
+    EXPECT_EQ(founder->count, 0);
+}
+
+// Threat: deleted-value
+TEST_F(PrivateData, a_restored_backup_serves_nothing_before_it_has_caught_up) {
+    connect(founder, alice);
+    const auto id = submit(founder);
+    founder.old_tip = net.chain->tip();
+    call("erase");
+    now.seconds += 8 * kDay;
+    start(founder);
+    have_seen.clear();
+    perform(founder,
+            founder.exchange->receive(alice.id, wire::GetPrivate{{id}, {}}, situation(founder)));
+    EXPECT_TRUE(have_seen.empty());
+    founder.old_tip = nullptr;
+    run(1);
+    EXPECT_TRUE(founder->is_current);
+    EXPECT_EQ(founder->count, 0);
+}
+
+TEST_F(PrivateData, a_reorganisation_ends_the_search_for_a_value) {
+    const auto before = net.chain->tip();
+    submit(founder);
+    connect(alice, bob);
+    EXPECT_EQ(alice->missing, 1);
+    alice.old_tip = before;
+    run(5);
+    EXPECT_EQ(alice->missing, 0);
+}
+
+TEST_F(PrivateData, a_submission_needs_exactly_the_disclosures_of_its_new_digests) {
+    const auto tx = *ledger::parse_tx(mine({with_name("enrol")}));
+    const auto check = [&](const std::vector<contract::Disclosure>& disclosures) {
+        const auto& tip = *net.chain->tip();
+        return check_submission(tx, disclosures, tip.digests, tip.state, net.cache);
+    };
+    EXPECT_TRUE(check({name}));
+    EXPECT_EQ(check({}).fault(), Fault::missing_disclosure);
+    EXPECT_EQ(check({name, contract::make_disclosure(random(16), "Eve")}).fault(),
+              Fault::bad_disclosure);
+}
+
+// Threat: deposit-flood
+TEST_F(PrivateData, each_wallet_has_its_own_limits_for_deposits_and_reader_tokens) {
+    Deposits deposits;
+    Writes writes;
+    const auto add = [&](const char* wallet) {
+        writes.clear();
+        return deposits.add({{base::sha256(random(32))}, {}, {}, std::string(20'000, 'x')},
+                            {base::sha256(wallet)}, now, writes);
+    };
+    while (add("malicious")) ASSERT_LE(deposits.count() * 20'000, kDepositBytesMax);
+    EXPECT_TRUE(add("honest"));
+
+    Readers readers;
+    for (int i = 0; i < 10; ++i)
+        readers.add(reader_token("bob", random(32), now), situation(alice), writes);
+    readers.add(reader_token("carol", random(32), now), situation(alice), writes);
+    readers.add(reader_token("alice", random(32), {now.seconds + kDay}), situation(alice), writes);
+    EXPECT_EQ(std::ssize(readers.all(situation(alice))), kReadersPerWallet);
+    now.seconds += kReaderLifetimeMax;
+    EXPECT_TRUE(readers.all(situation(alice)).empty());
+}
+
+}  // namespace private_data
