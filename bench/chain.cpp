@@ -2,6 +2,7 @@
 #include "bench/chain.hpp"
 
 #include "base/assert.hpp"
+#include "contract/disclosure.hpp"
 #include "contracts.hpp"
 #include "testnet/testnet.hpp"
 #include "tests/keys/test_keys.hpp"
@@ -14,13 +15,14 @@ namespace {
 
 Json action(std::int64_t number) {
     const auto tag = std::to_string(number);
-    const auto item = [](std::string id, const char* name) {
+    const auto item = [](std::string id, const Json& name) {
         return Json::object(
             {{"department", "Computer Science"}, {"id", std::move(id)}, {"name", name}});
     };
     if (number % 4 == 0)
         return Json::object(
-            {{"action", "register_student"}, {"student", item("S" + tag, "John Doe")}});
+            {{"action", "register_student"},
+             {"student", item("S" + tag, contract::sealed_value(contract::digest_of(tag)))}});
     if (number % 4 == 1)
         return Json::object(
             {{"action", "add_course"}, {"course", item("C" + tag, "Blockchain Technology")}});

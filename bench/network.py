@@ -16,7 +16,7 @@ if len(sys.argv) != 2:
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/network"))
 from nodes import FOUNDER_KEY, HostedNode, build_chain, with_addresses
 from compose import Signer
-from harness import FOLDER, student
+from harness import FOLDER, course
 from namespaces import Host, Switch
 
 NODES, WITNESSES, RECORDS = 16, 4, 3
@@ -61,11 +61,11 @@ class Network:
         time_until(lambda node: len(node.peers()) == NODES - 1, self.nodes, time.monotonic(), 10)
 
     def submit(self, node):
-        """Registers a student, and returns the student's number."""
+        """Adds a course, and returns the course's number."""
         self.seq += 1
         now = int(time.time())
         token = self.signer.sign("transaction+jwt", {"aud": node.network, "seq": self.seq, "iat": now - 1,
-                                                     "exp": now + 3_600, "actions": [json.loads(student(self.seq))]})
+                                                     "exp": now + 3_600, "actions": [json.loads(course(self.seq))]})
         status, body = node.fetch("/v1/tokens", token.encode())
         assert status < 300, body
         return self.seq
@@ -78,8 +78,8 @@ class Network:
 
         begin = time.monotonic()
         number = self.submit(self.nodes[WITNESSES])
-        stages = (lambda node: node.status()["pending"] or node.has_student(number),
-                  lambda node: node.has_student(number), is_final)
+        stages = (lambda node: node.status()["pending"] or node.has_course(number),
+                  lambda node: node.has_course(number), is_final)
         return [time_until(stage, self.nodes, begin) for stage in stages]
 
     def measure_records(self):
@@ -104,7 +104,7 @@ class Network:
         begin = time.monotonic()
 
         def is_in_sync(node):
-            return node.has_student(number) and node.status()["height"] >= height
+            return node.has_course(number) and node.status()["height"] >= height
 
         times = in_parallel(lambda node: time_until(is_in_sync, [node], begin), affected)
         for outage, seconds in zip(("without a line", "of SIGSTOP", "offline, with a new address"), times):

@@ -71,6 +71,15 @@ const Shape kNested{"[[[[…]]]]", [](std::size_t n) { return list(n, nested_arr
 const Shape kObjects{"[{},{},…]", [](std::size_t n) { return list(n, Json::object({{"a", 1}})); }};
 constexpr std::size_t kMemberSize = 31;
 const Shape kMembers{"{m:1,…}", [](std::size_t n) { return members(n / kMemberSize); }};
+// PUT searches for digests and sorts them.
+const Shape kBraces{"{{{{…", [](std::size_t n) { return Json{std::string(n, '{')}; }};
+const Shape kDigests{
+    "digests", [](std::size_t n) {
+        Json::Array digests;
+        for (std::size_t i = 0; i <= n / 64; ++i)
+            digests.push_back(Json::object({{"...", std::to_string(i * 7'919 % 100'003)}}));
+        return Json{std::move(digests)};
+    }};
 
 // Programs
 
@@ -138,8 +147,8 @@ std::vector<Case> sized_cases(std::size_t size) {
         cases.push_back(
             {port, shape.name, size, std::move(value), setup, std::move(repeated), times});
     };
-    for (const Shape& shape :
-         {kText, kWideText, kEscapes, kNumbers, kArrays, kNested, kObjects, kMembers}) {
+    for (const Shape& shape : {kText, kWideText, kEscapes, kNumbers, kArrays, kNested, kObjects,
+                               kMembers, kBraces, kDigests}) {
         add(GET, shape, {{"things", X}, {"big", Y}}, always({{Y, GET}}));
         add(HAS, shape, {{"things", X}, {"big", Y}}, always({{Y, HAS}}));
         const auto put = [](int i) { return Moves{{Json{key(i)}, Y}, {PTR, PUT}}; };

@@ -2,8 +2,8 @@
 // jotc OUTPUT.cpp SOURCE.jot…
 //
 // Compiles the included contracts during the build.  Writes a C++ file with the payload of the
-// function token of each action.  Fails if a source does not compile, a test fails, or no network
-// would register an action.
+// function token of each action.  Fails if a source has an error or a warning, a test fails, or no
+// network would register an action.
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -35,6 +35,8 @@ void add_payloads(const std::string& path, std::vector<std::string>& payloads) {
             errors += lang::format_diagnostic(error, source, path);
         throw Failure{errors};
     }
+    if (!contract->warnings.empty())
+        throw Failure{lang::format_diagnostic(contract->warnings.front(), source, path)};
     for (const auto& test : workbench::run_tests(*contract))
         if (test.failure)
             throw Failure{"test \"" + test.name + "\" failed\n" +

@@ -13,6 +13,7 @@
 #include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "workbench/private_values.hpp"
 
 namespace programs {
 
@@ -43,30 +44,37 @@ class NodeRecords final : public contract::RecordView {
     mutable std::map<contract::RecordKey, std::optional<std::string>> known_;
 };
 
-workbench::Records read_records(const std::string& file) {
+workbench::Records read_records(const std::string& file, const lang::File& contract,
+                                workbench::PrivateValues& values) {
     auto records = workbench::Records::from_json(parse_user_json(read_text(file), file));
     if (!records)
         throw RefusedError{
             file + " does not contain records in the form {\"collection\": {\"key\": value}}."};
+    for (const auto& key : records->keys())
+        records->put(key, values.seal_record(contract, key.collection,
+                                             *base::parse_json(*records->get(key))));
     return std::move(*records);
 }
 
 workbench::Trace trace_action(const CallOptions& options, const Source& source,
-                              workbench::Detail detail) {
+                              workbench::Detail detail, workbench::PrivateValues& values) {
     const auto& action = find_action(source, options.action);
     auto json = parse_user_json(options.arguments.empty() ? "{}" : options.arguments, "arguments");
     if (json.members() == nullptr)
         throw UsageError{"The arguments must be a JSON object, for example {\"id\":\"B1\"}."};
     json.set("action", action.name);
+    const auto sealed = values.seal_arguments(action, json);
+    if (!sealed) throw RefusedError{sealed.error().detail};
     workbench::Caller caller{workbench::test_wallet_id(options.caller), options.roles};
     if (const auto id = base::id_from_text<base::WalletId>(options.caller)) caller.id = *id;
     std::ranges::sort(caller.roles);
     const auto run = [&](const contract::RecordView& records) {
-        return workbench::trace(action, source.text, workbench::make_function(action), json, caller,
-                                {{1}, now()}, records, detail);
+        return workbench::trace(action, source.text, workbench::make_function(action), *sealed,
+                                caller, {{1}, now()}, records, detail);
     };
     const auto& common = options.common;
-    if (!options.records.empty()) return run(read_records(options.records));
+    if (!options.records.empty())
+        return run(read_records(options.records, source.contract.file, values));
     if (common.node_url.empty() && !std::filesystem::exists(common.home + "/api.url"))
         return run(workbench::Records{});
     return run(NodeRecords{node_url(common)});
@@ -91,7 +99,8 @@ void add_call_options(Command& command, CallOptions& options) {
 
 void call_contract(const CallOptions& options, workbench::Detail detail) {
     const auto source = compile_file(options.file);
-    const auto trace = trace_action(options, source, detail);
+    workbench::PrivateValues values;
+    const auto trace = trace_action(options, source, detail, values);
     for (const auto& line : trace.lines) print(line);
     const auto& [result, refusal] = trace.report;
     if (!refusal.empty()) {
@@ -102,17 +111,20 @@ void call_contract(const CallOptions& options, workbench::Detail detail) {
     }
     auto records = Json::object();
     for (const auto& [key, text] : result.diff)
-        records.set(key.collection + '/' + key.key, text ? *base::parse_json(*text) : Json{});
+        records.set(key.collection + '/' + key.key,
+                    text ? values.reveal(*base::parse_json(*text)) : Json{});
     if (options.common.json) {
         Json::Array events;
         for (const auto& event : result.events)
-            events.push_back(Json::object({{"data", event.data}, {"text", event.text}}));
+            events.push_back(
+                Json::object({{"data", values.reveal(event.data)}, {"text", event.text}}));
         return print_json(Json::object({{"events", std::move(events)},
                                         {"gas", result.gas},
                                         {"instructions", trace.instructions},
                                         {"records", std::move(records)}}));
     }
-    for (const auto& event : result.events) print(event.text + ": " + base::write_json(event.data));
+    for (const auto& event : result.events)
+        print(event.text + ": " + base::write_json(values.reveal(event.data)));
     for (const auto& record : *records.members())
         print(record.name + " = " + base::write_json(record.value));
     print(fmt::format("gas {}, {} instructions; nothing was sent", result.gas, trace.instructions));

@@ -36,6 +36,8 @@ Source compile_file(const std::string& file) {
     auto contract = lang::compile(source.text);
     if (contract) {
         source.contract = std::move(*contract);
+        for (const auto& warning : source.contract.warnings)
+            print_error(lang::format_diagnostic(warning, source.text, file));
         return source;
     }
     std::string errors;

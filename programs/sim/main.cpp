@@ -15,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "contract/disclosure.hpp"
 #include "contracts.hpp"
 #include "sim/attack_run.hpp"
 #include "sim/scenario.hpp"
@@ -63,19 +64,21 @@ std::vector<Json> actions(int node, std::int64_t number) {
         return std::vector<Json>(1,
                                  Json::object({{"action", name}, {member, std::move(argument)}}));
     };
-    const auto item = [](std::string id, std::string name) {
+    const auto item = [](std::string id, Json name) {
         return Json::object(
             {{"department", "Computer Science"}, {"id", std::move(id)}, {"name", std::move(name)}});
     };
+    // The consensus rules see only the digest of a private value.
+    const Json digest = contract::sealed_value(contract::digest_of(tag(number)));
     switch (number % 5) {
         case 0:
             return action("vote_proposal", "proposal",
                           Json::object({{"description", "Research"},
                                         {"id", 'P' + std::to_string(number / 10)}}));
-        case 1: return action("register_student", "student", item('S' + tag(number), "John Doe"));
+        case 1: return action("register_student", "student", item('S' + tag(number), digest));
         // The contract accepts the same correction twice.  So when the simulation submits an old
         // one again, only the rule for `seq` refuses it.
-        case 2: return action("update_student", "student", item('S' + tag(number - 1), "Jane Doe"));
+        case 2: return action("update_student", "student", item('S' + tag(number - 1), digest));
         case 3: return action("add_course", "course", item('C' + tag(number), "Ledgers"));
         default:
             return action(

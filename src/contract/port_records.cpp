@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <string>
 
+#include "contract/disclosure.hpp"
 #include "contract/port_handler.hpp"
 
 namespace contract {
@@ -19,6 +20,14 @@ bool is_key(std::string_view key) {
     const auto printable = [](char c) { return c >= 0x20 && c < 0x7F; };
     return !key.empty() && key.size() <= kKeyBytesMax &&
            (std::ranges::all_of(key, printable) || (base::is_utf8(key) && !base::has_control(key)));
+}
+
+/// RFC 9901, section 7.1, refuses a token with the same digest twice.  So no proof of such a record
+/// could disclose a value.
+bool has_digest_twice(std::string_view record) {
+    auto digests = find_digests(record);
+    std::ranges::sort(digests);
+    return std::ranges::adjacent_find(digests) != digests.end();
 }
 
 }  // namespace
@@ -80,6 +89,7 @@ PortAnswer PortHandler::put_record(Word v) {
     if (std::ssize(text) > call_.record_bytes_max)
         return trap("the record has more than " + std::to_string(call_.record_bytes_max) +
                     " bytes");
+    if (has_digest_twice(text)) return trap("the record has the same private value twice");
     diff.insert_or_assign(std::move(record_key_), std::move(text));
     return PortAnswer::ok;
 }

@@ -24,6 +24,10 @@ inline Moves put_at(const char* collection, const Json& key) {
     return {{collection, X}, {key, Y}, {"v", PUT}};
 }
 
+inline Moves put_json(const char* text) {
+    return {{"notes", X}, {"k", Y}, {*base::parse_json(text), PUT}};
+}
+
 /// `caller` is the id of the calling wallet.
 inline PortCases context_port_cases(const std::string& caller) {
     return {
@@ -131,6 +135,13 @@ inline PortCases record_port_cases() {
          Moves{{"notes", X}, {"k", Y}, {"v", PUT}, {"k", GET}} + kEmitResult, R"("v")"},
         {"a stored record exists",
          Moves{{"notes", X}, {"k", Y}, {"v", PUT}, {"k", HAS}} + kEmitNumber, "1"},
+        {"a record with two digests", put_json(R"([{"...":"a\"b"},{"...":"a\"c"}])"), "-"},
+        {"a digest in two records",
+         put_json(R"([{"...":"a"}])") + Moves{{"j", Y}, {"k", GET}, {R, PUT}}, "-"},
+        {"objects with more members are not digests",
+         put_json(R"([{"...":"a"},{"...":"a","b":1},{"!":1,"...":"a"}])"), "-"},
+        {"numbers are not digests", put_json(R"([{"...":1},{"...":1}])"), "-"},
+        {"JSON in a string is not a digest", put_json(R"([{"...":"a"},"{\"...\":\"a\"}"])"), "-"},
         {"a deleted record does not exist",
          Moves{{"things", X}, {"a", DEL}, {"a", HAS}} + kEmitNumber, "0"},
         {"deleting an existing record returns 1", Moves{{"things", X}, {"a", DEL}} + kEmitNumber,
@@ -235,6 +246,11 @@ inline PortCases record_port_traps() {
         {"a key with DEL", put_at("notes", "a\x7F"), "1 to 128 bytes"},
         {"a key with a C1 control character", put_at("notes", "a\xC2\x85"), "1 to 128 bytes"},
         {"a key that is not a string", put_at("notes", Json{5}), "key is not a string"},
+        {"a record with a digest twice",
+         put_json(R"({"a":[{"...":"x"}],"b":[{"...":"y"}],"c":{"d":[{"...":"x"}]}})"),
+         "the same private value twice"},
+        {"a digest twice outside of arrays", put_json(R"({"a":{"...":"\\"},"b":{"...":"\\"}})"),
+         "the same private value twice"},
         {"storing no value", {{"notes", X}, {"k", Y}, {0, PUT}}, "does not exist"},
     };
 }

@@ -48,14 +48,15 @@ class Checker {
     }
 
     void declare_collections() {
-        for (const auto& collection : file_.collections) {
+        for (auto& collection : file_.collections) {
             add_name(collection.name, collection.position);
             check_public_name(collection.name, collection.position, "a collection");
             if (contract::is_protocol_collection(collection.name))
                 report(collection.position,
                        "the protocol uses the collection " + quoted(collection.name) + " itself",
                        "choose another name");
-            expressions_.collections[collection.name] = types_.resolve(collection.type_expr);
+            collection.type = types_.resolve(collection.type_expr);
+            expressions_.collections[collection.name] = collection.type;
         }
     }
 
@@ -186,6 +187,7 @@ class Checker {
                 return expressions_.expect_type(parts[0], basic_type(text), "the message");
             case emit:
                 expressions_.expect_type(parts[0], basic_type(text), "the text of an event");
+                if (parts[1].type.has_private) return;
                 return expressions_.expect_type(parts[1], basic_type(value),
                                                 "the data of an event");
             case call:
@@ -228,7 +230,7 @@ class Checker {
             item = expressions_.item_type(type);
         else if (type.is(value))
             item = basic_type(value);
-        else if (!type.is(unknown))
+        else if (!type.is(unknown) && !expressions_.refuse_private(statement.parts[0]))
             report(statement.parts[0].position, "`for` needs a list, not " + type.name);
         expressions_.push_scope();
         add_variable(statement, item);

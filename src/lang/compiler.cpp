@@ -6,7 +6,9 @@
 
 #include "base/base64url.hpp"
 #include "contract/contract.hpp"
+#include "contract/disclosure.hpp"
 #include "lang/checker.hpp"
+#include "lang/clearing.hpp"
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
@@ -38,6 +40,18 @@ TypeExpr arguments_type(const Function& action) {
     return type;
 }
 
+/// The schema of a private value is only a description, so the rules for registration ignore it.
+bool has_valid_private_schemas(const Json& schema) {
+    if (const auto plain = contract::plain_schema(schema))
+        return contract::Schema::parse(*plain).has_value();
+    if (const Json* items = schema.find("items")) return has_valid_private_schemas(*items);
+    const Json* properties = schema.find("properties");
+    return properties == nullptr ||
+           std::ranges::all_of(*properties->members(), [](const auto& property) {
+               return has_valid_private_schemas(property.value);
+           });
+}
+
 std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const Function& action,
                                                          const TypeTable& types) {
     auto params = types.schema(arguments_type(action));
@@ -46,6 +60,10 @@ std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const
             Diagnostic{action.position,
                        "the types of the parameters of " + quoted(action.name) + " are too large",
                        "their JSON Schema has more than 64 KiB"}};
+    if (!has_valid_private_schemas(*params))
+        return std::unexpected{Diagnostic{
+            action.position, "nodes could not check a private parameter of " + quoted(action.name),
+            "its type is nested too deeply, or has more than 64 allowed values"}};
     auto generated = generate(file, action);
     if (!generated)
         return std::unexpected{Diagnostic{action.position,
@@ -150,7 +168,9 @@ int line_at(const std::vector<int>& lines, std::int64_t pc) {
 }
 
 std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source) {
-    return compile(source, {});
+    auto contract = compile(source, {});
+    if (contract) contract->warnings = find_uncleared_members(contract->file);
+    return contract;
 }
 
 std::string with_version(std::string_view source, std::int64_t version) {

@@ -39,6 +39,7 @@ struct Contract {
     std::vector<CompiledAction> actions;
     std::vector<Test> tests;
     File file;
+    std::vector<Diagnostic> warnings;
 };
 
 /// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.

@@ -62,7 +62,14 @@ Token Cursor::expect_name(std::string_view what) {
 
 Token Cursor::expect_member_name() {
     if (peek().kind != Token::Kind::name) fail_missing("the name of a member");
+    check_member_name(peek());
     return next();
+}
+
+void Cursor::check_member_name(const Token& name) {
+    if (name.text == "..." || name.text == "_sd")
+        fail(name.position, "the name " + quoted(name.text) + " is reserved for private values",
+             "choose another name");
 }
 
 std::string Cursor::expect_string(std::string_view what) {

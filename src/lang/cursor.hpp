@@ -49,6 +49,8 @@ class Cursor {
     Token expect_name(std::string_view what);
     /// The name of a member, which may be a keyword.
     Token expect_member_name();
+    /// Fails if the name is reserved.
+    void check_member_name(const Token& name);
     /// `what` is the subject of the message, such as "a role".
     std::string expect_string(std::string_view what);
     std::int64_t expect_integer(std::string_view what);

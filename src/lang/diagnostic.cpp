@@ -37,7 +37,7 @@ std::string wrong_argument_count(std::string_view name, std::size_t expected, st
 
 std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view source,
                               std::string_view file) {
-    const auto& [position, message, hint] = diagnostic;
+    const auto& [position, message, hint, is_warning] = diagnostic;
     const std::string_view line = line_of(source, position.line);
     // Tabs stay tabs, and a character of several bytes becomes one space.  So the caret is below
     // the right character.
@@ -46,7 +46,8 @@ std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view sou
         if (!is_continuation(c)) caret += c == '\t' ? '\t' : ' ';
     std::string text{file};
     text += ':' + std::to_string(position.line) + ':' + std::to_string(position.column) +
-            ": error: " + message + "\n  " + std::string{line} + "\n  " + caret + "^\n";
+            (is_warning ? ": warning: " : ": error: ") + message + "\n  " + std::string{line} +
+            "\n  " + caret + "^\n";
     if (!hint.empty()) text += "  hint: " + hint + '\n';
     return text;
 }

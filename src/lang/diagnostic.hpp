@@ -17,7 +17,8 @@ struct Position {
 struct Diagnostic {
     Position position;
     std::string message;
-    std::string hint;  // may be empty
+    std::string hint;         // may be empty
+    bool is_warning = false;  // the source compiles nevertheless
 };
 
 /// The compiler reports at most this many errors.  It searches for similar names only while there

@@ -16,6 +16,10 @@ using enum Type::Kind;
 /// constant to each place that names it, so a small file could otherwise fill the memory.
 constexpr std::size_t kFoldedBytesMax = 1024 * 1024;
 
+constexpr const char* kOnlyDigestHint =
+    "every node runs the contract, but not every node may know a private value; a contract can "
+    "only store, move, emit and clear it";
+
 void add_callees(const Expr& expr, std::set<std::string>& names) {
     if (expr.kind == Expr::Kind::call && find_builtin(expr.text) == nullptr)
         names.insert(expr.text);
@@ -32,6 +36,9 @@ void add_callees(const std::vector<Statement>& body, std::set<std::string>& name
 /// Why a value of type `from` is not a `to`, or how to convert it.  May be empty.
 std::string mismatch_hint(const Type& from, const Type& to) {
     if (from.is(none)) return "the called function does not return a value";
+    if (from.has_private && to.is(value)) return kOnlyDigestHint;
+    if (to.is(sealed) && !from.is(sealed))
+        return "all nodes know this value already; use a private parameter, or `none` to clear";
     if (from.is(integer) && to.is(text)) return "text(n) converts a number to a string";
     if (from.is(value) && (to.is_word() || to.is(text)))
         return to.name + "(x) converts a `value` to " + to.name;
@@ -51,6 +58,8 @@ std::string mismatch_hint(const Type& from, const Type& to) {
 }  // namespace
 
 bool is_block_value(std::string_view name) { return name == "height" || name == "time"; }
+
+bool is_none(const Expr& expr) { return expr.kind == Expr::Kind::list && expr.type.is(sealed); }
 
 std::set<std::string> callees(const Function& function) {
     std::set<std::string> names;
@@ -83,7 +92,7 @@ void ExpressionChecker::declare_variable(const std::string& name, int variable, 
 }
 
 std::vector<std::string> ExpressionChecker::known_names() const {
-    std::vector<std::string> names{"caller", "height", "time"};
+    std::vector<std::string> names{"caller", "height", "none", "time"};
     for (const auto& variables : scopes_)
         for (const auto& [name, variable] : variables) names.push_back(name);
     for (const auto& [name, constant] : constants) names.push_back(name);
@@ -91,8 +100,17 @@ std::vector<std::string> ExpressionChecker::known_names() const {
     return names;
 }
 
+bool ExpressionChecker::refuse_private(const Expr& expr) {
+    if (!expr.type.is(sealed)) return false;
+    if (is_none(expr))
+        report(expr.position, "`none` can only be used in place of a private value");
+    else
+        report(expr.position, "a contract cannot read a private value", kOnlyDigestHint);
+    return true;
+}
+
 void ExpressionChecker::expect_type(const Expr& expr, const Type& type, const std::string& what) {
-    if (is_assignable(expr.type, type)) return;
+    if (is_assignable(expr.type, type) || (!type.has_private && refuse_private(expr))) return;
     report(expr.position, what + " must be " + type.name + ", not " + expr.type.name,
            mismatch_hint(expr.type, type));
 }
@@ -153,6 +171,10 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
         expr.position = position;
         return expr.type;
     }
+    if (expr.text == "none") {
+        expr.kind = Expr::Kind::list;
+        return make_private_type(basic_type(unknown));
+    }
     if (collections.contains(expr.text)) {
         report(expr.position, quoted(expr.text) + " is a collection and has no value itself",
                "name one of its records, as in " + expr.text + "[id]");
@@ -166,6 +188,7 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
 
 Type ExpressionChecker::member_type(const Expr& expr) {
     const Type& base = expr.parts[0].type;
+    if (refuse_private(expr.parts[0])) return basic_type(unknown);
     if (base.is(unknown) || base.is(value)) return base;
     if (!base.is(record)) {
         report(expr.position, base.name + " has no members",
@@ -189,6 +212,7 @@ Type ExpressionChecker::index_type(Expr& expr) {
         return found->second;
     }
     const Type& base = expr.parts[0].type;
+    if (refuse_private(expr.parts[0])) return basic_type(unknown);
     if (base.is(unknown)) return base;
     if (base.is(list) || base.is(value)) {
         expect_type(expr.parts[1], basic_type(integer), "the index of a list");
@@ -253,10 +277,14 @@ Type ExpressionChecker::builtin_type(const Expr& expr) {
                                        (base != nullptr && (base->is(value) || base->is(unknown)));
             const bool reported = what.type.is(unknown) && !diagnostics_.empty();
             if (!what.collection && !may_be_absent && !reported)
-                report(expr.position, "`exists` needs a record or an optional member", usage);
+                report(expr.position, "`exists` needs a record or an optional member",
+                       what.type.is(sealed)
+                           ? "`x != none` is true until the private value x is cleared"
+                           : usage);
             break;
         }
         case BuiltinId::len:
+            refuse_private(expr.parts[0]);
             if (expr.parts[0].type.is_word())
                 report(expr.position, expr.parts[0].type.name + " has no length", usage);
             break;
@@ -281,7 +309,7 @@ Type ExpressionChecker::builtin_type(const Expr& expr) {
 Type ExpressionChecker::push_type(const Expr& expr, const std::string& usage) {
     const Type& base = expr.parts[0].type;
     if (!base.is(list)) {
-        if (!base.is(unknown))
+        if (!base.is(unknown) && !refuse_private(expr.parts[0]))
             report(expr.position, "argument 1 of `push` must be a list, not " + base.name, usage);
         return basic_type(unknown);
     }
@@ -300,6 +328,7 @@ Type ExpressionChecker::object_type(const Expr& expr) {
     std::vector<Field> fields;
     if (extends) {
         const Type& base = expr.parts[0].type;
+        if (refuse_private(expr.parts[0])) return basic_type(unknown);
         if (base.is(value) || base.is(unknown)) return base;
         if (!base.is(record)) {
             report(expr.position, "`with` changes members, and " + base.name + " has none");
@@ -345,6 +374,11 @@ Type ExpressionChecker::binary_type(const Expr& expr) {
     if (symbol == "+" && (left.type.is(text) || right.type.is(text)))
         return expect_operands(text, text);
     if (symbol != "==" && symbol != "!=") return expect_operands(integer, integer);
+    // Equal values have different digests.  Only whether a value is cleared is public.
+    if ((left.type.has_private || right.type.has_private) && !is_none(left) && !is_none(right)) {
+        report(expr.position, "a contract cannot compare private values", kOnlyDigestHint);
+        return basic_type(boolean);
+    }
     // The machine has one port to compare words and another one for all other values.
     const bool words = left.type.is_word() || right.type.is_word();
     const bool comparable =

@@ -39,6 +39,8 @@ class ExpressionChecker {
     /// Reports an error if the expression has another type.  `what` is the subject of the message,
     /// such as "the condition".
     void expect_type(const Expr& expr, const Type& type, const std::string& what);
+    /// Reports an error and returns true if the expression is a private value.
+    bool refuse_private(const Expr& expr);
     /// Returns the type of an item that is read from a list of this type.  The items of `[]` have
     /// no type, so they are read as `value`.
     [[nodiscard]] Type item_type(const Type& type) const;
@@ -69,6 +71,9 @@ class ExpressionChecker {
 
 /// Returns true for `height` and `time`, which are properties of the block.
 bool is_block_value(std::string_view name);
+
+/// Whether a checked expression is `none`, the private value that is cleared.
+bool is_none(const Expr& expr);
 
 /// Names of the functions and actions that a function calls, without built-in functions.
 std::set<std::string> callees(const Function& function);

@@ -157,6 +157,7 @@ Expr parse_object(Cursor& cursor, std::vector<Expr> base) {
     while (!cursor.peek_is("}")) {
         const bool is_string = cursor.peek().kind == Token::Kind::text;
         const Token name = is_string ? cursor.next() : cursor.expect_member_name();
+        cursor.check_member_name(name);
         if (std::ranges::find(object.names, name.text) != object.names.end())
             cursor.fail(name.position, "member " + quoted(name.text) + " is given twice");
         if (!std::ranges::all_of(name.text,

@@ -10,6 +10,9 @@ namespace lang {
 
 namespace {
 
+constexpr const char* kPrivateHint =
+    "write `private` before the type, as in `name: private string`";
+
 class Parser {
   public:
     explicit Parser(Cursor cursor) : cursor_{std::move(cursor)} {}
@@ -71,7 +74,7 @@ class Parser {
         while (!cursor_.peek_is("}")) {
             const Token name = cursor_.expect_member_name();
             const bool optional = cursor_.accept("?");
-            cursor_.expect(":");
+            cursor_.expect(":", name.text == "private" ? kPrivateHint : "");
             members.push_back({name.position, name.text, parse_type(), optional});
             if (!cursor_.accept(";") && !cursor_.accept(",")) break;
         }
@@ -83,6 +86,11 @@ class Parser {
         const Cursor::NestingLevel level{cursor_};
         TypeExpr type;
         type.position = cursor_.peek().position;
+        if (cursor_.accept("private")) {
+            type.name = "private";
+            type.item.push_back(parse_type());
+            return type;
+        }
         if (cursor_.accept("[")) {
             type.name = "[]";
             type.item.push_back(parse_type());
@@ -141,7 +149,10 @@ class Parser {
         cursor_.expect("(");
         while (!cursor_.peek_is(")")) {
             const Token parameter = cursor_.expect_name("a parameter");
-            cursor_.expect(":", "add the type of the parameter, as in `id: string(1..20)`");
+            cursor_.check_member_name(parameter);
+            cursor_.expect(":", parameter.text == "private"
+                                    ? kPrivateHint
+                                    : "add the type of the parameter, as in `id: string(1..20)`");
             function.parameters.push_back({parameter.position, parameter.text, parse_type()});
             if (!cursor_.accept(",")) break;
         }

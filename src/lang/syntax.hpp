@@ -27,15 +27,17 @@ struct Type {
         value,    // any JSON value
         record,
         list,
+        sealed,   // private T
         unknown,  // after an error, to avoid further ones; also the items of `[]`
     };
     Kind kind = Kind::none;
     std::string name = "nothing";                      // as diagnostics call it
     std::shared_ptr<const std::vector<Field>> fields;  // of a record, sorted by name
-    std::shared_ptr<const Type> item;                  // of a list
+    std::shared_ptr<const Type> item;                  // of a list; the T of `private T`
     /// Number of members and items, including those of nested types.  A type that is used twice
     /// counts twice.
     std::size_t size = 1;
+    bool has_private = false;  // the type is private, or has private members or items
 
     [[nodiscard]] bool is(Kind other) const { return kind == other; }
     [[nodiscard]] bool is_word() const { return is(Kind::integer) || is(Kind::boolean); }
@@ -50,12 +52,13 @@ struct Field {
 /// A type as it is written in the source, with the limits for arguments, such as `int(0..100)`.
 struct TypeExpr {
     Position position;
-    /// `int`, `bool`, `string`, `value` or a declared type; "[]" for a list, "{}" for a record.
+    /// `int`, `bool`, `string`, `value`, `private` or a declared type; "[]" for a list, "{}" for a
+    /// record.
     std::string name;
     std::optional<std::int64_t> min;
     std::optional<std::int64_t> max;
     std::vector<std::string> choices;  // of a string: the allowed values
-    std::vector<TypeExpr> item;        // of "[]": exactly one
+    std::vector<TypeExpr> item;        // of "[]" and `private`: exactly one
     struct Member;
     std::vector<Member> members;  // of "{}"
 };
@@ -77,7 +80,7 @@ struct Expr {
         call,    // text ( parts… )
         object,  // { names[i]: parts[i], … }
         with,    // parts[0] with { names[i]: parts[i + 1], … }
-        list,    // [ parts… ]
+        list,    // [ parts… ]; the checker also turns `none` into an empty list
         unary,   // text parts[0]
         binary,  // parts[0] text parts[1]
     };
@@ -157,6 +160,7 @@ struct Collection {
     Position position;
     std::string name;
     TypeExpr type_expr;
+    Type type = {};  // set by the checker
 };
 
 struct Constant {

@@ -5,6 +5,7 @@
 
 #include "base/assert.hpp"
 #include "base/nearest.hpp"
+#include "contract/disclosure.hpp"
 #include "lang/parser.hpp"
 
 namespace lang {
@@ -28,6 +29,7 @@ const char* name_of(Type::Kind kind) {
         case value: return "value";
         case record: return "a record";
         case list: return "a list";
+        case sealed: return "private";
         case unknown: break;
     }
     return "?";
@@ -50,16 +52,32 @@ Type basic_type(Type::Kind kind) { return {kind, name_of(kind), nullptr, nullptr
 
 Type make_record_type(std::vector<Field> fields, std::string name) {
     std::size_t size = 1;
-    for (const Field& field : fields) size += field.type.size;
+    bool has_private = false;
+    for (const Field& field : fields) {
+        size += field.type.size;
+        has_private = has_private || field.type.has_private;
+    }
     std::ranges::sort(fields, {}, &Field::name);
-    return {record, std::move(name), std::make_shared<const std::vector<Field>>(std::move(fields)),
-            nullptr, size};
+    return {record,
+            std::move(name),
+            std::make_shared<const std::vector<Field>>(std::move(fields)),
+            nullptr,
+            size,
+            has_private};
 }
 
 Type make_list_type(Type item) {
     const std::string name = '[' + item.name + ']';
     const auto size = item.size + 1;
-    return {list, name, nullptr, std::make_shared<const Type>(std::move(item)), size};
+    const bool has_private = item.has_private;
+    return {list, name, nullptr, std::make_shared<const Type>(std::move(item)), size, has_private};
+}
+
+Type make_private_type(Type plain) {
+    const bool is_named = !plain.is(unknown) && plain.name != name_of(record);
+    const std::string name = is_named ? "private " + plain.name : "a private value";
+    const auto size = plain.size + 1;
+    return {sealed, name, nullptr, std::make_shared<const Type>(std::move(plain)), size, true};
 }
 
 const Field* find_field(const Type& type, std::string_view name) {
@@ -76,9 +94,10 @@ bool contains_value(const Type& type) {
 
 bool is_assignable(const Type& from, const Type& to) {
     if (from.is(unknown) || to.is(unknown)) return true;
-    if (to.is(value)) return !from.is(none);
+    if (to.is(value)) return !from.is(none) && !from.has_private;
     if (from.kind != to.kind) return false;
-    if (to.is(list)) return from.item == to.item || is_assignable(*from.item, *to.item);
+    if (to.is(list) || to.is(sealed))
+        return from.item == to.item || is_assignable(*from.item, *to.item);
     if (!to.is(record) || from.fields == to.fields) return true;
     // Both lists of members are sorted by name.
     auto have = from.fields->begin();
@@ -121,6 +140,8 @@ Type TypeTable::resolve(const TypeExpr& type_expr) {
 
 Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     if (type_expr.name == "[]") return make_list_type(resolve(type_expr.item.at(0)));
+    if (type_expr.name == "private" && !type_expr.item.empty())
+        return resolve_private(type_expr.item[0]);
     if (type_expr.name == "{}")
         return make_record_type(resolve_members(type_expr.members), "a record");
     for (const auto kind : {integer, boolean, text, value})
@@ -132,6 +153,17 @@ Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     report(type_expr.position, "unknown type " + quoted(type_expr.name),
            similar.empty() ? "" : "did you mean `" + similar + "`?");
     return basic_type(unknown);
+}
+
+Type TypeTable::resolve_private(const TypeExpr& plain) {
+    Type type = resolve(plain);
+    if (type.has_private)
+        report(plain.position, "a private value cannot contain another private value",
+               "make either the whole value private, or its members");
+    if (contains_value(type))
+        report(plain.position, "a private value cannot contain a `value`",
+               "declare a type: nodes check a private value before they store it");
+    return make_private_type(std::move(type));
 }
 
 Type TypeTable::resolve_declaration(Entry& entry) {
@@ -260,6 +292,7 @@ Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
                              {"maxItems", max.value_or(kItemsMax)},
                              {"minItems", min.value_or(0)},
                              {"type", "array"}});
+    if (name == "private") return contract::private_schema(schema(item.at(0), bytes));
     if (name == "{}") return object_schema(members, bytes);
     const auto entry = entries_.find(name);
     JOT_ASSERT(entry != entries_.end());

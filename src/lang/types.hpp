@@ -14,6 +14,7 @@ namespace lang {
 Type basic_type(Type::Kind kind);
 Type make_record_type(std::vector<Field> fields, std::string name);
 Type make_list_type(Type item);
+Type make_private_type(Type plain);
 /// Returns a member of a record type, or null if it has no such member.
 const Field* find_field(const Type& type, std::string_view name);
 
@@ -29,7 +30,7 @@ inline constexpr std::size_t kSchemaBytesMax = 64 * 1024;
 bool contains_value(const Type& type);
 
 /// Whether a value of type `from` can be used where `to` is expected.  A record may have more
-/// members than `to`.  Every value can be used as `value`.
+/// members than `to`.  Every value without private parts can be used as `value`.
 bool is_assignable(const Type& from, const Type& to);
 
 /// The declared types of a file.
@@ -52,6 +53,7 @@ class TypeTable {
         Type type;
     };
     Type resolve_name(const TypeExpr& type_expr);
+    Type resolve_private(const TypeExpr& plain);
     Type resolve_declaration(Entry& entry);
     void check_limits(const TypeExpr& type_expr, const Type& type);
     [[nodiscard]] std::vector<std::string> names() const;

@@ -142,7 +142,7 @@ TEST(Contracts, need_exactly_the_gas_that_they_report) {
 TEST(Contracts, need_at_most_three_times_the_instructions_of_handwritten_programs) {
     const std::map<std::string, std::vector<std::string>> cases{
         {"campus",
-         {R"({"action":"register_student","student":{"department":"CS","id":"S1","name":"Zoë"}})",
+         {R"({"action":"register_student","student":{"department":"CS","id":"S1","name":[]}})",
           R"({"action":"add_course","course":{"department":"CS","id":"C1","name":"Ledgers"}})"}},
         {"proposals",
          {R"({"action":"vote_proposal","proposal":{"description":"Funding","id":"P1"}})"}},

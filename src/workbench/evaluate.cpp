@@ -29,7 +29,8 @@ std::unexpected<Diagnostic> error(const Expr& expr, std::string message, std::st
 
 class Evaluator {
   public:
-    Evaluator(const lang::File& file, const Records& records) : file_{file}, records_{records} {}
+    Evaluator(const lang::File& file, const Records& records, const PrivateValues& values)
+        : file_{file}, records_{records}, values_{values} {}
 
     Value value(const Expr& expr) const {
         switch (expr.kind) {
@@ -74,6 +75,8 @@ class Evaluator {
     }
     Value constant(const Expr& expr) const {
         const auto at = std::ranges::find(file_.constants, expr.text, &lang::Constant::name);
+        if (at == file_.constants.end() && expr.text == "none") return Json{Json::Array{}};
+        if (at == file_.constants.end() && expr.text == "null") return Json{};
         if (at == file_.constants.end())
             return error(expr, "unknown name " + quoted(expr.text),
                          "tests can use constants, records and wallet(\"name\")");
@@ -106,8 +109,10 @@ class Evaluator {
             return error(expr, "record " +
                                    quoted(record->collection + "[\"" + record->key + "\"]") +
                                    " does not exist");
-        if (!count_copy(text->size())) return error(expr, "this value is too large");
-        return *base::parse_json(*text);
+        auto plain = values_.reveal(*base::parse_json(*text));
+        if (!count_copy(base::write_json(plain).size()))
+            return error(expr, "this value is too large");
+        return plain;
     }
     /// Returns false if the limit is exceeded.
     bool count_copy(std::size_t bytes) const {
@@ -214,19 +219,21 @@ class Evaluator {
 
     const lang::File& file_;
     const Records& records_;
+    const PrivateValues& values_;
     mutable std::size_t copied_ = 0;
 };
 
 }  // namespace
 
 std::expected<Json, Diagnostic> evaluate(const Expr& expr, const lang::File& file,
-                                         const Records& records) {
-    return Evaluator{file, records}.value(expr);
+                                         const Records& records, const PrivateValues& values) {
+    return Evaluator{file, records, values}.value(expr);
 }
 
 std::expected<RecordKey, Diagnostic> record_key(const Expr& expr, const lang::File& file,
-                                                const Records& records) {
-    return Evaluator{file, records}.key(expr);
+                                                const Records& records,
+                                                const PrivateValues& values) {
+    return Evaluator{file, records, values}.key(expr);
 }
 
 }  // namespace workbench

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "contract/disclosure.hpp"
+
 namespace workbench {
 
 using base::Json;
@@ -48,6 +50,7 @@ class RandomArguments {
     /// Stops at kPartsMax, even if the schema requires more items or characters.
     Json value(const Json& schema) {
         if (++parts_ > kPartsMax) return {};
+        if (contract::plain_schema(schema)) return private_value();
         if (const Json* choices = schema.find("enum"))
             return choices->array()->at(below(choices->array()->size()));
         const auto& type = *schema.find("type")->string();
@@ -68,6 +71,13 @@ class RandomArguments {
             if (needed || one_in(2)) object.set(property.name, value(property.value));
         }
         return object;
+    }
+
+    /// Never returns a digest again, because clients use a new salt for each value.
+    Json private_value() {
+        if (one_in(8)) return Json::Array{};
+        parts_ += static_cast<std::int64_t>(contract::kDigestLength);
+        return contract::sealed_value(contract::digest_of(std::to_string(next())));
     }
 
     static std::int64_t bound(const Json& schema, const char* keyword) {

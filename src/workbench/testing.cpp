@@ -17,12 +17,17 @@ constexpr std::size_t kRecordBytesMax = 64 * 1024;
 
 using Functions = std::map<std::string, contract::Function>;
 
+bool can_be_record(const Json& value) {
+    const auto text = base::write_json(value);
+    return text.size() <= kRecordBytesMax && base::parse_json(text).has_value();
+}
+
 /// Describes both sides of a comparison that is false.
 std::string describe_operands(const lang::Expr& expr, const lang::File& file,
-                              const Records& records) {
+                              const Records& records, const PrivateValues& values) {
     if (expr.kind != lang::Expr::Kind::binary) return {};
-    const auto left = evaluate(expr.parts[0], file, records);
-    const auto right = evaluate(expr.parts[1], file, records);
+    const auto left = evaluate(expr.parts[0], file, records, values);
+    const auto right = evaluate(expr.parts[1], file, records, values);
     if (!left || !right) return {};
     return "the left side is " + base::write_json(*left) + ", the right side is " +
            base::write_json(*right);
@@ -68,15 +73,15 @@ class Run {
     }
 
     Failure put_record(const Step& step) {
-        const auto key = record_key(step.parts[0], contract_.file, records_);
+        const auto key = record_key(step.parts[0], contract_.file, records_, values_);
         if (!key) return key.error();
-        const auto value = evaluate(step.parts[1], contract_.file, records_);
+        const auto value = evaluate(step.parts[1], contract_.file, records_, values_);
         if (!value) return value.error();
-        const auto text = base::write_json(*value);
-        if (text.size() > kRecordBytesMax || !base::parse_json(text))
+        const auto sealed = values_.seal_record(contract_.file, key->collection, *value);
+        if (!can_be_record(*value) || !can_be_record(sealed))
             return Diagnostic{step.parts[1].position, "this value cannot be a record",
                               "it is too large or nested too deeply"};
-        records_.put(*key, *value);
+        records_.put(*key, sealed);
         return std::nullopt;
     }
 
@@ -86,15 +91,22 @@ class Run {
             std::ranges::find(contract_.actions, expr.text, &lang::CompiledAction::name);
         auto json = Json::object({{"action", expr.text}});
         for (std::size_t i = 0; i < expr.parts.size(); ++i) {
-            const auto argument = evaluate(expr.parts[i], contract_.file, records_);
+            const auto argument = evaluate(expr.parts[i], contract_.file, records_, values_);
             if (!argument) return argument.error();
             json.set(action->parameters.at(i), *argument);
         }
         Caller caller{test_wallet_id(step.caller), step.roles};
         std::ranges::sort(caller.roles);
         const auto& function = functions_.at(expr.text);
-        auto report = workbench::call(function, json, caller, {}, records_);
-        result_.calls.push_back({&step, std::move(json), caller, records_, report});
+        CallReport report;
+        if (auto sealed = values_.seal_arguments(*action, json)) {
+            report = workbench::call(function, *sealed, caller, {}, records_);
+            result_.calls.push_back({&step, std::move(*sealed), caller, records_, report});
+        } else {
+            report.refusal = sealed.error().detail;  // no client would submit this call
+        }
+        events_ = report.result.events;
+        for (auto& event : *events_) event.data = values_.reveal(event.data);
         const bool failed = !report.refusal.empty();
         if (failed != step.refusal.has_value() || (failed && report.refusal != *step.refusal))
             return describe_failure(step, report);
@@ -111,26 +123,24 @@ class Run {
     }
 
     Failure check_condition(const Step& step) {
-        const auto value = evaluate(step.parts[0], contract_.file, records_);
+        const auto value = evaluate(step.parts[0], contract_.file, records_, values_);
         if (!value) return value.error();
         if (*value == Json{true}) return std::nullopt;
         return Diagnostic{step.position, "this is not true",
-                          describe_operands(step.parts[0], contract_.file, records_)};
+                          describe_operands(step.parts[0], contract_.file, records_, values_)};
     }
 
     Failure check_event(const Step& step) {
-        if (result_.calls.empty())
-            return Diagnostic{step.position, "no action was called before this line", ""};
-        const auto& events = result_.calls.back().report.result.events;
-        const auto text = evaluate(step.parts[0], contract_.file, records_);
+        if (!events_) return Diagnostic{step.position, "no action was called before this line", ""};
+        const auto text = evaluate(step.parts[0], contract_.file, records_, values_);
         if (!text) return text.error();
         std::string emitted;
-        for (const auto& event : events) {
+        for (const auto& event : *events_) {
             emitted +=
                 (emitted.empty() ? "" : "; ") + event.text + ": " + base::write_json(event.data);
             if (Json{event.text} != *text) continue;
             if (step.parts.size() == 1) return std::nullopt;
-            const auto data = evaluate(step.parts[1], contract_.file, records_);
+            const auto data = evaluate(step.parts[1], contract_.file, records_, values_);
             if (!data) return data.error();
             if (*data == event.data) return std::nullopt;
         }
@@ -142,6 +152,8 @@ class Run {
     const Functions& functions_;
     const lang::Test& test_;
     Records records_;
+    PrivateValues values_;
+    std::optional<std::vector<contract::Event>> events_;  // of the last call, with plain values
     TestResult result_;
 };
 

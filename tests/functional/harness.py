@@ -186,6 +186,12 @@ def create_network(name="test", count=1, *arguments):
     return nodes
 
 
+def course(number):
+    """Returns an action that adds a course, as JSON.  It has no private values, so any node accepts it."""
+    return json.dumps({"action": "add_course",
+                       "course": {"id": f"C{number:03}", "name": "Ledgers", "department": "CS"}})
+
+
 def wait_for_peers(*nodes):
     """Waits until each of the nodes is connected to another one."""
     wait_for("the nodes to be connected", lambda: all(node.status()["ready_peers"] for node in nodes))

@@ -18,7 +18,7 @@ jot_fuzz(compiler  USES workbench)
 # Uses two files and not their modules, because `node` depends on libtorrent and most other modules.
 jot_fuzz(http      USES base SOURCES ${PROJECT_SOURCE_DIR}/src/node/http_server.cpp ${PROJECT_SOURCE_DIR}/src/api/request.cpp)
 jot_fuzz(image     USES lang contract)
-jot_fuzz(json      USES base)
+jot_fuzz(json      USES base contract)
 jot_fuzz(magnet    USES wire)
 jot_fuzz(message   USES wire)
 jot_fuzz(token     USES jose)

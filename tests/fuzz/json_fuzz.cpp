@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares base/json with nlohmann/json.  What base/json accepts must have the same value there.
 // If base/json refuses valid JSON, the text must break the rule that it reports.
+// Also checks contract/disclosure, which searches the text of JSON without parsing it.
 #include <nlohmann/json.hpp>
 
 #include <set>
 #include <string>
 #include <vector>
 
+#include "base/base64url.hpp"
 #include "base/json.hpp"
+#include "contract/disclosure.hpp"
 #include "fuzz.hpp"
 
 namespace {
@@ -101,9 +104,41 @@ class Reasons {
     int depth_ = 0;
 };
 
+/// Adds the digests of a value as JSON strings.
+void add_digests(const Reference& value, std::vector<std::string>& digests) {
+    if (value.size() == 1 && value.contains("...") && value.at("...").is_string())
+        digests.push_back(value.at("...").dump());
+    if (value.is_structured())
+        for (const auto& inner : value) add_digests(inner, digests);
+}
+
+void check_digests(const std::string& canonical, const Reference& reference) {
+    std::vector<std::string> found;
+    for (const auto digest : contract::find_digests(canonical))
+        found.push_back('"' + std::string{digest} + '"');
+    std::vector<std::string> expected;
+    add_digests(reference, expected);
+    CHECK(found == expected);
+}
+
+void check_sd_jwt(std::string_view text) {
+    const auto parsed = contract::parse_sd_jwt(text);
+    if (!parsed) return;
+    const auto written = contract::write_sd_jwt(*parsed);
+    CHECK(written == text || (parsed->disclosures.empty() && written + '~' == text));
+    for (const auto& disclosure : parsed->disclosures) {
+        const auto parts = Reference::parse(*base::base64url_decode(disclosure.text));
+        CHECK(parts.size() == 2 && is_equal(disclosure.value, parts.at(1)));
+        CHECK(contract::find_digests(base::write_json(disclosure.value)).empty());
+    }
+}
+
 }  // namespace
 
 FUZZ(input) {
+    check_sd_jwt(input);
+    check_sd_jwt("token~" + base::base64url(input) + '~');
+    for (const auto digest : contract::find_digests(input)) CHECK(digest.size() < input.size());
     const auto json = base::parse_json(input);
     const auto reference = Reference::parse(input, nullptr, false);
     if (json) {
@@ -114,6 +149,7 @@ FUZZ(input) {
         CHECK(again && *again == *json);
         CHECK(base::write_json(*again) == text);
         CHECK(text == reference.dump());  // sorted members and the same escapes
+        check_digests(text, reference);
     } else if (!reference.is_discarded() && !input.starts_with("\xEF\xBB\xBF") &&
                !input.contains('\0')) {  // nlohmann/json skips both
         Reasons reasons;

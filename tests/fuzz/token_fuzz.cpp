@@ -12,8 +12,9 @@
 
 namespace {
 
-constexpr std::array kTyps{"block+jwt", "transaction+jwt", "wallet+jwt", "function+jwt", "vote+jwt",
-                           "proof+jwt", "link+jwt",        "login+jwt",  "at+jwt"};
+constexpr std::array kTyps{"block+jwt", "transaction+jwt", "wallet+jwt", "function+jwt",
+                           "vote+jwt",  "proof+jwt",       "link+jwt",   "login+jwt",
+                           "at+jwt",    "reader+jwt"};
 
 /// Parses the header as JSON and compares it with all texts that are valid for its values.
 bool naive_header(std::string_view header) {

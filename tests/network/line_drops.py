@@ -1,8 +1,8 @@
 """A line with delay and loss drops for at least 10 seconds.  Afterwards, the node behind it fetches what it missed."""
 import time
 
-from nodes import HostedNode, create_members, wait_for_connections, wait_for_students
-from harness import student, wait_for_same_head
+from nodes import HostedNode, create_members, wait_for_connections, wait_for_courses
+from harness import course, wait_for_same_head
 from namespaces import Host, Router, Switch
 
 internet = Switch("203.0.113.0/24")
@@ -12,10 +12,10 @@ office = HostedNode("office", Host(router.lan)).start(link=server.magnet)
 wait_for_connections(office, server)
 
 router.line.drop()
-server.cli("submit", "--no-wait", student(1))
-wait_for_students([server], 1)
+server.cli("submit", "--no-wait", course(1))
+wait_for_courses([server], 1)
 time.sleep(10)
-assert not office.has_student(1)
+assert not office.has_course(1)
 router.line.restore()
-wait_for_students([office], 1)
+wait_for_courses([office], 1)
 wait_for_same_head([server, office])

@@ -1,6 +1,6 @@
 """Two nodes with the same private address behind two NATs work together through one public node."""
-from nodes import PORT, HostedNode, create_members, wait_for_students
-from harness import student, wait_for_same_head
+from nodes import PORT, HostedNode, create_members, wait_for_courses
+from harness import course, wait_for_same_head
 from namespaces import Host, Router, Switch
 
 internet = Switch("203.0.113.0/24")
@@ -11,6 +11,6 @@ server.start(link=miner.magnet)  # it cannot reach the miner, and waits until th
 registrar.start(link=server.magnet)
 assert miner.address == registrar.address
 
-registrar.cli("submit", "--no-wait", student(1))
-wait_for_students([miner, server, registrar], 1)
+registrar.cli("submit", "--no-wait", course(1))
+wait_for_courses([miner, server, registrar], 1)
 wait_for_same_head([miner, server, registrar])

@@ -56,8 +56,8 @@ class HostedNode(Node):
     def peers(self):
         return {peer["address"] for peer in self.status()["peers"]}
 
-    def has_student(self, number):
-        return self.fetch(f"/v1/state/students/S{number:03}")[0] == 200
+    def has_course(self, number):
+        return self.fetch(f"/v1/state/courses/C{number:03}")[0] == 200
 
     def store(self, chain):
         """Writes a chain of `build_chain` to the data directory."""
@@ -103,6 +103,6 @@ def wait_for_connections(node, *others):
              lambda: node.peers() >= {other.address for other in others})
 
 
-def wait_for_students(nodes, *numbers):
-    wait_for(f"all nodes to have the students {numbers}",
-             lambda: all(node.has_student(number) for node in nodes for number in numbers))
+def wait_for_courses(nodes, *numbers):
+    wait_for(f"all nodes to have the courses {numbers}",
+             lambda: all(node.has_course(number) for node in nodes for number in numbers))

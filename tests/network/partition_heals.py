@@ -1,6 +1,6 @@
-"""Both halves of a partitioned network register a student.  Afterwards, all nodes have one chain with both students."""
-from nodes import HostedNode, create_members, wait_for_connections, wait_for_students
-from harness import student, wait_for, wait_for_same_head
+"""Both halves of a partitioned network add a course.  Afterwards, all nodes have one chain with both courses."""
+from nodes import HostedNode, create_members, wait_for_connections, wait_for_courses
+from harness import course, wait_for, wait_for_same_head
 from namespaces import Host, Switch, partition
 
 internet = Switch("203.0.113.0/24")
@@ -13,13 +13,13 @@ wait_for_connections(west, east, west_reader)
 wait_for_connections(east, east_reader)
 
 with partition([west.host, west_reader.host], [east.host, east_reader.host]):
-    west.cli("submit", "--no-wait", student(1))
-    east.cli("submit", "--no-wait", student(2))
-    wait_for_students([west, west_reader], 1)
-    wait_for_students([east, east_reader], 2)
-    assert not west.has_student(2) and not east.has_student(1)
+    west.cli("submit", "--no-wait", course(1))
+    east.cli("submit", "--no-wait", course(2))
+    wait_for_courses([west, west_reader], 1)
+    wait_for_courses([east, east_reader], 2)
+    assert not west.has_course(2) and not east.has_course(1)
     wait_for("the connections between the halves to close", lambda: west.peers() == {west_reader.address})
 
 nodes = [west, west_reader, east, east_reader]
-wait_for_students(nodes, 1, 2)
+wait_for_courses(nodes, 1, 2)
 wait_for_same_head(nodes)

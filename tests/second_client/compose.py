@@ -18,8 +18,8 @@ DEFAULTS = {
     "cells_max": 65_536, "checkpoint_interval": 4, "difficulty_min": 1,
     "finality_timeout_blocks": 43_200, "future_seconds_max": 60, "gap_max": 12,
     "half_life_seconds": 300, "interval_seconds": 2, "key_bits_max": 2_048, "miner_spacing": 1,
-    "record_bytes_max": 16_384, "segment_blocks_max": 8_192, "segment_bytes_max": 67_108_864,
-    "tx_gas_max": 1_000_000}
+    "private_keep_seconds": 604_800, "record_bytes_max": 16_384, "segment_blocks_max": 8_192,
+    "segment_bytes_max": 67_108_864, "tx_gas_max": 1_000_000}
 
 
 class Signer:

@@ -15,6 +15,7 @@ BOUNDS = {
     "interval_seconds": (1, 3_600),
     "key_bits_max": (2_048, 4_096),
     "miner_spacing": (1, 64),
+    "private_keep_seconds": (0, 31_536_000),
     "record_bytes_max": (1_024, 65_536),
     "segment_blocks_max": (1, 1_000_000),
     "segment_bytes_max": (1_024, 4_294_967_296),

@@ -1,6 +1,7 @@
 """SPEC section 7, Handles and Ports."""
 import hashlib
 
+from disclosures import has_digest_twice
 from encoding import NUMBER_MAX, canonical
 from machine import OUT_OF_GAS, REFUSED, TOP, TRAPPED, Gas, Halt, run, signed
 
@@ -255,7 +256,8 @@ class Call:
         self.charge(4000, 64, self.total_size(written, v))
         record_key, value = self.record_key(self.y), self.value(v)
         trap_unless(depth(value) <= DEPTH_MAX
-                    and len(canonical(value).encode()) <= self.context["record_bytes_max"])
+                    and len(canonical(value).encode()) <= self.context["record_bytes_max"]
+                    and not has_digest_twice(value))
         self.records.set(*record_key, value)
 
     # events and refusals

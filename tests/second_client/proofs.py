@@ -2,6 +2,7 @@
 import types
 
 from blocks import open_block_token
+from disclosures import digests_in, has_digest_twice, reveal, split_sd_jwt
 from encoding import (RuleBroken, base64url, canonical, from_base64url, is_hex, is_integer,
                       leaf_hash, node_hash, require, sha256, sha256_hex)
 from state import EMPTY, PROTOCOL_COLLECTIONS, bit, key_hash, record_leaf_hash
@@ -289,8 +290,12 @@ def is_trusted(payload, start, network, pin=None):
 
 
 def proof_facts(text):
-    """What verify.py prints about a proof."""
-    payload, start = check_proof(text)
+    """What verify.py prints about a proof, which can have disclosures after it."""
+    token, values = split_sd_jwt(text)
+    payload, start = check_proof(token)
+    if values:
+        require(set(values) <= set(digests_in(payload)) and not has_digest_twice(payload), "2.14")
+        payload = reveal(payload, values)
     facts = {"network": payload["network"], "start": f"{start['height']}.{start['id']}"}
     if "receipt" in payload:
         return {**facts, "receipt": payload["receipt"]["line"]}

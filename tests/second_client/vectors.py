@@ -4,6 +4,7 @@ import sys
 
 from blocks import Lines, open_block_token, read_block
 from chain import Chain
+from disclosures import split_sd_jwt
 from encoding import (RuleBroken, canonical, from_base64url, list_root, parse_json, peaks_root,
                       require, sha256_hex)
 from forks import choose_head
@@ -57,6 +58,10 @@ def check_link(vector, folder):
     key = read_key(vector["jwk"], 2_048)
     return {"member": is_member(vector["token"], vector["network"],
                                 from_base64url(vector["tls_key"]), vector["now"], {key.kid: key})}
+
+
+def check_disclosures(vector, folder):
+    return dict(zip(("token", "values"), split_sd_jwt(vector["text"])))
 
 
 def check_schema_vector(vector, folder):
@@ -136,7 +141,7 @@ CHECKS = {
     "encodings.json": check_encoding, "tokens.json": check_token, "schemas.json": check_schema_vector,
     "images.json": check_image, "calls.json": check_call, "trees.json": check_tree,
     "chains.json": check_chain, "forks.json": check_fork, "proofs.json": check_proof_vector,
-    "links.json": check_link}
+    "links.json": check_link, "disclosures.json": check_disclosures}
 PLACES = ("height", "entry", "place")  # optional members that say where a rule was broken
 
 

@@ -2,7 +2,8 @@
 """Verifies files of blocks and tokens. It was written from docs/SPEC.md only, without the C++ code.
 
 verify.py FILE...        prints a line for each file: the state after its last block, or the broken
-                         rule. A file can continue the blocks of the file before it.
+                         rule. A file can continue the blocks of the file before it. A proof can
+                         have disclosures after it: PROOF~DISCLOSURE~
 verify.py --vectors DIR  checks the test vectors in DIR
 
 Exit code: 0 if everything is valid, 1 if a rule is broken or a vector differs, 2 for wrong
@@ -83,7 +84,7 @@ def token_facts(text, typ):
 def typ_of(line):
     """Returns None if the line is not a token."""
     try:
-        return split_token(line, TYPS, PROOF_TOKEN_MAX).typ
+        return split_token(line.partition("~")[0], TYPS, PROOF_TOKEN_MAX).typ
     except RuleBroken:
         return None
 

@@ -44,12 +44,13 @@ void add_first_functions(VectorFiles& out) {
         {net.tx("founder",
                 {ledger::register_wallet_action(net.wallet_token("alice", false), {"miner"})}),
          net.tx("founder", {ledger::register_wallet_action(net.wallet_token("bob", false), {})})});
-    net.mine({net.tx("founder",
-                     {call("register_student", "student",
-                           R"({"department":"Computer Science","id":"S001","name":"Zo\u00eb"})")})},
-             "alice");
+    net.mine(
+        {net.tx("founder", {call("register_student", "student",
+                                 R"({"department":"Computer Science","id":"S001","name":)"
+                                 R"([{"...":"w0I8EKcdCtUPkGCNUrfwVp2xEgNjtoIDlOxc9-PlOhs"}]})")})},
+        "alice");
     net.mine({net.tx("founder", {call("add_course", "course",
-                                      R"({"department":"CS","id":"C001","name":"Ledgers"})")}),
+                                      R"({"department":"CS","id":"C001","name":"Caf\u00e9s"})")}),
               net.tx("alice", {call("vote_proposal", "proposal",
                                     R"({"description":"Funding","id":"P001"})")})});
     net.mine({net.tx("bob",

@@ -150,6 +150,7 @@ void add_headers(VectorFiles& out) {
              {"another typ: vote", of(alg, kid, R"("typ":"vote+jwt")"), "2.04"},
              {"another typ: wallet", of(alg, kid, R"("typ":"wallet+jwt")"), "2.04"},
              {"another typ: login, reserved", of(alg, kid, R"("typ":"login+jwt")"), "2.04"},
+             {"another typ: reader", of(alg, kid, R"("typ":"reader+jwt")"), "2.04"},
              {"another typ: at, reserved", of(alg, kid, R"("typ":"at+jwt")"), "2.04"}})
         add_token(out, name, rule, {kTx, sign_with_header(header, tx_text())});
 }

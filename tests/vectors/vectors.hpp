@@ -92,5 +92,6 @@ void add_refused_actions(VectorFiles& out);
 void add_refused_votes(VectorFiles& out);
 void add_forks(VectorFiles& out);
 void add_proofs(VectorFiles& out);
+void add_disclosures(VectorFiles& out);
 
 }  // namespace vectors

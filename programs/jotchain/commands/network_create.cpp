@@ -28,6 +28,7 @@ struct NetworkCreateOptions {
     std::int64_t difficulty = 0;  // 0: measure it
     std::int64_t interval_seconds = ledger::Params{}.interval_seconds;
     std::int64_t miner_spacing = 1;
+    std::int64_t private_keep_seconds = ledger::Params{}.private_keep_seconds;
     std::int64_t segment_blocks = ledger::Params{}.segment_blocks_max;
     std::vector<base::KeyId> first_witnesses;  // besides the founder
 };
@@ -63,6 +64,7 @@ class GenesisBuilder {
         genesis.witnesses = options.first_witnesses;
         genesis.params.interval_seconds = options.interval_seconds;
         genesis.params.miner_spacing = options.miner_spacing;
+        genesis.params.private_keep_seconds = options.private_keep_seconds;
         genesis.params.segment_blocks_max = options.segment_blocks;
         genesis.params.difficulty_min = difficulty_min(options);
         time_ = genesis.time;
@@ -254,6 +256,9 @@ void add_network_create(CommandLine& line) {
                        "a second)");
     command.add_number("--miner-spacing NUMBER", options.miner_spacing, {1, 64},
                        "of this many consecutive blocks, a miner may mine only one");
+    command.add_number(
+        "--private-keep-seconds SECONDS", options.private_keep_seconds, {0, 31'536'000},
+        "how long nodes keep a private value after a contract has cleared or replaced it");
     command.add_number("--segment-blocks NUMBER", options.segment_blocks, {1, 1'000'000},
                        "maximum number of blocks in a segment file");
     add_common_options(command, options.common, {.passphrase = true});

@@ -22,6 +22,7 @@ struct NetworkParamsOptions {
     std::vector<std::string> changes;  // NAME=VALUE
     std::int64_t after = ledger::kNoticeBlocks;
     std::optional<std::int64_t> protocol_version;
+    std::optional<std::int64_t> private_keep_seconds;
 };
 
 /// Adds NAME=VALUE to `changes`.  `params` has the names of all parameters.
@@ -79,6 +80,8 @@ void run_network_params(const NetworkParamsOptions& options) {
     for (const auto& change : options.changes)
         add_change(changes, change, member_of(record, "params"));
     if (options.protocol_version) changes.set("protocol_version", *options.protocol_version);
+    if (options.private_keep_seconds)
+        changes.set("private_keep_seconds", *options.private_keep_seconds);
     if (changes.members()->empty()) return show_params(common, record);
     const std::vector<Json> actions{Json::object(
         {{"action", "set_params"}, {"after", options.after}, {"changes", std::move(changes)}})};
@@ -101,6 +104,9 @@ void add_network_params(CommandLine& line) {
     auto& options = command.make_options<NetworkParamsOptions>();
     command.add_list("--set NAME=VALUE", options.changes,
                      "change this parameter. Repeat the option for each parameter.");
+    command.add_number(
+        "--private-keep-seconds SECONDS", options.private_keep_seconds, {0, 31'536'000},
+        "change how long nodes keep a private value after a contract has cleared or replaced it");
     command.add_number("--after BLOCKS", options.after,
                        {ledger::kNoticeBlocks, ledger::kNoticeBlocksMax},
                        "number of blocks until the new values apply, from the block with the "
