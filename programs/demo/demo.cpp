@@ -52,7 +52,8 @@ std::vector<std::string> registration_tokens(const chain::Block& block) {
     std::vector<std::string> tokens;
     for (const auto& entry : block.entries)
         if (const auto tx = ledger::parse_tx(entry))
-            for (const auto& action : tx->actions) tokens.push_back(text_of(action, "token"));
+            for (const auto& action : tx->actions)
+                if (action.find("token")) tokens.push_back(text_of(action, "token"));
     return tokens;
 }
 
@@ -299,8 +300,13 @@ class Demo {
             {network, peer.next_seq(), {expiry.seconds - 600}, expiry, {vote_action()}});
         check_refused("a vote that expired an hour ago",
                       jose::sign_token(*peer.signer, jose::Typ::transaction, expired));
+        const auto unknown = ledger::tx_payload({network,
+                                                 peer.next_seq(),
+                                                 now(),
+                                                 {now().seconds + 600},
+                                                 {Json::object({{"action", "delete_all"}})}});
         check_refused("an action that is not registered",
-                      peer.sign_transaction({Json::object({{"action", "delete_all"}})}));
+                      jose::sign_token(*peer.signer, jose::Typ::transaction, unknown));
         if (check_same_state() != before)
             throw RefusedError{"A refused transaction has changed a record."};
     }

@@ -10,6 +10,7 @@
 #include "contract/contract.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/sealing.hpp"
 #include "store/data_dir.hpp"
 
 namespace programs {
@@ -52,7 +53,9 @@ bool StopSignals::wait(std::chrono::milliseconds timeout) const {
 
 DevNetwork::DevNetwork(const DevNetworkOptions& options)
     : api_port_{options.api_port}, keeps_home_{options.keep || !options.home.empty()} {
-    wallets_.push_back({kFounder, {"admin", "miner", "witness"}, {}, {}});
+    auto roles = find_bundled_reader_roles();
+    roles.insert({"admin", "miner", "witness"});
+    wallets_.push_back({kFounder, {roles.begin(), roles.end()}, {}, {}});
     if (options.wallets.empty())
         for (const char* option : {"alice=registrar", "bob"}) add_wallet(option);
     for (const auto& option : options.wallets) add_wallet(option);

@@ -31,11 +31,13 @@ void add_roles_in(const oisc::Image& image, std::set<std::string>& used) {
     }
 }
 
-/// Adds the roles that may call a function, and those that its program checks.
+/// Adds the roles that may call a function, those that its program checks, and those that may read
+/// the private values in its collections.
 void add_roles_of(const Json& function, std::set<std::string>& used) {
     // The record NAME has only the version.  NAME@VERSION has the rest.
     if (function.find("roles") == nullptr) return;
     for (const auto& role : texts_of(function, "roles")) used.insert(role);
+    for (const auto& name : texts_of(function, "collections")) used.insert("reads_" + name);
     const auto bytes = base::base64url_decode(text_of(function, "image"));
     if (!bytes) return;
     if (const auto image = oisc::decode(*bytes)) add_roles_in(*image, used);

@@ -41,6 +41,17 @@ std::string format_roles(const std::vector<std::string>& roles) {
     return roles.empty() ? "none" : join(roles, ",");
 }
 
+/// Returns sentences, with a space before them, if the roles allow a wallet to read private values.
+std::string explain_reader_roles(const std::vector<std::string>& given) {
+    constexpr std::string_view kPrefix = "reads_";
+    std::vector<std::string> collections;
+    for (const auto& role : given)
+        if (role.starts_with(kPrefix)) collections.push_back(role.substr(kPrefix.size()));
+    if (collections.empty()) return {};
+    return " The wallet can then read all private values in " + join(collections) +
+           ", also the existing ones. Its owner can keep copies after losing the role.";
+}
+
 /// Points out a name that could be mistaken for another one.
 std::string name_with_id(const std::string& name, const std::string& id, bool is_shared) {
     const bool is_ascii = std::ranges::all_of(name, [](unsigned char c) { return c < 0x80; });
@@ -125,9 +136,9 @@ std::string OpenChanges::describe_register_wallet(const Json& action) const {
     const auto token = jose::parse_jws(text_of(action, "token"));
     const auto name = text_of(payload, "name");
     return fmt::format(
-        "Register the wallet {}. Its roles: {}.",
+        "Register the wallet {}. Its roles: {}.{}",
         name_with_id(name, token ? base::text(token->kid) : "unknown key", count_wallets(name) > 0),
-        format_roles(texts_of(action, "roles")));
+        format_roles(texts_of(action, "roles")), explain_reader_roles(texts_of(action, "roles")));
 }
 
 /// Also names roles that make no difference now, because they may make one when the change is
@@ -146,7 +157,7 @@ std::string OpenChanges::describe_set_roles(const Json& action, ChangedRoles& ch
                             full_name_of(wallet), format_roles(before), format_roles(after),
                             format_roles(give), format_roles(take));
     if (std::ranges::binary_search(take, "witness")) text += std::string{" "} + kLeavingWitnessNote;
-    return text;
+    return text + explain_reader_roles(give);
 }
 
 std::string OpenChanges::describe_register_function(const Json& action) const {

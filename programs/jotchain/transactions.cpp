@@ -13,6 +13,7 @@
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/sealing.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 
 namespace programs {
@@ -74,25 +75,37 @@ class FinalityProgress {
     steady_clock::time_point since_ = steady_clock::now();
 };
 
+/// Says where the private values of a transaction are.
+const char* describe_private_copies(const Json& transaction) {
+    return text_of(transaction, "private") == "saved"
+               ? "private values: saved on a second node"
+               : "private values: only on this node so far; see `jotchain status`";
+}
+
 }  // namespace
 
 std::string sign_transaction(jose::Signer& signer, const std::string& url,
-                             std::vector<Json> actions) {
+                             std::vector<Json> actions,
+                             std::vector<contract::Disclosure> disclosures) {
     const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
+    seal_actions(url, actions, disclosures);
     const auto time = now();
-    return jose::sign_token(signer, jose::Typ::transaction,
-                            ledger::tx_payload({network,
-                                                number_of(wallet, "next_seq"),
-                                                time,
-                                                {time.seconds + ledger::kTxLifetimeMax},
-                                                std::move(actions)}));
+    auto token = jose::sign_token(signer, jose::Typ::transaction,
+                                  ledger::tx_payload({network,
+                                                      number_of(wallet, "next_seq"),
+                                                      time,
+                                                      {time.seconds + ledger::kTxLifetimeMax},
+                                                      std::move(actions)}));
+    return contract::write_sd_jwt({std::move(token), std::move(disclosures)});
 }
 
 Submission submit_or_propose(jose::Signer& signer, const std::string& url,
-                             std::vector<Json> actions) {
+                             std::vector<Json> actions,
+                             const std::vector<contract::Disclosure>& disclosures) {
     const auto submit = [&](std::vector<Json> what, bool is_proposal) {
-        auto answer = submit_token(url, sign_transaction(signer, url, std::move(what)));
+        auto answer =
+            submit_token(url, sign_transaction(signer, url, std::move(what), disclosures));
         auto id = text_of(answer, "id");
         if (is_proposal) answer.set("proposed", true);
         return Submission{std::move(answer), std::move(id), is_proposal};
@@ -180,6 +193,8 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
             print_json(submitted.answer);
         else if (submitted.is_proposal)
             print("Proposed. More than one admin must approve: jotchain approve " + id);
+        else if (submitted.answer.find("private"))  // stdout ends with the id, for scripts
+            print_error(describe_private_copies(submitted.answer));
         return false;
     }
     const auto begin = steady_clock::now();
@@ -191,6 +206,8 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
         print("in block " + std::to_string(number_of(found, "height")) + " after " + elapsed());
         for (const Json& event : list_of(member_of(found, "receipt"), "events"))
             print(text_of(event, "text") + ": " + base::write_json(member_of(event, "data")));
+        if (submitted.answer.find("private"))
+            print(describe_private_copies(found.find("private") ? found : submitted.answer));
     }
     if (options.final) {
         found = wait_until_final(url, found, options.final_seconds, !common.json);

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
 #include "programs/jotchain/common_options.hpp"
 
@@ -18,8 +19,13 @@ struct WaitOptions {
 };
 
 /// Returns a signed transaction for the network of this node, with the wallet's next number.
+///
+/// The token contains only the digests of private arguments.  If there are any, the result is
+/// `TOKEN~DISCLOSURE~…~`.  `disclosures` belong to arguments that are digests already.  Throws
+/// RefusedError before it signs if the action of a contract is unknown or has wrong arguments.
 std::string sign_transaction(jose::Signer& signer, const std::string& url,
-                             std::vector<base::Json> actions);
+                             std::vector<base::Json> actions,
+                             std::vector<contract::Disclosure> disclosures = {});
 
 /// A transaction that the node has accepted.
 struct Submission {
@@ -30,7 +36,8 @@ struct Submission {
 /// Signs a transaction with these actions and submits it.  If more than one admin must approve the
 /// actions, proposes them as a change instead.
 Submission submit_or_propose(jose::Signer& signer, const std::string& url,
-                             std::vector<base::Json> actions);
+                             std::vector<base::Json> actions,
+                             const std::vector<contract::Disclosure>& disclosures = {});
 
 /// Waits until the transaction is in a block that another member has, too.  If no other wallet may
 /// mine, the node's own block is enough.

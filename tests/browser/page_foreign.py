@@ -26,7 +26,7 @@ class Foreign(http.server.BaseHTTPRequestHandler):
 
 
 node = create_network()[0].start("--alone")
-node.cli("submit", student(1, "Grace"))
+node.cli("submit", student(1, department="Music"))
 server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Foreign)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 browser = Browser("--host-resolver-rules=MAP evil.example 127.0.0.1")
@@ -55,7 +55,7 @@ port = node.api.rsplit(":", 1)[1]
 tab.open(f"http://evil.example:{port}/v1/state")
 tab.wait("the refusal", "document.body?.innerText.includes('does not answer requests for the host')")
 kind, status, text = fetched("/v1/state/students/S001")
-assert (kind, status) == ("basic", 403) and "Grace" not in text, text
+assert (kind, status) == ("basic", 403) and "Music" not in text, text
 kind, status, _ = fetched("/v1/exports", **export, headers={"Content-Type": "application/json"})
 assert (kind, status) == ("basic", 403) and not (node.home / "blocks.txt").exists()
 
@@ -63,5 +63,5 @@ assert (kind, status) == ("basic", 403) and not (node.home / "blocks.txt").exist
 tab.open(foreign)
 tab.wait("the foreign page", "document.title === 'foreign'")
 tab.run("document.querySelector('a').click()")
-tab.wait("the student", "document.querySelector('#registry-cards')?.innerText.includes('Grace')")
+tab.wait("the student", "document.querySelector('#registry-cards')?.innerText.includes('Music')")
 assert tab.run("location.origin") == node.api

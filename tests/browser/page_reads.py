@@ -33,8 +33,8 @@ OPERATED = {"button", "link", "textbox", "searchbox", "region", "DisclosureTrian
 
 node = create_network("Registry")[0].start("--alone")
 for number in range(9):  # so many that the table has a filter
-    node.cli("submit", student(number, f"Student {number}"))
-node.cli("submit", student(10, "Unbroken" * 25))
+    node.cli("submit", student(number, department=f"Faculty {number}"))
+node.cli("submit", student(10, department="Unbroken" * 25))
 node.cli("submit", json.dumps({"action": "generate_nft", "nft": {
     "id": "N" * 32, "name": "W" * 200, "metadata": {
         "artist": "a" * 200, "creation_date": "2" * 40, "description": "d" * 1000}}}))
@@ -108,8 +108,8 @@ for stop in (("BUTTON", "button"), ("INPUT", "search"), ("DIV", "scroll"), ("DIV
 
 # The filter searches all rows.
 tab.run("document.querySelector('input[aria-label=\"Filter Students\"]').focus()")
-tab.call("Input.insertText", text="student 7")
+tab.call("Input.insertText", text="faculty 7")
 tab.wait("one row", "document.querySelector('#registry-cards tbody').rows.length === 1")
-assert "Student 7" in tab.run("document.querySelector('#registry-cards tbody').innerText")
+assert "Faculty 7" in tab.run("document.querySelector('#registry-cards tbody').innerText")
 assert tab.run("document.querySelector('#registry-cards .count').textContent") == "1 of 10"
 assert not tab.complaints(), tab.complaints()

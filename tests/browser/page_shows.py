@@ -72,7 +72,7 @@ def rows(card):
 
 
 tab.wait("the owner's name", "document.querySelector('#registry-cards').innerText.includes('peer 2')")
-assert rows("Students") == [["S001", "Zoë Doe", "CS"]], rows("Students")
+assert rows("Students") == [["S001", "private", "CS"]], rows("Students")
 assert rows("Courses") == [["C001", "Ledgers", "Études"]]
 assert rows("Proposals") == [["P001", "Increase Funding", "2"], ["P002", "A second library", "1"]]
 assert rows("NFTs") == [["NFT001", "RareArt", "Alice\n2024-11-23\nA rare piece", "peer 2"]], \
@@ -139,11 +139,12 @@ assert tab.run("document.activeElement.id") == "block"
 # The wallet tokens inside registrations are shown and verified too.
 tab.run("location.hash = '#block/2'")
 block, _ = wait_for_block(2)
+registrations = block["entries"][:-1]  # the last entry gives roles to the founder
 tab.run("document.querySelectorAll('.entries details').forEach((d) => { d.open = true; })")
 tab.wait("the inner tokens", "document.querySelectorAll('.inner .checks [data-state=yes]').length"
-         f" === {len(block['entries'])}")
+         f" === {len(registrations)}")
 inner = tab.run("[...document.querySelectorAll('.inner .raw')].map((r) => r.textContent)")
-assert inner == [e["payload"]["actions"][0]["token"] for e in block["entries"]]
+assert inner == [e["payload"]["actions"][0]["token"] for e in registrations]
 
 # A failed transaction is shown with the reason and the line of the contract.
 def failures(height):
@@ -196,8 +197,8 @@ wait_for_block(2)
 # The page updates itself.
 tab.run("window.never_reloaded = true")
 submit(nodes[1], "register_student", student={"id": "S002", "name": "Grace", "department": "Math"})
-tab.wait("the new student", "document.querySelector('#registry-cards').innerText.includes('Grace')")
-assert rows("Students") == [["S001", "Zoë Doe", "CS"], ["S002", "Grace", "Math"]]
+tab.wait("the new student", "document.querySelector('#registry-cards').innerText.includes('S002')")
+assert rows("Students") == [["S001", "private", "CS"], ["S002", "private", "Math"]]
 head = wait_until_idle(nodes)["height"]
 tab.wait("the new block in the list",
          f"document.querySelector('#block-list .height').textContent === '{head}'")
@@ -212,13 +213,13 @@ tab.wait("the tab to be hidden", "document.hidden")
 tab.wait("the page to pause", "document.querySelector('#live-text').textContent === 'paused'")
 tab.run("performance.clearResourceTimings()")
 other.open(url + "/")
-other.wait("Grace", "document.querySelector('#registry-cards')?.innerText.includes('Grace')")
+other.wait("Grace", "document.querySelector('#registry-cards')?.innerText.includes('S002')")
 submit(nodes[0], "register_student", student={"id": "S003", "name": "Ada", "department": "Math"})
-other.wait("Ada", "document.querySelector('#registry-cards').innerText.includes('Ada')")
+other.wait("Ada", "document.querySelector('#registry-cards').innerText.includes('S003')")
 assert tab.run("performance.getEntriesByType('resource').length") == 0
-assert "Ada" not in tab.run("document.querySelector('#registry-cards').innerText")
+assert "S003" not in tab.run("document.querySelector('#registry-cards').innerText")
 tab.front()
-tab.wait("the page to continue", "document.querySelector('#registry-cards').innerText.includes('Ada')")
+tab.wait("the page to continue", "document.querySelector('#registry-cards').innerText.includes('S003')")
 
 elsewhere = [u for u in tab.requested() if not u.startswith((url + "/", "data:", "about:"))]
 assert not elsewhere, elsewhere
@@ -226,4 +227,4 @@ assert not tab.complaints(), tab.complaints()
 # The page says that the node has stopped, and still shows the records.
 nodes[0].kill()
 tab.wait("the message", "document.querySelector('#live').dataset.state === 'off'")
-assert rows("Students")[0] == ["S001", "Zoë Doe", "CS"]
+assert rows("Students")[0] == ["S001", "private", "CS"]

@@ -28,7 +28,7 @@ node = Node("founder")
 node.cli("wallet", "import", pem)
 node.cli("network", "create", "--name", "proofs", "--difficulty", "256", "--single-admin")
 node.start("--alone")
-actions = [json.loads(student(number, name)) for number, name in enumerate(("Zoë", "a\"\\\n", "c"), 1)]
+actions = [json.loads(student(number, name, name)) for number, name in enumerate(("Zoë", "a\"\\\n", "c"), 1)]
 transaction = json.loads(node.cli("submit", json.dumps(actions), "--json"))
 wait_for("the record to be final",
          lambda: node.get("/v1/state/finality/now")["final"] >= transaction["height"], 90)

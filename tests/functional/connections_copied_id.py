@@ -29,4 +29,4 @@ wait_for("a new peer with this id to be accepted", lambda: count_connections() =
 
 second.cli("submit", student(1))
 wait_for_same_head(nodes)
-assert founder.get("/v1/state/students/S001")["name"] == "John Doe"
+assert founder.get("/v1/state/students/S001")["department"] == "CS"

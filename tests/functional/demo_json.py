@@ -12,7 +12,7 @@ assert [p["name"] for p in document["peers"]] == ["peer 1", "peer 2", "peer 3", 
 assert len({p["state_root"] for p in document["peers"]}) == 1
 assert len({p["wallet"] for p in document["peers"]}) == 4
 for peer in document["peers"]:
-    assert peer["state"]["students"]["S001"]["name"] == "John Doe"
+    assert list(peer["state"]["students"]["S001"]["name"][0]) == ["..."], "the ledger has only a digest"
     assert peer["state"]["proposals"]["P001"]["votes"] == 3
     assert peer["public_key"].startswith("-----BEGIN RSA PUBLIC KEY-----")
 assert [b["height"] for b in document["blocks"]] == list(range(len(document["blocks"])))

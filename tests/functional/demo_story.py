@@ -40,7 +40,7 @@ STEPS = [
     r"5  Executing smart contracts that different peers submit",
     *[r"Verifying and executing blocks for Peer with Public Key: MII"] * 3,
     r"peer 1 │ register_student +Generated Block with Nonce: \S+, Hash: [0-9a-f]+…",
-    r'Registered student: \{"department":"Computer Science","id":"S001","name":"John Doe"\}',
+    r'Registered student: \{"department":"Computer Science","id":"S001"\}',
     r"gas \d+; all peers executed it and have the state root [0-9a-f]{8}…",
     r"peer 2 │ add_course +Generated Block with Nonce",
     r'Added course: \{"department":"Computer Science","id":"C001","name":"Blockchain Tech',

@@ -218,7 +218,7 @@ def wait_until_idle(nodes, seconds=90):
     return wait_for_same_head(nodes)
 
 
-def student(number, name="John Doe"):
-    """Returns an action that registers a student, as JSON."""
+def student(number, name="John Doe", department="CS"):
+    """Returns an action that registers a student, as JSON.  The name is private."""
     return json.dumps({"action": "register_student",
-                       "student": {"id": f"S{number:03}", "name": name, "department": "CS"}})
+                       "student": {"id": f"S{number:03}", "name": name, "department": department}})

@@ -27,7 +27,7 @@ try:
     assert "works only on this machine" in founder.cli("network", "show")
     second.cli("join", link, "--mine", "--detach", *PORTS)
     second.cli("submit", student(1))
-    assert json.loads(second.cli("state", "students", "S001"))["name"] == "John Doe"
+    assert json.loads(second.cli("state", "students", "S001"))["department"] == "CS"
 
     # `join --detach` returns when the node has all blocks.
     jotchain("join", link, "--detach", *PORTS, "--home", homes[2])

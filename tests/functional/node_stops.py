@@ -50,4 +50,4 @@ for number in (signal.SIGINT, signal.SIGTERM):
 os.close(reader)
 
 node.start("--alone")
-assert json.loads(node.cli("state", "students", "S001"))["name"] == "John Doe"
+assert json.loads(node.cli("state", "students", "S001"))["department"] == "CS"

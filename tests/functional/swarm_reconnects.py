@@ -35,4 +35,4 @@ nodes[1].start(port=nodes[1].port)
 wait_for("all nodes to be connected again", all_connected)
 nodes[2].cli("submit", student(1))
 wait_for_same_head(nodes)
-assert nodes[1].get("/v1/state/students/S001")["name"] == "John Doe"
+assert nodes[1].get("/v1/state/students/S001")["department"] == "CS"

@@ -7,11 +7,11 @@ from harness import FOLDER, create_network, download_with_aria2, fetch, fetch_to
 
 NAME = "Zoë Ünal 学生"
 node = create_network()[0].start("--alone")
-sent = node.cli("submit", "--json", json.dumps({"action": "register_student", "student": {
-    "id": "S001", "name": NAME, "department": "Études"}}, ensure_ascii=False))
+sent = node.cli("submit", "--json", json.dumps({"action": "add_course", "course": {
+    "id": "C001", "name": NAME, "department": "Études"}}, ensure_ascii=False))
 height = json.loads(sent)["height"]
-assert json.loads(node.cli("state", "students", "S001"))["name"] == NAME
-assert NAME.encode() in fetch(node.api + "/v1/state/students/S001")[1]
+assert json.loads(node.cli("state", "courses", "C001"))["name"] == NAME
+assert NAME.encode() in fetch(node.api + "/v1/state/courses/C001")[1]
 
 assert json.loads(node.cli("block", "export", "0", str(height), "--json"))["last"] == height
 for name in ("registration_blocks", "blocks"):
@@ -32,6 +32,6 @@ for token in blocks[:3]:
     assert work.startswith("00"), work  # because the difficulty is 256
 block = node.get(f"/v1/blocks/{height}")
 assert block["id"] == hashlib.sha256(blocks[-1].encode()).hexdigest()
-assert block["entries"][-1]["payload"]["actions"][0]["student"]["name"] == NAME
+assert block["entries"][-1]["payload"]["actions"][0]["course"]["name"] == NAME
 verified = json.loads(node.cli("verify", node.home / "blocks.txt", "--json"))
 assert verified["state_root"] == node.get("/v1/state")["state_root"]

@@ -150,7 +150,9 @@ def check_network():
     transaction = json.loads(jotchain("submit", STUDENT, "--json"))
     assert transaction["receipt"]["events"][0]["text"] == "Registered student", transaction
     block = json.loads(jotchain("block", transaction["height"]))
-    assert json.loads(STUDENT) in block["entries"][-1]["payload"]["actions"], block
+    student = block["entries"][-1]["payload"]["actions"][0]["student"]
+    assert student["id"] == "S001" and list(student["name"][0]) == ["..."], block
+    wait_for(lambda: "Zoë" in jotchain("state", "students", "S001"), founder.log)
     reader = Node("reader", "join", founder.magnet, "--home", "/root/reader")
     wait_for(lambda: "S001" in jotchain("state", "--home", "/root/reader"), reader.log)
     shown = jotchain("status")

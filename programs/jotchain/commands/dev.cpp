@@ -18,6 +18,7 @@
 #include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sealing.hpp"
 #include "programs/jotchain/transactions.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "workbench/testing.hpp"
@@ -121,6 +122,7 @@ class DevSession {
             if (tests.failed > 0)
                 return log("tests_failed", "not registered, because tests failed\n" + tests.text);
             log("tests_passed", fmt::format("{} passed, 0 failed", tests.passed));
+            give_reader_roles(source);
             if (!register_changes(source)) log("unchanged", "no action has changed");
             if (first) suggest_call(source);
         } catch (const UsageError&) {
@@ -130,6 +132,20 @@ class DevSession {
         } catch (const workbench::RegistrationError& error) {
             log("refused", std::string{"not registered: "} + error.what());
         }
+    }
+
+    /// Lets the wallet of the node read the private values of the contract.
+    void give_reader_roles(const Source& source) {
+        const auto& url = network_.url();
+        const auto& founder = network_.wallets().front();
+        auto roles = find_reader_roles(source.contract.file);
+        for (const auto& role : texts_of(get(url, "/v1/wallets/" + founder.id), "roles"))
+            roles.erase(role);
+        if (roles.empty()) return;
+        const auto given = submit_or_propose(*signer_, url, {give_roles_action(founder.id, roles)});
+        wait_for_block(url, given.id, kBlockSeconds);
+        log_.write("roles", "the wallet " + founder.name + " can now read private values with " +
+                                join({roles.begin(), roles.end()}));
     }
 
     /// Registers the actions that differ from those of the node.  Returns false if there are none.

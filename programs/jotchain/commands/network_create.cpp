@@ -11,6 +11,7 @@
 #include "node/vote_store.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sealing.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 
 namespace programs {
@@ -195,6 +196,8 @@ void create_network(NetworkCreateOptions options) {
     }
     genesis.add_block(std::move(functions), "functions");
     const auto witnesses = count_with_role(wallets, "witness") + 1;  // and the founder
+    if (const auto roles = find_bundled_reader_roles(); !roles.empty())
+        wallets.push_back(give_roles_action(base::text(signer->key().id()), roles));
     genesis.add_block(std::move(wallets), "wallets");
 
     const std::string name = "registration_blocks.txt";
@@ -232,9 +235,9 @@ void add_network_create(CommandLine& line) {
     auto& command = line.add(
         {.name = "network create",
          .summary = "Create a network.",
-         .details =
-             "Your wallet becomes its first admin, miner and witness. The command writes the "
-             "first three blocks, which define the network. `jotchain node` starts it.",
+         .details = "Your wallet becomes its first admin, miner and witness, and may read private "
+                    "values. The command writes the "
+                    "first three blocks, which define the network. `jotchain node` starts it.",
          .example = "jotchain network create --name registry --wallet bob.token=admin,miner"});
     auto& options = command.make_options<NetworkCreateOptions>();
     command.add_text("--name NAME", options.name, "name of the network").required();

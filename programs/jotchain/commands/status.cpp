@@ -7,6 +7,7 @@
 #include <fstream>
 #include <map>
 #include <ranges>
+#include <utility>
 
 #include "node/http_client.hpp"
 #include "programs/jotchain/client.hpp"
@@ -152,6 +153,30 @@ std::vector<std::string> describe_lost(const Json& status) {
     return lines;
 }
 
+/// Lines about the private values that this node holds, and about their deletion.
+std::vector<std::string> describe_private_values(const Json& status) {
+    const Json* held = status.find("private");
+    if (held == nullptr) return {};
+    std::string reads;
+    for (const auto& name : texts_of(*held, "reads")) reads += (reads.empty() ? "" : ", ") + name;
+    std::vector<std::string> lines{count(number_of(*held, "values"), "value") +
+                                   "; this node may read " + (reads.empty() ? "none" : reads)};
+    if (!flag_of(*held, "is_current"))
+        lines.emplace_back("not shown until this node has caught up with the network");
+    for (const auto& [member, text] : {std::pair{"missing", "not delivered yet"},
+                                       {"only_here", "only on this node"},
+                                       {"held_for_others", "kept encrypted for other members"}})
+        if (const auto number = number_of(*held, member); number > 0)
+            lines.push_back(fmt::format("{} {}", number, text));
+    lines.push_back(fmt::format("this node has deleted the values that were cleared up to block {}",
+                                number_of(*held, "deleted_up_to")));
+    for (const Json& member : list_of(*held, "members"))
+        lines.push_back(fmt::format("{} ({}…) states that it has deleted up to block {}",
+                                    text_of(member, "name"), text_of(member, "wallet").substr(0, 8),
+                                    number_of(member, "deleted_up_to")));
+    return lines;
+}
+
 void print_status(const Json& status) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
     print_row("head", describe_head(status));
@@ -171,6 +196,8 @@ void print_status(const Json& status) {
     for (const auto& line : describe_lost(status)) print_row("lost", line);
     if (const auto open = number_of(status, "open_changes"); open > 0)
         print_row("changes", fmt::format("{} open; `jotchain changes` shows the details", open));
+    for (const char* name = "private"; const auto& line : describe_private_values(status))
+        print_row(std::exchange(name, ""), line);
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);

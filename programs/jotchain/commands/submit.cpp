@@ -32,8 +32,8 @@ void submit(const SubmitOptions& options) {
     const auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
     for (const Json& action : actions)
         if (action.find("action") == nullptr)
-            throw UsageError{"This action has no name: " + base::write_json(action) +
-                             ". An action is a JSON object with the member `action`."};
+            throw UsageError{
+                "An action has no name. An action is a JSON object with the member `action`."};
     submit_actions(options.common, actions, options.wait);
 }
 
@@ -43,8 +43,10 @@ void add_submit(CommandLine& line) {
     auto& command = line.add(
         {.name = "submit",
          .summary = "Sign and submit a transaction, and wait until it is in a block.",
-         .details = "A transaction consists of one or more actions. Either all of them apply or "
-                    "none.",
+         .details =
+             "A transaction consists of one or more actions. Either all of them apply or "
+             "none. Write private values, such as the name of a student, like all others. The "
+             "command signs only their digests, and gives the values to the node separately.",
          .example =
              "jotchain submit "
              "'{\"action\":\"register_student\",\"student\":{\"id\":\"S001\",\"name\":\"Zoë\","

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/sealing.hpp"
+
+#include <map>
+
+#include "contracts.hpp"
+#include "lang/compiler.hpp"
+#include "ledger/actions.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+using base::Fault;
+using base::Json;
+using base::Refusal;
+
+namespace {
+
+std::string read_action_name(const Json& action) {
+    const Json* name = action.find("action");
+    if (name == nullptr || name->string() == nullptr)
+        throw RefusedError{"Each action must be a JSON object whose member `action` is its name."};
+    return *name->string();
+}
+
+/// Returns the schema for the arguments of the current version of a function.
+contract::Schema request_schema(const std::string& url, const std::string& name) {
+    const auto path = "/v1/state/functions/" + name;
+    const auto current = contract::is_name(name) ? find(url, path) : std::nullopt;
+    if (!current) throw RefusedError{Refusal{Fault::unknown_action, name}};
+    if (const Json* retired = current->find("retired"))
+        throw RefusedError{Refusal{Fault::unknown_action,
+                                   name + " was retired in block " + base::write_json(*retired)}};
+    const auto function = get(url, path + '@' + std::to_string(number_of(*current, "version")));
+    auto schema = contract::Schema::parse(member_of(function, "params"));
+    if (!schema) throw RefusedError{schema.error()};
+    return std::move(*schema);
+}
+
+/// Refuses the action of a contract inside `propose_change`, where nothing would seal it.
+void check_proposed_actions(const Json& action) {
+    const Json* proposed = action.find("actions");
+    if (proposed == nullptr || proposed->array() == nullptr) return;
+    for (const Json& inner : *proposed->array()) {
+        if (const auto name = read_action_name(inner); !ledger::find_protocol_action(name))
+            throw RefusedError{"Admins can only approve actions of the protocol. Submit " + name +
+                               " in another transaction."};
+        check_proposed_actions(inner);
+    }
+}
+
+}  // namespace
+
+void seal_actions(const std::string& url, std::vector<Json>& actions,
+                  std::vector<contract::Disclosure>& disclosures) {
+    std::map<std::string, contract::Schema> schemas;
+    for (Json& action : actions) {
+        const auto name = read_action_name(action);
+        if (ledger::find_protocol_action(name)) {
+            check_proposed_actions(action);
+            continue;
+        }
+        if (!schemas.contains(name)) schemas.emplace(name, request_schema(url, name));
+        const auto& schema = schemas.at(name);
+        auto sealed = contract::seal(schema.document(), action, wallet::random_bytes, disclosures);
+        if (!sealed) throw RefusedError{sealed.error()};
+        if (const auto valid = schema.check(*sealed, "action"); !valid)
+            throw RefusedError{valid.error()};
+        action = std::move(*sealed);
+    }
+}
+
+std::set<std::string> find_reader_roles(const lang::File& contract) {
+    std::set<std::string> roles;
+    for (const auto& collection : contract.collections)
+        if (collection.type.has_private) roles.insert("reads_" + collection.name);
+    return roles;
+}
+
+std::set<std::string> find_bundled_reader_roles() {
+    std::set<std::string> sources;
+    for (const auto& payload : contract_payloads())
+        sources.insert(text_of(*base::parse_json(payload), "source"));
+    std::set<std::string> roles;
+    for (const auto& source : sources) roles.merge(find_reader_roles(lang::compile(source)->file));
+    return roles;
+}
+
+Json give_roles_action(const std::string& wallet, const std::set<std::string>& roles) {
+    return Json::object({{"action", "set_roles"},
+                         {"give", Json::Array(roles.begin(), roles.end())},
+                         {"take", Json::Array{}},
+                         {"wallet", wallet}});
+}
+
+}  // namespace programs

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <set>
+#include <string>
+#include <vector>
+
+#include "contract/disclosure.hpp"
+#include "lang/syntax.hpp"
+
+namespace programs {
+
+/// Replaces the private arguments of the actions by digests, and appends their disclosures.  The
+/// schemas come from the node.
+///
+/// Throws RefusedError if an action is unknown or does not fit its schema.  The node would refuse
+/// it too, but then a private value under a mistyped name would already be in a signed token.
+void seal_actions(const std::string& url, std::vector<base::Json>& actions,
+                  std::vector<contract::Disclosure>& disclosures);
+
+/// Returns the role `reads_COLLECTION` for each collection with private values.  Requires: the
+/// contract compiles.
+std::set<std::string> find_reader_roles(const lang::File& contract);
+/// Does the same for the contracts that every new network has.
+std::set<std::string> find_bundled_reader_roles();
+
+/// Returns an action `set_roles` that gives these roles to the wallet with this id.
+base::Json give_roles_action(const std::string& wallet, const std::set<std::string>& roles);
+
+}  // namespace programs
