@@ -20,7 +20,7 @@ jot_module(store              USES base)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
-jot_module(node               USES base jose ledger chain wire private_data engine api store swarm miner
+jot_module(node               USES base jose ledger chain wire private_data engine api store swarm miner wallet
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 
 if(JOT_TESTS)

@@ -12,6 +12,7 @@ const ROWS_MAX = 200;      // that a table shows; its filter searches all rows
 const ENTRIES_MAX = 100;   // that a block shows at first, and more after each click
 const FILTER_FROM = 8;     // rows: a shorter table has no filter
 const LONG_TEXT = 240;     // characters: a longer value is collapsed
+const SESSION_ENDED = "Your session has ended. To sign in again, run: jotchain login --browser";
 
 const REGISTRIES = [
   {name: "students", title: "Students", columns: ["name", "department"]},
@@ -84,15 +85,34 @@ function formatTime(seconds) {
 
 let updates = new AbortController();  // aborts the requests of the update loop if the tab is hidden
 
-/** The JSON document at this path.  Errors of the node have `status`, and `seconds` to wait. */
-async function fetchJson(path, signal = AbortSignal.timeout(TIMEOUT_MS)) {
-  const reply = await fetch(path, {signal, cache: "no-store", credentials: "same-origin"});
-  const body = await reply.json().catch(() => ({}));
-  if (reply.ok) return body;
-  const error = new Error(String(body.detail ?? body.title ?? `status ${reply.status}`));
+/** Sends a GET, or a POST with `body`.  Errors of the node have `status`, and `seconds` to wait. */
+async function sendRequest(path, {token, body, signal = AbortSignal.timeout(TIMEOUT_MS)}) {
+  const headers = {};
+  if (token) headers.Authorization = `Bearer ${token}`;
+  if (body) headers["Content-Type"] = "application/json";
+  const reply = await fetch(path, {method: body ? "POST" : "GET", body: JSON.stringify(body),
+    headers, signal, cache: "no-store", credentials: "same-origin", redirect: "error"});
+  if (reply.ok) return reply.json();
+  const problem = await reply.json().catch(() => ({}));
+  const error = new Error(String(problem.detail ?? problem.title ?? `status ${reply.status}`));
   error.status = reply.status;
   error.seconds = Number(reply.headers.get("Retry-After")) || 0;
   throw error;
+}
+
+/** The JSON document at this path, as the current user may see it.  Signs out if the node refuses
+    the access token. */
+async function fetchJson(path, signal, body) {
+  const used = session;
+  try {
+    const answer = await sendRequest(path, {token: used?.access_token, body, signal});
+    if (body || !used || used.wallet === session?.wallet) return answer;
+  } catch (error) {
+    if (error.status !== 401 || !used) throw error;
+    await renewal;
+    if (session === used) changeSession(null, SESSION_ENDED);
+  }
+  return fetchJson(path, signal, body);  // the token has changed meanwhile
 }
 
 /** Like `fetchJson`, for the update loop. */
@@ -118,6 +138,124 @@ function walletName(id) {
   const node = make("bdi", {title: id}, shorten(id));
   if (/^[\w-]{43}$/.test(id)) wallet(id).then((known) => setText(node, known.name), () => {});
   return node;
+}
+
+// ---- signing in ----
+//
+// The page never has a key.  `jotchain login --browser` opens it with a code that it can exchange
+// once for an access token.  The token is sent in a header and kept in the storage of this tab.  It
+// is not in a cookie, because browsers send cookies to all ports of a host.
+
+let session = null;  // the node's answer with `access_token`, and `expires` by the page's clock
+let renewal = null;  // promise, while the token is replaced
+
+function isSignedIn() {
+  return session !== null;
+}
+
+function showSession(note = "") {
+  byId("account").hidden = byId("submit").hidden = !session;
+  setText(byId("account-name"), session?.name ?? "");
+  byId("account-name").title = session?.wallet ?? "";
+  byId("account-note").hidden = !note;
+  setText(byId("account-note"), note);
+}
+
+function keepSession(answer) {
+  session = answer && {...answer, expires: Date.now() + 1000 * answer.expires_in};
+  try {
+    if (session) sessionStorage.setItem("session", JSON.stringify(session));
+    else sessionStorage.removeItem("session");
+  } catch { /* without storage, the session ends when the page is loaded again */ }
+}
+
+/** Signs in, or out if `answer` is null.  Removes what was shown to the previous user at once,
+    because the node may not respond. */
+function changeSession(answer, note) {
+  keepSession(answer);
+  showSession(note);
+  byId("actions").value = "";
+  setText(byId("submit-result"), "");
+  page.private = new Map();
+  page.privateStamp = null;
+  if (page.state) showState();
+  byId("record-body").replaceChildren();
+  if (page.record) showRecord({...page.record});
+  stop();
+  if (!document.hidden) loop();
+}
+
+/** Signs in if the address has a code, and removes the code from the address. */
+async function signInFromAddress() {
+  const code = /^#login\/(.*)$/.exec(location.hash)?.[1];
+  if (code === undefined) return;
+  history.replaceState(null, "", location.pathname);
+  try {
+    changeSession(await sendRequest("/v1/browser/enter", {body: {code}}));
+  } catch (error) {
+    showSession(`The sign-in failed. ${error.message}`);
+  }
+}
+
+async function signOut() {
+  await renewal;
+  const token = session?.access_token;
+  changeSession(null, "You are signed out.");
+  await sendRequest("/v1/logout", {token, body: {}}).catch((error) => {
+    if (error.status !== 401)
+      showSession("The node has not confirmed the sign-out. Press Control-C in the terminal.");
+  });
+}
+
+/** Replaces the token after half of its lifetime.  Signs out if that was not possible in time. */
+function renewSession() {
+  const old = session;
+  if (!old || renewal || old.expires - Date.now() > 1000 * old.expires_in / 2) return;
+  if (old.expires <= Date.now()) return changeSession(null, SESSION_ENDED);
+  renewal = sendRequest("/v1/browser/renew", {token: old.access_token, body: {}})
+    .then((answer) => session === old && keepSession(answer), () => {})
+    .finally(() => renewal = null);
+}
+
+/** Asks the command to sign and submit the actions.  Returns the id of the transaction. */
+async function submitActions(actions) {
+  let request = await fetchJson("/v1/browser/request", undefined, {actions});
+  const {number} = request;
+  while (!request.result) {
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    if (!session) throw new Error(SESSION_ENDED);
+    // The user can still answer after a request has failed.
+    request = await fetchJson("/v1/browser/request").catch(() => request);
+    if (request.number !== number) throw new Error("The terminal shows the result.");
+  }
+  if (request.result.refusal) throw new Error(request.result.refusal);
+  return request.result.id;
+}
+
+async function submitTypedActions() {
+  const show = (text) => setText(byId("submit-result"), text);
+  byId("send").disabled = true;
+  try {
+    const actions = [JSON.parse(byId("actions").value)].flat();
+    show("Check the transaction in the terminal, and answer there.");
+    show(`The node has accepted transaction ${await submitActions(actions)}.`);
+    byId("actions").value = "";
+  } catch (error) {
+    show(error instanceof SyntaxError ? `This is not JSON: ${error.message}` : error.message);
+  }
+  byId("send").disabled = false;
+}
+
+function startSession() {
+  try {
+    session = JSON.parse(sessionStorage.getItem("session"));
+  } catch { /* the browser allows no storage */ }
+  showSession();
+  byId("sign-out").addEventListener("click", signOut);
+  byId("send").addEventListener("click", submitTypedActions);
+  window.addEventListener("hashchange", signInFromAddress);
+  setInterval(renewSession, 5000);
+  signInFromAddress();
 }
 
 // ---- decoding and verifying tokens ----
@@ -797,6 +935,7 @@ async function moveList(step) {
   byId("block-list").scrollTop = 0;
 }
 
+startSession();
 if (!subtle) setText(byId("verified"), NOT_VERIFIED);
 if (!document.hidden) loop();
 else showConnection("wait", "paused");

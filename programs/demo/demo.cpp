@@ -23,6 +23,7 @@
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sign_in.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "store/data_dir.hpp"
 
@@ -350,8 +351,8 @@ class Demo {
         std::string id;
         for (std::size_t i = 0; i < 3; ++i) {
             const auto exported =
-                post(peers_[i].api, "/v1/exports",
-                     base::write_json(Json::object({{"from", 0}, {"to", height}})));
+                operator_credential(peers_[i].home, peers_[i].api)
+                    .post("/v1/exports", Json::object({{"from", 0}, {"to", height}}));
             if (i == 0) id = text_of(exported, "id");
             if (text_of(exported, "id") != id)
                 throw RefusedError{"The peers have written different files of blocks."};

@@ -9,6 +9,7 @@
 #include "node/http_client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/node_reply.hpp"
 
 namespace programs {
 
@@ -35,6 +36,8 @@ std::string full_url(std::string_view url, const std::string& path) {
     return std::string{url} + path;
 }
 
+}  // namespace
+
 Json read_reply(const node::HttpReply& reply) {
     auto json = base::parse_json(reply.body);
     if (reply.status >= 200 && reply.status < 300) {
@@ -58,8 +61,6 @@ Json read_reply(const node::HttpReply& reply) {
         throw NeedsApprovalError{message};
     throw RefusedError{message};
 }
-
-}  // namespace
 
 std::string node_url(const CommonOptions& common) {
     if (!common.node_url.empty()) return common.node_url;

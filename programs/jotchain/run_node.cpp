@@ -8,6 +8,7 @@
 #include <limits>
 #include <thread>
 
+#include "api/credentials.hpp"
 #include "programs/jotchain/background.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -20,6 +21,18 @@ namespace {
 
 /// Time for the node to close its connections and files after a signal.
 constexpr timespec kShutdownTime{2, 0};
+
+/// Writes the values of --api-origin as browsers do, and allows their hosts as --api-name does.
+void normalize_api_origins(node::Options& options) {
+    for (auto& text : options.api_origins) {
+        const auto origin = api::parse_origin(text);
+        if (!origin || !origin->is_secure())
+            throw UsageError{"--api-origin: " + text +
+                             " is not https://HOST, https://HOST:PORT or http://127.0.0.1:PORT."};
+        text = origin->text;
+        options.api_names.push_back(origin->host);
+    }
+}
 
 /// Runs the node until SIGINT or SIGTERM.  One thread waits for these signals; all others block
 /// them.
@@ -115,9 +128,13 @@ void add_node_options(Command& command, NodeOptions& options) {
         "--api-name HOST", node.api_names,
         "host name with which browsers may use the API, in addition to localhost and IP "
         "addresses");
-    command.add_number("--api-rate NUMBER", node.api_rate, {0, 1'000'000},
-                       "maximum number of API requests per second from one address; a submitted "
-                       "transaction counts as 4 requests; 0: no limit");
+    command.add_list("--api-origin URL", node.api_origins,
+                     "accept logins only for this address, such as that of a reverse proxy; can be "
+                     "repeated (default: the addresses on which the API listens)");
+    command.add_number(
+        "--api-rate NUMBER", node.api_rate, {0, 1'000'000},
+        "maximum number of API requests per second from one address or wallet; a submitted "
+        "transaction counts as 4 requests; 0: no limit");
     command.add_choice("--log-level LEVEL", node.level,
                        {{"error", node::Level::error},
                         {"warning", node::Level::warning},
@@ -134,6 +151,7 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
         throw UsageError{"--lsd and --no-lsd contradict each other. Pass only one of them."};
     if (auto& listen = options.node.listen; listen.starts_with('[') && listen.ends_with(']'))
         listen = listen.substr(1, listen.size() - 2);
+    normalize_api_origins(options.node);
     options.node.home = common.home;
     options.node.log = common.json ? node::Logger::Style::json : node::Logger::Style::text;
     // The node in the background has no terminal to ask for the passphrase.

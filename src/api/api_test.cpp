@@ -447,13 +447,12 @@ TEST(Respond, passes_valid_commands_to_the_engine) {
     post.body = std::string(64 * 1024 + 1, 'a');
     EXPECT_EQ(std::get<Response>(node.send(post)).status, 413);
     post = {"POST", "/v1/exports", "", "{\"from\":0,\"to\":2}", "127.0.0.1", "h", true};
+    EXPECT_EQ(std::get<Response>(node.send(post)).status, 401) << "loopback proves nothing";
+    post.caller.has_api_key = true;
     EXPECT_EQ(std::get<Response>(node.send(post)).status, 415);
     post.content_type = "application/json; charset=utf-8";
     answer = node.send(post);
     EXPECT_EQ(std::get<ExportBlocks>(std::get<Command>(answer)).to.value, 2);
-    post.loopback = false;
-    EXPECT_EQ(std::get<Response>(node.send(post)).status, 403);
-    post.loopback = true;
     for (const char* body : {"{}", "", R"({"from":0,"to":"2"})"}) {
         post.body = body;
         const auto refusal = std::get<Response>(node.send(post));

@@ -271,6 +271,11 @@ Outcome get_page(const NodeRequest&) {
     return file;
 }
 
+template <LoginRequest request>
+Outcome ask_logins(const NodeRequest&) {
+    return request;
+}
+
 Outcome get_health(const NodeRequest&) { return Response{200, "text/plain", "ok\n", {}}; }
 
 Outcome ask_tracker(const NodeRequest&) { return TrackerRequest{}; }
@@ -356,6 +361,28 @@ constexpr std::array kEndpoints{
              "Answers BitTorrent clients, as the tracker for the torrents of this node."},
     Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,
              "Returns the public keys of the registered wallets as a JWK Set."},
+    Endpoint{"GET", "/v1/login/challenge", ask_logins<LoginRequest::challenge>, anyone,
+             "Returns a challenge for a login."},
+    Endpoint{"POST", "/v1/login", ask_logins<LoginRequest::log_in>, anyone,
+             "Exchanges a signed challenge for an access token.", "application/jwt"},
+    Endpoint{"GET", "/v1/login/jwks.json", ask_logins<LoginRequest::keys>, anyone,
+             "Returns the key that verifies access tokens."},
+    Endpoint{"GET", "/v1/sessions", ask_logins<LoginRequest::sessions>, signed_in,
+             "Lists the access tokens that the caller may revoke."},
+    Endpoint{"POST", "/v1/logout", ask_logins<LoginRequest::log_out>, signed_in,
+             "Revokes access tokens.", "application/json"},
+    Endpoint{"POST", "/v1/browser/open", ask_logins<LoginRequest::open_browser>, browser_command,
+             "Opens a browser session.", "application/json"},
+    Endpoint{"POST", "/v1/browser/poll", ask_logins<LoginRequest::poll_browser>, browser_command,
+             "Returns and answers the signing request of the page.", "application/json"},
+    Endpoint{"POST", "/v1/browser/enter", ask_logins<LoginRequest::enter_page>, anyone,
+             "Exchanges a one-time code for an access token.", "application/json"},
+    Endpoint{"POST", "/v1/browser/renew", ask_logins<LoginRequest::renew_page>, browser_page,
+             "Replaces the access token of the page.", "application/json"},
+    Endpoint{"POST", "/v1/browser/request", ask_logins<LoginRequest::ask_signature>, browser_page,
+             "Asks the command to sign a transaction.", "application/json"},
+    Endpoint{"GET", "/v1/browser/request", ask_logins<LoginRequest::read_answer>, browser_page,
+             "Returns the signing request and its result."},
     Endpoint{"GET", "/v1/network", get_network, anyone,
              "Returns the name, the parameters and the magnet link of the network."},
     Endpoint{"GET", "/v1/status", get_status, anyone,

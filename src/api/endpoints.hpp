@@ -7,6 +7,7 @@
 #include <string_view>
 #include <variant>
 
+#include "api/login_request.hpp"
 #include "api/node_info.hpp"
 #include "api/request.hpp"
 #include "contract/disclosure.hpp"
@@ -17,8 +18,11 @@ namespace api {
 /// Who may use an endpoint.  `refuse_access` in respond.cpp checks this for all endpoints.
 enum class Access : std::uint8_t {
     anyone,
-    reader,         // with the API key, or with an access token that has the scope `private`
-    node_operator,  // the client must run on the node's own machine
+    reader,           // with the API key, or with an access token that has the scope `private`
+    signed_in,        // api.key or any access token
+    browser_command,  // an access token with the scope `browser`
+    browser_page,     // an access token with the scope `page`
+    node_operator,    // api.key
 };
 
 /// Tells the engine to do something.  The response follows when the engine has answered.
@@ -38,7 +42,7 @@ enum class PageFile : std::uint8_t { html, css, js };
 struct TrackerRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome = std::variant<Response, Command, PageFile, TrackerRequest>;
+using Outcome = std::variant<Response, Command, PageFile, TrackerRequest, LoginRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

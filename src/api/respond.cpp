@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 #include <vector>
 
+#include "api/credentials.hpp"
 #include "api/documents.hpp"
 #include "api/functions.hpp"
 #include "api/same_origin.hpp"
@@ -75,11 +77,18 @@ std::optional<Response> refuse_access(Access access, const Request& request) {
                 std::ranges::count(request.caller.scopes, "private") > 0)
                 return std::nullopt;
             return problem(401, "Unauthorized", "Sign in to read private values.");
+        case Access::signed_in:
+            if (request.caller.has_api_key || request.caller.wallet) return std::nullopt;
+            return unauthorized("This request needs a login. See `jotchain login --help`.");
+        case Access::browser_command: return refuse_without_scope(request.caller, "browser");
+        case Access::browser_page: return refuse_without_scope(request.caller, "page");
         case Access::node_operator:
-            if (request.loopback) return std::nullopt;
-            break;
+            if (request.caller.has_api_key) return std::nullopt;
+            return refuse_caller(request.caller,
+                                 "Only the operator of the node can do this. Send "
+                                 "the content of its file api.key as a bearer token.");
     }
-    return problem(403, "Forbidden", "Send this request from the node's own machine.");
+    std::unreachable();
 }
 
 }  // namespace
@@ -103,6 +112,12 @@ bool depends_only_on_state(const Request& request) {
     // A shared response is sent without a check of access.
     return match != nullptr && match->endpoint->access == Access::anyone &&
            std::holds_alternative<ChainHandler>(match->endpoint->handler);
+}
+
+std::string_view route_of(const Request& request) {
+    const auto found = find_endpoint(request);
+    const auto* match = std::get_if<Match>(&found);
+    return match == nullptr ? "" : match->endpoint->path;
 }
 
 Response refused(const base::Refusal& why) {

@@ -5,13 +5,16 @@
 
 namespace api {
 
-/// Calls the handler of the endpoint that the request names.  Returns 403, 404, 405 or 415 if the
-/// table of endpoints does not allow the request.
+/// Calls the handler of the endpoint that the request names.  Returns 401, 403, 404, 405 or 415 if
+/// the table of endpoints does not allow the request.
 Outcome respond(const Request& request, const engine::View& view, const NodeInfo& info);
 
 /// Whether the response depends only on the request and the tip.  Clients that send the same
 /// request can then share one response until the tip changes.
 bool depends_only_on_state(const Request& request);
+
+/// The path of the request's row in the table of endpoints.  Empty if there is no such endpoint.
+std::string_view route_of(const Request& request);
 
 /// The response to a command, from the engine's answer.
 Response to_response(const engine::Answer& answer);

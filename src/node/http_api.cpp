@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/http_api.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <ctime>
 #include <mutex>
@@ -13,6 +14,8 @@
 #include "base/torrent.hpp"
 #include "node/addresses.hpp"
 #include "node/http_server.hpp"
+#include "node/logins.hpp"
+#include "node/own_origins.hpp"
 #include "node/page.hpp"
 #include "node/shared_responses.hpp"
 
@@ -37,6 +40,9 @@ struct HttpApi::Impl {
     api::Tracker tracker;  // guarded by mutex
     api::Limits limits;    // guarded by mutex
     SharedResponses responses;
+    OwnOrigins origins{options.address, options.names, options.origins};
+    Logins logins{options.home, options.api_key, options.rate};
+    std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
     HttpServer server;
 
     Impl(HttpApiOptions o, EventQueue& q, const Latest<engine::View>& v,
@@ -49,14 +55,18 @@ struct HttpApi::Impl {
           server{{options.address, options.port},
                  [this](const api::Request& request, const Respond& respond) {
                      handle(request, respond);
-                 }} {}
+                 }} {
+        own_port = server.port();
+    }
 
-    void handle(const api::Request& request, const Respond& respond) {
+    void handle(api::Request request, const Respond& respond) {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names))
             return respond(std::move(*refusal));
-        if (const auto seconds = charge(request)) return respond(api::too_many_requests(*seconds));
         const auto now = view.get();
+        auto invalid_credential = set_caller(request, *now->tip);
+        if (auto refusal = charge(request)) return respond(std::move(*refusal));
+        if (invalid_credential) return respond(std::move(*invalid_credential));
         const std::string target = request.path + '?' + request.query;
         const bool shared = api::depends_only_on_state(request);
         if (shared)
@@ -71,6 +81,9 @@ struct HttpApi::Impl {
                        [&](api::Command& command) {
                            if (!queue.push(ApiCommand{std::move(command), answer_with(respond)}))
                                respond(busy());
+                       },
+                       [&](api::LoginRequest what) {
+                           respond(logins.respond(what, login_call(request, *now->tip)));
                        },
                        [&](api::PageFile file) { respond(page(file, request.if_none_match)); },
                        [&](api::TrackerRequest) { respond(announce(request)); }},
@@ -97,11 +110,34 @@ struct HttpApi::Impl {
         return response;
     }
 
-    std::optional<std::int64_t> charge(const api::Request& request) {
-        using std::chrono::milliseconds;
-        const auto now = std::chrono::steady_clock::now().time_since_epoch();
+    static std::int64_t steady_ms() {
+        return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
+    }
+
+    Logins::Call login_call(const api::Request& request, const chain::ValidBlock& tip) const {
+        const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
+        return {request, tip, {origins.of(request, own_port), now}, steady_ms()};
+    }
+
+    /// Returns 401 if the request has a credential that is not valid.
+    std::optional<api::Response> set_caller(api::Request& request, const chain::ValidBlock& tip) {
+        const auto bearer = api::find_bearer(request);
+        if (!bearer) return std::nullopt;
+        auto caller = logins.identify(*bearer, login_call(request, tip));
+        if (!caller) return std::move(caller.error());
+        request.caller = std::move(*caller);
+        return std::nullopt;
+    }
+
+    /// A wallet pays instead of its address, which it may share with strangers behind a proxy.  The
+    /// exception is a revocation, which the thief of a token could otherwise prevent.
+    std::optional<api::Response> charge(const api::Request& request) {
+        if (request.caller.wallet)
+            if (const auto route = api::route_of(request); route != "/v1/logout")
+                return logins.charge(request, route, steady_ms());
         const std::scoped_lock lock{mutex};
-        return limits.charge(request, std::chrono::duration_cast<milliseconds>(now).count());
+        const auto seconds = limits.charge(request, steady_ms());
+        return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;
     }
 
     api::Response announce(const api::Request& request) {

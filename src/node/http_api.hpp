@@ -18,6 +18,9 @@ struct HttpApiOptions {
     int swarm_port = 0;     // of this node, which the tracker returns as a peer
     std::int64_t rate = 0;  // units per second for each address (api/limits.hpp); 0: no limit
     std::vector<std::string> names = {};  // host names of this machine that browsers may use
+    std::string home = {};                // data directory
+    std::string api_key = {};
+    std::vector<std::string> origins = {};  // see OwnOrigins
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the

@@ -18,6 +18,7 @@
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
 #include "node/addresses.hpp"
+#include "node/api_key.hpp"
 #include "node/draft_budget.hpp"
 #include "node/event_queue.hpp"
 #include "node/genesis_file.hpp"
@@ -72,6 +73,7 @@ struct Node::Impl final : engine::Host {
     Latest<api::NodeInfo> info;
 
     store::DataDir dir{options.home};
+    ApiKey api_key{options.home};
     std::unique_ptr<store::BlockLog> block_log;
     std::unique_ptr<PrivateFile> private_file;
     struct VotingKey {
@@ -456,6 +458,7 @@ struct Node::Impl final : engine::Host {
         renew_link_token();
         refresh_info();
         open_api();
+        api_key.write_file();
         log_ready(*genesis);
         if (!options.log_file.empty()) {
             log.continue_in(options.log_file);
@@ -465,6 +468,7 @@ struct Node::Impl final : engine::Host {
         for (auto& event : early_events) handle(std::move(event));
         loop();
         save_pending(dir, *view.get());
+        api_key.remove_file();
         http.reset();
         miner.reset();
         files.reset();
@@ -474,7 +478,8 @@ struct Node::Impl final : engine::Host {
     void open_api() {
         http = std::make_unique<HttpApi>(HttpApiOptions{options.api_address, options.api_port,
                                                         torrents->port(), options.api_rate,
-                                                        options.api_names},
+                                                        options.api_names, options.home,
+                                                        api_key.text(), options.api_origins},
                                          queue, view, info);
         refresh_info();
         dir.write_file("api.url", api_url() + '\n', 0644);

@@ -28,6 +28,8 @@ struct Options {
     std::vector<std::string> announce;  // HOST:PORT for the magnet link; empty: from `listen`
     std::vector<std::string> peers;     // HOST:PORT
     std::vector<std::string> trackers;
+    /// The origins for which the node accepts logins; empty: its own addresses.
+    std::vector<std::string> api_origins;
     /// Limit for incoming connections of peers that have not proved a wallet.
     std::size_t connections_per_address = 16;
     bool dht = false;                 // publish the info-hash in the DHT (BEP 5)

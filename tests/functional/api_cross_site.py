@@ -30,12 +30,13 @@ assert ask(Sec_Fetch_Site="cross-site", Sec_Fetch_Mode="navigate")[0] == 403
 assert ask("/", Sec_Fetch_Site="cross-site", Sec_Fetch_Mode="navigate") == 200
 
 # A POST must have the right content type, which pages of other sites cannot send.
+operator = f"Bearer {node.api_key()}"
 for path, body, kind in (("/v1/tokens", b"a.b.c", "application/jwt"),
                          ("/v1/exports", b'{"from":0,"to":2}', "application/json")):
-    status, why = ask(path, body, Content_Type="text/plain")
+    status, why = ask(path, body, Content_Type="text/plain", Authorization=operator)
     assert status == 415 and kind in why, (path, why)
 assert not (node.home / "blocks.txt").exists()
-assert ask("/v1/exports", b'{"from":0,"to":2}', Content_Type="application/json") == 201
+assert ask("/v1/exports", b'{"from":0,"to":2}', Content_Type="application/json", Authorization=operator) == 201
 
 # BitTorrent clients send Host, but none of the other headers.
 assert fetch(f"{node.api}/v1/torrents/registration_blocks.v1.torrent")[0] == 200

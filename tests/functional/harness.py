@@ -142,8 +142,13 @@ class Node:
         assert event or not has_ended, pathlib.Path(self.log.name).read_bytes()[offset:].decode()
         return event
 
-    def get(self, path):
-        status, body = fetch(self.api + path)
+    def api_key(self):
+        """Returns the operator's credential, which changes at each start."""
+        return (self.home / "api.key").read_text().strip()
+
+    def get(self, path, signed_in=False):
+        headers = {"Authorization": f"Bearer {self.api_key()}"} if signed_in else None
+        status, body = fetch(self.api + path, headers=headers)
         assert status == 200, (path, status, body)
         return json.loads(body)
 

@@ -10,6 +10,7 @@ from encoding import (RuleBroken, canonical, from_base64url, list_root, parse_js
 from forks import choose_head
 from image import image_of_text
 from links import is_member
+from logins import scopes_of
 from params import factor_of, next_difficulty
 from ports import call
 from proofs import check_payload, check_proof_vector
@@ -62,6 +63,11 @@ def check_link(vector, folder):
 
 def check_disclosures(vector, folder):
     return dict(zip(("token", "values"), split_sd_jwt(vector["text"])))
+
+
+def check_login(vector, folder):
+    return {"scopes": scopes_of(vector["token"], vector["typ"], vector["origins"], vector["now"],
+                                read_key(vector["jwk"], 2_048))}
 
 
 def check_schema_vector(vector, folder):
@@ -141,7 +147,7 @@ CHECKS = {
     "encodings.json": check_encoding, "tokens.json": check_token, "schemas.json": check_schema_vector,
     "images.json": check_image, "calls.json": check_call, "trees.json": check_tree,
     "chains.json": check_chain, "forks.json": check_fork, "proofs.json": check_proof_vector,
-    "links.json": check_link, "disclosures.json": check_disclosures}
+    "links.json": check_link, "disclosures.json": check_disclosures, "logins.json": check_login}
 PLACES = ("height", "entry", "place")  # optional members that say where a rule was broken
 
 

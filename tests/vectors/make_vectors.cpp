@@ -87,7 +87,7 @@ int run(const std::vector<std::string>& arguments) {
           add_calls,           add_chains,        add_miners,         add_witnesses,
           add_changes,         add_full_roles,    add_refused_blocks, add_refused_entries,
           add_refused_actions, add_refused_votes, add_forks,          add_proofs,
-          add_disclosures})
+          add_disclosures,     add_login_tokens})
         add(out);
     check_rules(out);
     for (const auto& error : out.errors()) std::cerr << error << '\n';

@@ -77,6 +77,7 @@ void add_trees(VectorFiles& out);
 void add_tokens(VectorFiles& out);
 void add_block_tokens(VectorFiles& out);
 void add_link_tokens(VectorFiles& out);
+void add_login_tokens(VectorFiles& out);
 void add_registrations(VectorFiles& out);
 void add_schemas(VectorFiles& out);
 void add_images(VectorFiles& out);

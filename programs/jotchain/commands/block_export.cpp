@@ -4,6 +4,7 @@
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sign_in.hpp"
 
 namespace programs {
 
@@ -24,8 +25,8 @@ void export_blocks(const BlockExportOptions& options) {
     if (const auto head = number_of(get(url, "/v1/status"), "height"); options.to > head)
         throw RefusedError{"The chain has only blocks 0 to " + std::to_string(head) + '.'};
     const auto exported =
-        post(url, "/v1/exports",
-             base::write_json(Json::object({{"from", options.from}, {"to", options.to}})));
+        operator_credential(options.common.home, login_origin(options.common))
+            .post("/v1/exports", Json::object({{"from", options.from}, {"to", options.to}}));
     if (options.common.json) return print_json(exported);
     print("The node has written blocks " + std::to_string(options.from) + " to " +
           std::to_string(options.to) + " to " + text_of(exported, "name") +

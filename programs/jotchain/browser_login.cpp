@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+// Neither the page nor the node is trusted here: either can send any request.  So the command
+// builds the transaction itself, from exactly the actions that it has shown to the user.
+#include "programs/jotchain/browser_login.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <spawn.h>
+#include <termios.h>
+#include <unistd.h>
+
+#include <array>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+
+#include "api/browser_sessions.hpp"
+#include "ledger/actions.hpp"
+#include "ledger/login_token.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sign_in.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "store/data_dir.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+/// Reads the answers of the user without blocking, because the node must hear from the command.
+class AnswerReader {
+  public:
+    AnswerReader() {
+        struct sigaction action {};
+        action.sa_handler = [](int) { is_closed_ = 1; };
+        action.sa_flags = static_cast<int>(SA_RESETHAND);  // the second signal ends the process
+        for (const int number : {SIGINT, SIGTERM, SIGHUP}) ::sigaction(number, &action, nullptr);
+    }
+
+    /// Returns true after a signal, and at the end of the input.
+    [[nodiscard]] static bool is_closed() { return is_closed_ != 0; }
+
+    /// Returns nullopt if no line is complete within half a second.
+    std::optional<std::string> read_line() {
+        constexpr std::size_t kLineBytesMax = 80;
+        while (const auto c = read_byte(500)) {
+            if (*c == '\n') return std::exchange(line_, {});
+            if (line_.size() < kLineBytesMax) line_ += *c;
+        }
+        return std::nullopt;
+    }
+
+    /// A yes that was typed before a question must not answer it.
+    void discard_input() {
+        ::tcflush(STDIN_FILENO, TCIFLUSH);
+        while (read_byte(0)) continue;
+        line_.clear();
+    }
+
+  private:
+    static std::optional<char> read_byte(int timeout_ms) {
+        pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+        if (is_closed() || ::poll(&input, 1, timeout_ms) <= 0) return std::nullopt;
+        if (char c = 0; ::read(STDIN_FILENO, &c, 1) == 1) return c;
+        is_closed_ = 1;
+        return std::nullopt;
+    }
+
+    static inline volatile std::sig_atomic_t is_closed_ = 0;
+    std::string line_;
+};
+
+/// A private file that redirects to the link.  The link itself must not be an argument of the
+/// browser, because all users of the machine can read the arguments of a process.
+class RedirectFile {
+  public:
+    RedirectFile(const std::string& home, const std::string& link)
+        : path_{
+              std::filesystem::absolute(home + "/login-" + std::to_string(::getpid()) + ".html")} {
+        store::write_file(
+            path_, R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">\n",
+            0600);
+    }
+    RedirectFile(const RedirectFile&) = delete;
+    RedirectFile& operator=(const RedirectFile&) = delete;
+    ~RedirectFile() { std::remove(path_.c_str()); }
+
+    /// Starts $BROWSER or xdg-open, without the terminal and without the passphrase or the PIN.
+    void open() {
+        const char* chosen = std::getenv("BROWSER");
+        std::string program = chosen != nullptr && *chosen != '\0' ? chosen : "xdg-open";
+        const std::array<char*, 3> arguments{program.data(), path_.data(), nullptr};
+        std::vector<char*> variables;
+        for (char** variable = environ; *variable != nullptr; ++variable)
+            if (!std::string_view{*variable}.starts_with("JOTCHAIN_"))
+                variables.push_back(*variable);
+        variables.push_back(nullptr);
+        posix_spawn_file_actions_t files;
+        ::posix_spawn_file_actions_init(&files);
+        for (const int file : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+            ::posix_spawn_file_actions_addopen(&files, file, "/dev/null", O_RDWR, 0);
+        posix_spawnattr_t attributes;
+        ::posix_spawnattr_init(&attributes);
+        ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
+        pid_t child = 0;
+        if (::posix_spawnp(&child, program.c_str(), &files, &attributes, arguments.data(),
+                           variables.data()) != 0)
+            print_error("note: " + program + " cannot be started. Open the link yourself.");
+        ::posix_spawnattr_destroy(&attributes);
+        ::posix_spawn_file_actions_destroy(&files);
+    }
+
+  private:
+    std::string path_;
+};
+
+/// The command's side of a browser session.  Its functions throw SignedOutError when it has ended.
+class PageConnection {
+  public:
+    PageConnection(jose::Signer& signer, std::string origin)
+        : signer_{signer},
+          origin_{std::move(origin)},
+          credential_{request_token()},
+          session_{credential_.post("/v1/browser/open", Json::object())} {}
+    PageConnection(const PageConnection&) = delete;
+    PageConnection& operator=(const PageConnection&) = delete;
+    ~PageConnection() {
+        try {
+            credential_.post("/v1/logout", Json::object());
+        } catch (const std::exception&) {
+            // The session has already ended, or the node ends it after a minute of silence.
+        }
+    }
+
+    [[nodiscard]] std::string link() const {
+        const auto code = text_of(session_, "code");
+        // The code becomes part of a local HTML file, so the node must not be able to add markup.
+        if (!base::hash_from_hex(code)) throw RefusedError{"The node has sent an invalid code."};
+        return origin_ + "/#login/" + code;
+    }
+
+    /// Returns `has_page`, `number`, and `actions` if the page waits for an answer.
+    Json poll(Json answer = Json::object()) {
+        if (now().seconds - logged_in_.seconds >= ledger::kLoginSecondsMax / 2) {
+            credential_ = request_token();
+            logged_in_ = now();
+        }
+        answer.set("id", text_of(session_, "id"));
+        return credential_.post("/v1/browser/poll", answer);
+    }
+
+  private:
+    Credential request_token() {
+        return {origin_, text_of(log_in(signer_, origin_, {"browser", "private"}), "access_token")};
+    }
+
+    jose::Signer& signer_;
+    std::string origin_;
+    base::Time logged_in_ = now();
+    Credential credential_;
+    Json session_;
+};
+
+/// Prints the actions and the question.  Throws RefusedError if the user could not tell from the
+/// text what they do.
+void show_requested_actions(const Json::Array& actions) {
+    if (base::write_json(actions).size() > api::kSigningRequestBytesMax)
+        throw RefusedError{"The actions have more than 8 KiB. Use `jotchain submit`."};
+    std::string names;
+    for (const Json& action : actions) {
+        const auto* name =
+            action.find("action") == nullptr ? nullptr : action.find("action")->string();
+        if (name == nullptr || !contract::is_name(*name))
+            throw RefusedError{
+                "An action must be a JSON object with its name in the member `action`."};
+        // Their arguments are tokens and ids, in which a page could hide a new key for the wallet.
+        if (ledger::find_protocol_action(*name))
+            throw RefusedError{
+                "A page cannot submit " + *name +
+                ", which is an action of the protocol. Use the commands of jotchain for it."};
+        names.append(names.empty() ? "" : ", ").append(*name);
+    }
+    print("\nThe page wants to submit this transaction:");
+    for (const Json& action : actions) print("  " + base::write_json(action));
+    // The question repeats the names, because a long action can push others off the screen.
+    print("Sign " + names + "? Type yes or no.");
+}
+
+bool wait_for_yes(AnswerReader& reader, PageConnection& connection) {
+    while (!AnswerReader::is_closed()) {
+        const auto line = reader.read_line();
+        connection.poll();  // nothing is signed after the session has ended
+        if (line) return *line == "yes" || *line == "y";
+    }
+    return false;
+}
+
+/// Returns the result for the page: {"id"} of the transaction, or {"refusal"}.
+Json sign_for_page(const Json::Array& actions, jose::Signer& signer, const std::string& origin,
+                   AnswerReader& reader, PageConnection& connection) {
+    try {
+        reader.discard_input();
+        show_requested_actions(actions);
+        if (!wait_for_yes(reader, connection))
+            throw RefusedError{"The transaction was declined in the terminal."};
+        const auto id =
+            text_of(submit_token(origin, sign_transaction(signer, origin, actions)), "id");
+        print("accepted " + id);
+        return Json::object({{"id", id}});
+    } catch (const SignedOutError&) {
+        throw;
+    } catch (const std::runtime_error& error) {
+        constexpr std::size_t kMessageBytesMax = 1'000;
+        const std::string message = error.what();
+        print("not submitted: " + message);
+        const bool fits = message.size() <= kMessageBytesMax && base::is_utf8(message);
+        return Json::object({{"refusal", fits ? message : "The terminal shows the reason."}});
+    }
+}
+
+}  // namespace
+
+void run_browser_login(jose::Signer& signer, const std::string& origin, const std::string& home,
+                       bool opens_browser) {
+    AnswerReader reader;
+    PageConnection connection{signer, origin};
+    print("This link signs in one page within the next 5 minutes:\n  " + connection.link() +
+          "\nKeep this command running. Press Control-C to sign out.");
+    std::optional<RedirectFile> redirect;
+    if (opens_browser) redirect.emplace(home, connection.link()).open();
+    try {
+        for (bool has_page = false; !AnswerReader::is_closed(); reader.read_line()) {
+            const auto request = connection.poll();
+            if (flag_of(request, "has_page") && !std::exchange(has_page, true)) {
+                redirect.reset();
+                print("The page is signed in.");
+            }
+            if (request.find("actions") == nullptr) continue;
+            const auto result =
+                sign_for_page(list_of(request, "actions"), signer, origin, reader, connection);
+            connection.poll(
+                Json::object({{"number", number_of(request, "number")}, {"result", result}}));
+        }
+    } catch (const SignedOutError&) {
+        return print("The session has ended: the page was signed out, or the session has expired "
+                     "or was revoked.");
+    } catch (const std::runtime_error&) {
+        if (!AnswerReader::is_closed()) throw;  // otherwise the signal has interrupted a request
+    }
+    print("Signing out.");
+}
+
+}  // namespace programs

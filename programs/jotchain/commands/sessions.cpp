@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sign_in.hpp"
+
+namespace programs {
+
+namespace {
+
+void print_sessions(const CommonOptions& common) {
+    const auto answer = sign_in(common, "sessions").get("/v1/sessions");
+    if (common.json) return print_json(answer);
+    if (list_of(answer, "sessions").empty()) print("Nobody is logged in.");
+    for (const auto& session : list_of(answer, "sessions"))
+        print(text_of(session, "jti") + "  " + text_of(session, "name") + "  expires in " +
+              std::to_string(number_of(session, "expires_in")) +
+              " s  scopes: " + text_of(session, "scope"));
+}
+
+}  // namespace
+
+void add_sessions(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "sessions",
+         .summary = "List the access tokens that a node has issued.",
+         .details = "The operator of the node sees all tokens. Others see those of their wallet.",
+         .example = "jotchain sessions"});
+    auto& options = command.make_options<CommonOptions>();
+    add_common_options(command, options, {.node = true, .wallet = true});
+    command.set_action([&options] { print_sessions(options); });
+}
+
+}  // namespace programs

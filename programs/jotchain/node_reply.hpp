@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include "base/json.hpp"
+#include "node/http_client.hpp"
+
+namespace programs {
+
+/// Returns the document of a successful response.  Otherwise throws RefusedError with the message
+/// of the node.  client.cpp defines it; commands use the functions of client.hpp and sign_in.hpp.
+base::Json read_reply(const node::HttpReply& reply);
+
+}  // namespace programs

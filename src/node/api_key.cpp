@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/api_key.hpp"
+
+#include <cstdio>
+#include <fstream>
+
+#include "api/credentials.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/random.hpp"
+
+namespace node {
+
+ApiKey::ApiKey(const std::string& home)
+    : path_{home + "/api.key"}, text_{base::hex(wallet::random_bytes(32))} {
+    remove_file();
+}
+
+void ApiKey::write_file() const { store::write_file(path_, text_ + '\n', 0600); }
+
+void ApiKey::remove_file() const { std::remove(path_.c_str()); }
+
+std::optional<std::string> find_api_key(const std::string& home, const std::string& origin) {
+    // A node writes the key last, and this function reads it first.  So a restart in between cannot
+    // combine the new key with the old address.
+    std::string key;
+    std::string url;
+    if (!std::getline(std::ifstream{home + "/api.key"}, key)) return std::nullopt;
+    std::getline(std::ifstream{home + "/api.url"}, url);
+    const auto own = api::parse_origin(url);
+    if (!own || own->text != origin || !store::find_lock_owner(home)) return std::nullopt;
+    return key;
+}
+
+}  // namespace node

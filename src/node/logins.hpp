@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string>
+
+#include "api/browser_sessions.hpp"
+#include "api/challenges.hpp"
+#include "api/login_request.hpp"
+#include "api/request.hpp"
+#include "api/wallet_limits.hpp"
+#include "node/access_tokens.hpp"
+
+namespace node {
+
+/// Finds out who has sent a request, and serves the endpoints of the login.  docs/ACCESS.md
+/// explains the design.  Any thread may call it.  Issuing or revoking a token waits for the disk,
+/// but the rate of both is limited, and requests without credentials do not use this class.
+class Logins {
+  public:
+    /// A request, and what the node knows when it arrives.
+    struct Call {
+        const api::Request& http;
+        const chain::ValidBlock& tip;
+        ledger::LoginContext context;
+        std::int64_t steady_ms = 0;
+    };
+
+    /// `rate` is the budget of each wallet in units per second; 0 means no limit.
+    Logins(const std::string& home, std::string api_key, std::int64_t rate);
+
+    /// Returns what the credential proves, or 401.
+    std::expected<api::Caller, api::Response> identify(std::string_view bearer, const Call& call);
+    /// Charges the caller's wallet.  Returns 429 if its budget is used up.
+    std::optional<api::Response> charge(const api::Request& request, std::string_view route,
+                                        std::int64_t steady_ms);
+    /// Requires: the table of endpoints allows the request.
+    api::Response respond(api::LoginRequest what, const Call& call);
+
+  private:
+    api::Response dispatch(api::LoginRequest what, const Call& call);
+    api::Response log_in(const Call& call);
+    api::Response list_keys();
+    api::Response list_sessions(const Call& call) const;
+    api::Response log_out(const Call& call);
+    api::Response open_browser(const Call& call);
+    api::Response poll_browser(const Call& call);
+    api::Response enter_page(const Call& call);
+    api::Response issue_for_page(api::BrowserSession& session, const Call& call);
+    /// Sets the id and the times in `claims`, and responds with the token.
+    api::Response issue(ledger::AccessClaims& claims, const Call& call);
+    void end_browser_sessions(base::Time now);
+
+    const std::string api_key_;
+    std::mutex mutex_;  // guards the members below
+    api::Challenges challenges_;
+    AccessTokens tokens_;
+    api::BrowserSessions browsers_;
+    api::WalletLimits limits_;
+    jose::Verifier verifier_;
+};
+
+}  // namespace node

@@ -1,0 +1,133 @@
+"""`jotchain login --browser` signs in one page in Chromium.  The command shows each transaction of the page,
+and signs it only after a yes.  The page, the command and the operator can each end the session."""
+# Threat: unwanted-signature, stolen-access-token
+import atexit
+import json
+import pathlib
+import re
+import signal
+import subprocess
+
+from devtools import Browser, Tab
+from harness import ENV, FOLDER, JOTCHAIN, clock_ahead, create_network, student, wait_for
+from signin import call
+
+node = create_network()[0].start("--alone")
+tab = Tab(Browser())
+
+
+class Login:
+    """The running command."""
+
+    def __init__(self, name, *arguments, env=ENV):
+        self.output = FOLDER / f"{name}.txt"
+        self.process = subprocess.Popen(
+            [JOTCHAIN, "login", "--browser", "--home", node.home, *arguments], env=env, bufsize=0,
+            stdin=subprocess.PIPE, stdout=self.output.open("w"), stderr=subprocess.STDOUT)
+        atexit.register(self.process.kill)
+        self.link = re.search(r"http\S+", self.wait("Keep this command running"))[0]
+
+    def wait(self, text, count=1):
+        wait_for(text, lambda: self.output.read_text().count(text) >= count or self.process.poll() is not None)
+        assert self.output.read_text().count(text) >= count, self.output.read_text()
+        return self.output.read_text()
+
+    def type(self, line):
+        self.process.stdin.write(line.encode() + b"\n")
+
+
+def wait_for_text(element, text):
+    tab.wait(text, f"(e => e?.offsetParent && e.innerText.includes({json.dumps(text)}))"
+                   f"(document.getElementById('{element}'))")
+
+
+def sign_in(link):
+    tab.open(link)
+    wait_for_text("account", "Signed in as founder")
+    return tab.run("session.access_token")
+
+
+def submit(text):
+    tab.run(f"byId('actions').value = {json.dumps(text)}; byId('send').click()")
+
+
+def sessions():
+    return {session["scope"]: session["jti"] for session in node.get("/v1/sessions", signed_in=True)["sessions"]}
+
+
+def check_ended(login, token):
+    assert login.process.wait(300) == 0, login.output.read_text()
+    tab.wait("the sign-out", "!isSignedIn() && byId('submit').hidden && sessionStorage.length === 0")
+    assert call(node, "/v1/status", token)[0] == 401 and not sessions()
+
+
+# The browser gets a private file.  It gets neither the code as an argument nor the passphrase.
+opener, opened = FOLDER / "opener", FOLDER / "opened"
+opener.write_text(f'#!/bin/sh\necho "$@$JOTCHAIN_PASSPHRASE" > {opened}\n')
+opener.chmod(0o700)
+login = Login("first", env={**ENV, "BROWSER": str(opener)})
+redirect = pathlib.Path(wait_for("the browser", lambda: opened.exists() and opened.read_text().strip()))
+assert redirect.stat().st_mode & 0o777 == 0o600
+tab.open(redirect.as_uri())
+login.wait("The page is signed in.")
+wait_for_text("account", "Signed in as founder")
+token, code = tab.run("session.access_token"), login.link.rpartition("/")[2]
+assert not redirect.exists() and tab.run("location.href") == node.api + "/"
+assert call(node, "/v1/browser/enter", body={"code": code})[0] == 401
+assert call(node, "/v1/browser/poll", token, {"id": code})[0] == 403
+
+# An early yes does not count.  The page can neither replace a question nor control the terminal.
+login.type("yes\nyes\nyes")
+submit(student(1, "Mallory\x1b[2J\u202e"))
+shown = login.wait("Sign register_student?")
+assert "Mallory" in shown and "\x1b" not in shown and "\u202e" not in shown, shown
+assert call(node, "/v1/browser/request", token, {"actions": [json.loads(student(3))]})[0] == 409
+login.type("no")
+wait_for_text("submit-result", "declined")
+submit('{"action":"set_key","wallet":"a","token":"b"}')
+wait_for_text("submit-result", "A page cannot submit set_key")
+
+submit(student(2, "Grace"))
+assert "Grace" in login.wait("Sign register_student?", 2)
+login.type("yes")
+wait_for_text("submit-result", "accepted")
+wait_for_text("registry-cards", "S002")
+assert list(node.get("/v1/state/students")) == ["S002"]
+assert "Grace" not in str(call(node, "/v1/browser/request", token))
+assert not tab.complaints(), tab.complaints()
+assert not [url for url in tab.requested() if code in url or token in url]
+assert not tab.call("Network.getCookies")["cookies"] and tab.run("localStorage.length") == 0
+
+# The page replaces its token after five minutes, and keeps it when it is loaded again.
+tab.run("session.expires -= 300000; renewSession(); renewal")
+assert call(node, "/v1/status", token)[0] == 401
+tab.open("about:blank")
+token = sign_in(node.api + "/")
+assert call(node, "/v1/status", token)[0] == 200
+tab.run("byId('sign-out').click()")
+check_ended(login, token)
+tab.open(login.link)
+wait_for_text("account-note", "already used")
+
+# The command also replaces its token after five minutes.  Control-C signs the page out.
+clock = FOLDER / "clock"
+clock.write_text("-100s")
+env = {**clock_ahead(0), "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1"}
+del env["FAKETIME"]
+login = Login("second", "--no-open", env=env)
+token, before = sign_in(login.link), sessions()["browser private"]
+(FOLDER / "later").write_text("+200s")
+(FOLDER / "later").replace(clock)
+wait_for("a new token", lambda: before not in str(node.get("/v1/sessions", signed_in=True)))
+assert call(node, "/v1/status", token)[0] == 200
+login.process.send_signal(signal.SIGINT)
+check_ended(login, token)
+
+# A revocation also ends a question that is open.
+login = Login("third", "--no-open")
+token = sign_in(login.link)
+submit(student(4))
+login.wait("Sign register_student?")
+node.cli("logout", "--id", sessions()["page private"])
+check_ended(login, token)
+assert "accepted" not in login.output.read_text()

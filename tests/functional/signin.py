@@ -1,0 +1,92 @@
+"""Logs in to nodes with PyJWT, and forwards requests as a proxy or a malicious node does."""
+import http.server
+import json
+import threading
+import time
+
+import jwt
+from cryptography.hazmat.primitives import serialization
+
+from harness import TESTS, Node, fetch
+from encoding import base64url
+from tokens import key_of_modulus
+
+
+def call(node, path, bearer=None, body=None):
+    """Returns the status and the document.  A `body` that is a string is a token."""
+    is_token = isinstance(body, str)
+    headers = {"Content-Type": "application/jwt" if is_token else "application/json"}
+    if bearer:
+        headers["Authorization"] = f"Bearer {bearer}"
+    data = None if body is None else (body if is_token else json.dumps(body)).encode()
+    status, text = fetch(node.api + path, data, headers)
+    return status, json.loads(text)
+
+
+class Wallet:
+    """A key of tests/keys."""
+
+    def __init__(self, name):
+        self.name, self.file = name, TESTS / f"keys/{name}.pem"
+        self.key = serialization.load_pem_private_key(self.file.read_bytes(), None)
+        public = key_of_modulus(base64url(self.key.public_key().public_numbers().n.to_bytes(256, "big")))
+        self.id, self.jwk = public.kid, public.jwk
+
+    def sign(self, typ, claims, kid=None):
+        now = int(time.time())
+        return jwt.encode({"iat": now, "exp": now + 600, **claims}, self.key, "RS256",
+                          {"kid": kid or self.id, "typ": typ})
+
+    def wallet_token(self, **claims):
+        return self.sign("wallet+jwt", {"name": self.name, "jwk": self.jwk, **claims})
+
+    def login_token(self, node, origin=None, scope="private", kid=None):
+        nonce = call(node, "/v1/login/challenge")[1]["nonce"]
+        return self.sign("login+jwt", {"aud": origin or node.api, "nonce": nonce, "scope": scope}, kid)
+
+    def log_in(self, node, origin=None, scope="private"):
+        status, answer = call(node, "/v1/login", body=self.login_token(node, origin, scope))
+        assert status == 200, answer
+        return answer["access_token"]
+
+
+def create_network_with(*wallets):
+    """Returns the founder's node, which is not started yet."""
+    node = Node("founder")
+    node.cli("wallet", "new")
+    arguments = []
+    for wallet in wallets:
+        file = node.home / f"{wallet.name}.token"
+        file.write_text(wallet.wallet_token())
+        arguments += ["--wallet", f"{file}=registrar"]
+    node.cli("network", "create", "--name", "test", "--single-admin", "--founder", "founder",
+             "--difficulty", "256", *arguments)
+    return node
+
+
+class Relay:
+    """Forwards requests to a node, and records them.  `host` replaces the header `Host`."""
+
+    def __init__(self, node):
+        self.requests, self.host, self.answers = [], None, {}
+        relay = self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                relay.requests.append((self.path, str(self.headers), body.decode()))
+                headers = {**self.headers, "Host": relay.host or self.headers["Host"]}
+                status, text = relay.answers.get(self.path) or fetch(node.api + self.path, body or None, headers)
+                self.send_response(status)
+                self.send_header("Content-Length", str(len(text)))
+                self.end_headers()
+                self.wfile.write(text)
+
+            do_POST = do_GET
+
+            def log_message(self, *_):
+                pass
+
+        server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.api = f"http://127.0.0.1:{server.server_port}"
