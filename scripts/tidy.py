@@ -18,7 +18,7 @@ IMPURE = set(
 EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
 # The only places that may include the headers of a foreign library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "openssl/": "base jose wallet node/http_tls swarm/tls",
-           "CLI/": "programs/jotchain/command_line"}
+           "CLI/": "programs/jotchain/command_line", "p11-kit/": "wallet/pkcs11"}
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"

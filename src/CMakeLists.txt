@@ -23,6 +23,7 @@ jot_module(wallet             USES base jose                         LINKS OpenS
 jot_module(node               USES base jose ledger chain wire private_data engine api store swarm miner wallet
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 
+set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
 endif()

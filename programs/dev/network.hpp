@@ -39,7 +39,7 @@ class DevNetwork {
         std::string id;                  // known after `start`
         std::string file;
     };
-    static constexpr const char* kPassphrase = "dev";
+    static constexpr const char* kPassphrase = "only-for-development";
 
     /// Creates the data directory.  Throws UsageError.
     explicit DevNetwork(const DevNetworkOptions& options);

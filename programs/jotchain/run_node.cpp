@@ -12,6 +12,7 @@
 #include "programs/jotchain/background.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "wallet/random.hpp"
 
@@ -84,10 +85,9 @@ void add_node_options(Command& command, NodeOptions& options) {
         "--vote-without-history", node.vote_without_history,
         "vote at once although votes.json is lost. A witness whose new vote contradicts "
         "an old one can lose its role.");
-    command.add_text(
-        "--previous-passphrase-file FILE", options.previous_passphrase_file,
-        "passphrase of previous.jwe, the old key of a witness, if it differs from that "
-        "of wallet.jwe");
+    command.add_text("--previous-passphrase-file FILE", options.previous_passphrase_file,
+                     "passphrase of the wallet before `wallet set-key`, if previous.jwe or "
+                     "private.jwe still has it");
     command.add_flag("--detach", options.detach,
                      "return when the node is ready; it continues in the background");
     command.add_text("--listen ADDRESS", node.listen,
@@ -156,19 +156,15 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     options.node.log = common.json ? node::Logger::Style::json : node::Logger::Style::text;
     // The node in the background has no terminal to ask for the passphrase.
     const bool signs = options.node.mine || options.node.vote;
-    auto signer = signs || options.node.member ? open_wallet(common) : nullptr;
-    if (signer != nullptr && !options.node.vote_without_history)
-        options.node.vote_without_history = is_unused_key(common.home, signer->key().id());
-    const auto previous = common.home + "/previous.jwe";
-    auto for_previous = common;
-    if (!options.previous_passphrase_file.empty())
-        for_previous.passphrase_file = options.previous_passphrase_file;
-    auto previous_signer = signs && std::filesystem::exists(previous)
-                               ? open_key_file(for_previous, previous)
-                               : nullptr;
+    NodeKeys keys;
+    if (signs || options.node.member)
+        keys = open_node_keys(common, options.previous_passphrase_file, signs);
+    options.node.data_keys = std::move(keys.data_keys);
+    if (keys.signer != nullptr && !options.node.vote_without_history)
+        options.node.vote_without_history = is_unused_key(common.home, keys.signer->key().id());
     const auto run_here = [&] {
-        node::Node node{std::move(options.node), std::move(signer), std::move(previous_signer),
-                        wallet::random_bytes};
+        node::Node node{std::move(options.node), std::move(keys.signer),
+                        std::move(keys.previous_signer), wallet::random_bytes};
         run_until_signal(node, link);
     };
     if (!options.detach) return run_here();

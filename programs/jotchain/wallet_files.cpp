@@ -3,29 +3,19 @@
 
 #include <filesystem>
 #include <fstream>
-#include <optional>
 
-#include "jose/secret.hpp"
 #include "ledger/tx.hpp"
 #include "node/vote_store.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
 #include "store/data_dir.hpp"
-#include "wallet/key_file.hpp"
-#include "wallet/passphrase.hpp"
 
 namespace programs {
 
 namespace {
 
 constexpr std::int64_t kWalletTokenSeconds = 30 * 24 * 60 * 60;
-
-/// The passphrase from --passphrase-file or the environment.
-std::optional<std::string> given_passphrase(const CommonOptions& common) {
-    if (!common.passphrase_file.empty())
-        return wallet::passphrase_from_file(common.passphrase_file);
-    return wallet::passphrase_from_environment();
-}
 
 std::string name_path(const CommonOptions& common) {
     return std::filesystem::path{wallet_path(common)}.replace_extension(".name").string();
@@ -34,6 +24,9 @@ std::string name_path(const CommonOptions& common) {
 }  // namespace
 
 std::string wallet_path(const CommonOptions& common) {
+    if (common.wallet + ".jwe" == kDataKeysFile)
+        throw UsageError{"A wallet cannot be called private, because the node uses the file "
+                         "private.jwe. Choose another name."};
     return common.home + '/' + (common.wallet.empty() ? "wallet" : common.wallet) + ".jwe";
 }
 
@@ -48,35 +41,8 @@ void save_wallet_name(const CommonOptions& common, const std::string& name) {
     write_text(name_path(common), name + '\n');
 }
 
-std::string prepare_new_wallet(const CommonOptions& common) {
-    const auto path = wallet_path(common);
-    if (std::filesystem::exists(path))
-        throw UsageError{"The wallet " + path +
-                         " exists already. To create another one, choose a name with --wallet."};
-    store::create_data_dir(common.home);
-    if (auto given = given_passphrase(common)) return *given;
-    return wallet::new_passphrase_from_terminal(path);
-}
-
-std::unique_ptr<jose::Signer> open_key_file(const CommonOptions& common, const std::string& path) {
-    constexpr int kAttempts = 3;
-    const auto given = given_passphrase(common);
-    for (int attempt = 1;; ++attempt) {
-        const jose::Secret passphrase{
-            given ? *given : wallet::passphrase_from_terminal("Passphrase for " + path + ": ")};
-        auto signer = wallet::open_key_file(path, passphrase.bytes);
-        if (signer) return std::move(*signer);
-        const bool again = !given && signer.fault() == base::Fault::wrong_passphrase;
-        if (!again || attempt == kAttempts) throw RefusedError{base::Refusal{signer.fault(), path}};
-        print_error("This passphrase does not open " + path + ". Try again.");
-    }
-}
-
 std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common) {
-    const auto path = wallet_path(common);
-    if (!std::filesystem::exists(path))
-        throw UsageError{"There is no wallet " + path + ". Create one with `jotchain wallet new`."};
-    return open_key_file(common, path);
+    return unlock_key(common, find_wallet_file(common)).signer;
 }
 
 // The key may vote in any network, so the file names none.

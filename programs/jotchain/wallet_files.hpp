@@ -19,14 +19,8 @@ std::string wallet_path(const CommonOptions& common);
 std::string wallet_name(const CommonOptions& common);
 void save_wallet_name(const CommonOptions& common, const std::string& name);
 
-/// Creates the data directory, if it does not exist.  Returns the passphrase for a new wallet, from
-/// a file, the environment or a prompt.  Throws UsageError if the wallet exists already.
-std::string prepare_new_wallet(const CommonOptions& common);
-
-/// Opens a key file with the passphrase from a file, the environment or a prompt, which allows
-/// three attempts.  Takes half a second.  Throws RefusedError.
-std::unique_ptr<jose::Signer> open_key_file(const CommonOptions& common, const std::string& path);
-/// Opens the key file at `wallet_path`.
+/// Opens the wallet at `wallet_path`, with its passphrase or with the PIN of its HSM.  May ask on
+/// the terminal.  Takes half a second.  Throws UsageError and RefusedError.
 std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common);
 
 /// Writes to votes.json that this new key, which is in wallet.jwe, has never voted.

@@ -72,6 +72,7 @@ void Driver::perform(Effects effects) {
     host_.after_step();
     // Each vote of this step is an event of its own.
     for (auto& vote : std::exchange(votes_, {})) {
+        if (vote.empty()) continue;  // the host cannot sign now, and sends VoteSigned later
         host_.before_vote(vote);
         handle(VoteSigned{std::move(vote)});
     }

@@ -118,7 +118,7 @@ base::Result<std::string> decrypt_gcm(const Secret& key, std::string_view iv,
                            EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_AEAD_SET_TAG,
                                                static_cast<int>(tag.size()), tag.data()) == 1 &&
                            EVP_CipherFinal_ex(context.get(), bytes(unused), &size) == 1;
-    if (!authentic) return Fault::wrong_passphrase;
+    if (!authentic) return Fault::bad_jwe;
     return plaintext.bytes;
 }
 
@@ -127,9 +127,20 @@ struct JweHeader {
     int iterations;
 };
 
-base::Result<JweHeader> read_jwe_header(std::string_view text) {
+/// The header member `chk`.  Damage to one of these three inputs has the same effect as a wrong
+/// passphrase, and only this checksum tells the two apart.  The inputs are public, so it does not
+/// help to guess the passphrase.
+std::string wrapping_checksum(std::int64_t iterations, std::string_view salt,
+                              std::string_view wrapped_key) {
+    constexpr std::size_t kChecksumSize = 6;
+    const auto hash = base::sha256_of({std::to_string(iterations), salt, wrapped_key});
+    return base::base64url(base::view(hash).substr(0, kChecksumSize));
+}
+
+base::Result<JweHeader> read_jwe_header(std::string_view text, std::string_view wrapped_key) {
     const auto json = base::parse_json(text);
-    if (!json || json->members() == nullptr || json->members()->size() != 5) return Fault::bad_jwe;
+    if (!json || !base::has_members(*json, {"alg", "cty", "enc", "p2c", "p2s"}, {"chk"}))
+        return Fault::bad_jwe;
     const auto string_of = [&](std::string_view name) {
         const auto* const value = json->find(name);
         return value == nullptr ? nullptr : value->string();
@@ -149,6 +160,10 @@ base::Result<JweHeader> read_jwe_header(std::string_view text) {
         return Fault::bad_jwe;
     auto salt = base::base64url_decode(*p2s);
     if (!salt || salt->size() < kSaltSizeMin || salt->size() > kSaltSizeMax) return Fault::bad_jwe;
+    const auto* const checksum = json->find("chk");  // other programs do not write it
+    if (checksum != nullptr &&
+        *checksum != base::Json{wrapping_checksum(*iterations, *salt, wrapped_key)})
+        return Fault::bad_jwe;
     return JweHeader{std::move(*salt), static_cast<int>(*iterations)};
 }
 
@@ -191,18 +206,20 @@ std::string encrypt_with_passphrase(std::string_view plaintext, std::string_view
     JOT_ASSERT(random.salt.size() == kSaltSize && random.content_key.size() == kKeySize &&
                random.iv.size() == kIvSize);
     JOT_ASSERT(plaintext.size() < kJweBytesMax / 2);
-    const auto members = base::Json::object({{"alg", kAlg},
-                                             {"cty", content_type},
-                                             {"enc", kEnc},
-                                             {"p2c", iterations},
-                                             {"p2s", base::base64url(random.salt)}});
-    const std::string header = base::base64url(base::write_json(members));
     Secret key{std::string(kKeySize, '\0')};
     derive_key(passphrase, random.salt, iterations, key);
+    const std::string wrapped_key = wrap_key(key, random.content_key);
+    const auto members =
+        base::Json::object({{"alg", kAlg},
+                            {"chk", wrapping_checksum(iterations, random.salt, wrapped_key)},
+                            {"cty", content_type},
+                            {"enc", kEnc},
+                            {"p2c", iterations},
+                            {"p2s", base::base64url(random.salt)}});
+    const std::string header = base::base64url(base::write_json(members));
     const GcmResult encrypted = encrypt_gcm(random.content_key, random.iv, header, plaintext);
     std::string jwe = header;
-    for (const std::string& part :
-         {wrap_key(key, random.content_key), random.iv, encrypted.ciphertext, encrypted.tag})
+    for (const std::string& part : {wrapped_key, random.iv, encrypted.ciphertext, encrypted.tag})
         jwe += '.' + base::base64url(part);
     return jwe;
 }
@@ -213,7 +230,7 @@ base::Result<std::string> decrypt_with_passphrase(std::string_view jwe,
     if (!parts) return parts.fault();
     const auto header_text = base::base64url_decode(parts->header);
     if (!header_text) return Fault::bad_jwe;
-    const auto header = read_jwe_header(*header_text);
+    const auto header = read_jwe_header(*header_text, parts->wrapped_key);
     if (!header) return header.fault();
 
     Secret key{std::string(kKeySize, '\0')};

@@ -19,15 +19,15 @@ struct JweRandomness {
 };
 
 /// Encrypts a text with a passphrase as compact JWE (RFC 7516), with PBES2-HS512+A256KW and A256GCM
-/// (RFC 7518 sections 4.8 and 5.3).  The header has the members alg, cty, enc, p2c and p2s.
+/// (RFC 7518 sections 4.8 and 5.3).  The header has the members alg, chk, cty, enc, p2c and p2s.
 /// Requires: `random` has the sizes above, and `iterations` is within the limits above.
 std::string encrypt_with_passphrase(std::string_view plaintext, std::string_view passphrase,
                                     int iterations, std::string_view content_type,
                                     const JweRandomness& random);
 
-/// Decrypts a JWE.  Returns `bad_jwe` if it is malformed, uses other algorithms or has iterations
-/// outside the limits.  Returns `wrong_passphrase` also if the ciphertext was changed, which cannot
-/// be distinguished.
+/// Decrypts a JWE.  Returns `bad_jwe` if it is damaged, uses other algorithms or has iterations
+/// outside the limits.  Returns `wrong_passphrase` if the key cannot be unwrapped.  In a JWE
+/// without `chk`, a changed salt or wrapped key has this result too.
 base::Result<std::string> decrypt_with_passphrase(std::string_view jwe,
                                                   std::string_view passphrase);
 

@@ -45,8 +45,8 @@ TEST(Jwe, decrypts_what_it_encrypted) {
     const std::string jwe = encrypted("the plaintext");
     EXPECT_EQ(std::ranges::count(jwe, '.'), 4);
     EXPECT_EQ(base::base64url_decode(jwe.substr(0, jwe.find('.'))),
-              R"({"alg":"PBES2-HS512+A256KW","cty":"jwk+json","enc":"A256GCM","p2c":600000,)"
-              R"("p2s":"c3Nzc3Nzc3Nzc3Nzc3Nzcw"})");
+              R"({"alg":"PBES2-HS512+A256KW","chk":"x_pdnpTQ","cty":"jwk+json","enc":"A256GCM",)"
+              R"("p2c":600000,"p2s":"c3Nzc3Nzc3Nzc3Nzc3Nzcw"})");
     EXPECT_EQ(decrypt_with_passphrase(jwe, kPassphrase), "the plaintext");
 }
 
@@ -68,8 +68,18 @@ TEST(Jwe, refuses_a_changed_byte_in_any_part) {
         byte = byte == 'A' ? 'E' : 'A';
         const auto decrypted = decrypt_with_passphrase(changed, kPassphrase);
         ASSERT_FALSE(decrypted) << part;
-        EXPECT_EQ(decrypted.fault(), part == 0 ? Fault::bad_jwe : Fault::wrong_passphrase) << part;
+        EXPECT_EQ(decrypted.fault(), Fault::bad_jwe) << part;
         from = end + 1;
+    }
+}
+
+TEST(Jwe, does_not_take_a_changed_salt_or_count_for_a_wrong_passphrase) {
+    const std::string jwe = encrypted("text");
+    for (const std::string_view value : {"600000", "c3Nz"}) {
+        std::string header = *base::base64url_decode(jwe.substr(0, jwe.find('.')));
+        header[header.find(value)] = '7';
+        EXPECT_EQ(decrypt_with_passphrase(with_header(header), kPassphrase).fault(),
+                  Fault::bad_jwe);
     }
 }
 
@@ -81,7 +91,7 @@ TEST(Jwe, refuses_a_header_whose_members_were_reordered) {
     const auto reordered = with_header(
         R"({"p2s":"c3Nzc3Nzc3Nzc3Nzc3Nzcw","p2c":600000,"enc":"A256GCM","cty":"jwk+json",)"
         R"("alg":"PBES2-HS512+A256KW"})");
-    EXPECT_EQ(decrypt_with_passphrase(reordered, kPassphrase).fault(), Fault::wrong_passphrase);
+    EXPECT_EQ(decrypt_with_passphrase(reordered, kPassphrase).fault(), Fault::bad_jwe);
 }
 
 TEST(Jwe, refuses_headers_with_other_algorithms_members_or_values) {

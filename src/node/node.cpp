@@ -25,6 +25,7 @@
 #include "node/http_api.hpp"
 #include "node/invite_links.hpp"
 #include "node/join_report.hpp"
+#include "node/key_devices.hpp"
 #include "node/known_peers.hpp"
 #include "node/latest.hpp"
 #include "node/log_repairs.hpp"
@@ -60,10 +61,11 @@ base::Time wall_clock() { return {static_cast<std::int64_t>(std::time(nullptr))}
 
 struct Node::Impl final : engine::Host {
     Options options;
+    Logger log{options.log, options.level};
+    KeyDevices key_devices{log};  // the signers throw SigningError while their HSM fails
     std::unique_ptr<jose::Signer> signer;
     std::unique_ptr<jose::Signer> previous_signer;
     std::function<std::string(std::size_t)> random_bytes;
-    Logger log{options.log, options.level};
     EventQueue queue;
     std::atomic<bool> stopped = false;
     base::Time started = wall_clock();
@@ -102,8 +104,8 @@ struct Node::Impl final : engine::Host {
     Impl(Options o, std::unique_ptr<jose::Signer> key, std::unique_ptr<jose::Signer> previous_key,
          std::function<std::string(std::size_t)> random)
         : options{std::move(o)},
-          signer{std::move(key)},
-          previous_signer{std::move(previous_key)},
+          signer{key_devices.watch(std::move(key))},
+          previous_signer{key_devices.watch(std::move(previous_key))},
           random_bytes{std::move(random)} {}
 
     [[nodiscard]] std::string path(const std::string& name) const {
@@ -170,8 +172,10 @@ struct Node::Impl final : engine::Host {
     std::string sign(const engine::SignVote& vote) override {
         auto& key = voting_keys.at(vote.key);
         key.last_vote.write({vote.source, vote.target});
-        log.write("voted", "voted for block " + std::to_string(vote.target.value));
-        return jose::sign_token(key.signer, jose::Typ::vote, vote.payload);
+        auto token = key_devices.sign_vote(key.signer, vote.payload);
+        if (!token.empty())
+            log.write("voted", "voted for block " + std::to_string(vote.target.value));
+        return token;
     }
 
     // Events of the queue.
@@ -193,8 +197,13 @@ struct Node::Impl final : engine::Host {
     void handle(const miner::Solution& solution) {
         auto draft = jobs.take(solution);
         if (!draft) return;
-        const auto input = chain::draft_signing_input(*draft, solution.nonce);
-        auto token = chain::parse_block_token(jose::sign_input(*signer, input));
+        std::string text;
+        try {
+            text = jose::sign_input(*signer, chain::draft_signing_input(*draft, solution.nonce));
+        } catch (const SigningError&) {
+            return;  // the engine asks for a new draft after one block interval
+        }
+        auto token = chain::parse_block_token(text);
         if (!token) throw std::logic_error{"the block that this node mined is not well-formed"};
         log.write("mined",
                   "Generated Block with Nonce: " + solution.nonce +
@@ -242,8 +251,14 @@ struct Node::Impl final : engine::Host {
             torrents->release(report->peer, static_cast<std::size_t>(report->work.received_bytes));
     }
     void renew_link_token() {
-        if (auto token = link_signer ? link_signer->renew(now()) : std::nullopt)
-            driver->handle(engine::LinkSigned{std::move(*token), sign_reader_token()});
+        try {
+            if (auto token = link_signer ? link_signer->renew(now()) : std::nullopt)
+                driver->handle(engine::LinkSigned{std::move(*token), sign_reader_token()});
+        } catch (const SigningError&) {
+            // A new LinkSigner has no token yet, so the next tick tries again.
+            link_signer.emplace(*signer, driver->engine().chain().genesis()->id(),
+                                torrents->tls_key());
+        }
     }
     std::string sign_reader_token() {
         if (private_file == nullptr) return {};
@@ -263,6 +278,8 @@ struct Node::Impl final : engine::Host {
                 [this](std::int64_t gas) { driver->handle(engine::DraftAllowed{gas}); });
             if (!ticks.take()) continue;
             if (const auto progress = files->log_progress()) driver->handle(*progress);
+            for (auto& vote : key_devices.poll())
+                driver->handle(engine::VoteSigned{std::move(vote)});
             renew_link_token();
             driver->handle(engine::Tick{});
             refresh_info();

@@ -9,8 +9,10 @@
 #include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
+#include "wallet/passphrase.hpp"
 #include "wallet/private_key.hpp"
 #include "wallet/random.hpp"
+#include "wallet/replace_files.hpp"
 
 namespace wallet {
 
@@ -19,25 +21,18 @@ namespace {
 namespace fs = std::filesystem;
 using jose::Secret;
 
-constexpr std::string_view kContentType = "jwk+json";
-constexpr std::size_t kFileBytesMax = 64 * 1024;
-
 /// Checks what can be checked before the slow work.  If another process creates the file in the
 /// meantime, `write_new_file` notices it.
 void check_arguments(const fs::path& path, std::string_view passphrase) {
-    if (passphrase.empty()) throw Error{"The passphrase is empty. It would not protect the key."};
+    if (!is_long_enough(passphrase))
+        throw Error{"The passphrase is too short. It needs at least 12 characters."};
     if (fs::exists(fs::symlink_status(path)))
         throw Error{path.string() + " already exists. Key files are never overwritten."};
 }
 
 void write_key_file(const fs::path& path, std::string_view passphrase, std::string_view der) {
     const Secret jwk{jwk_from_private_der(der)};
-    jose::JweRandomness random{
-        .salt = random_bytes(16), .content_key = random_bytes(32), .iv = random_bytes(12)};
-    const std::string jwe = jose::encrypt_with_passphrase(
-        jwk.bytes, passphrase, jose::kPbes2IterationsMin, kContentType, random);
-    jose::wipe(random.content_key);
-    write_new_file(path, jwe);
+    write_new_file(path, encrypt_keys(jwk.bytes, passphrase, kJwkType));
 }
 
 }  // namespace
@@ -58,26 +53,46 @@ std::unique_ptr<jose::Signer> create_key_file(const fs::path& path, std::string_
 
 base::Result<std::unique_ptr<jose::Signer>> import_key_file(const fs::path& path,
                                                             std::string_view passphrase,
-                                                            std::string_view pem) {
+                                                            std::string_view der) {
     disable_core_dumps();
     check_arguments(path, passphrase);
-    auto read = private_der_from_pem(pem);
-    if (!read) return read.fault();
-    const Secret der{std::move(*read)};
-    auto signer = jose::signer_from_der(der.bytes);
-    if (signer) write_key_file(path, passphrase, der.bytes);
+    auto signer = jose::signer_from_der(der);
+    if (signer) write_key_file(path, passphrase, der);
     return signer;
 }
 
 base::Result<std::unique_ptr<jose::Signer>> open_key_file(const fs::path& path,
                                                           std::string_view passphrase) {
-    disable_core_dumps();
-    std::string jwe = read_file(path, kFileBytesMax);
-    if (jwe.ends_with('\n')) jwe.pop_back();  // an editor may have added it
-    auto decrypted = jose::decrypt_with_passphrase(jwe, passphrase);
+    auto decrypted = decrypt_keys(read_key_file(path), passphrase);
     if (!decrypted) return decrypted.fault();
-    const Secret jwk{std::move(*decrypted)};
-    auto read = private_der_from_jwk(jwk.bytes);
+    return signer_from_jwk(Secret{std::move(*decrypted)}.bytes);
+}
+
+std::string read_key_file(const fs::path& path) {
+    finish_replacement(fs::absolute(path).parent_path());
+    return read_file(path, kKeyFileBytesMax);
+}
+
+std::string encrypt_keys(std::string_view plaintext, std::string_view passphrase,
+                         std::string_view content_type) {
+    if (plaintext.size() >= kKeyFileBytesMax / 2)
+        throw Error{"The key is too large for a key file."};
+    jose::JweRandomness random{
+        .salt = random_bytes(16), .content_key = random_bytes(32), .iv = random_bytes(12)};
+    std::string jwe = jose::encrypt_with_passphrase(
+        plaintext, passphrase, jose::kPbes2IterationsMin, content_type, random);
+    jose::wipe(random.content_key);
+    return jwe;
+}
+
+base::Result<std::string> decrypt_keys(std::string_view text, std::string_view passphrase) {
+    disable_core_dumps();
+    if (text.ends_with('\n')) text.remove_suffix(1);  // an editor may have added it
+    return jose::decrypt_with_passphrase(text, passphrase);
+}
+
+base::Result<std::unique_ptr<jose::Signer>> signer_from_jwk(std::string_view jwk) {
+    auto read = private_der_from_jwk(jwk);
     if (!read) return read.fault();
     const Secret der{std::move(*read)};
     return jose::signer_from_der(der.bytes);

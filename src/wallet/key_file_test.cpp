@@ -24,10 +24,6 @@ std::string text_of(const fs::path& path) {
     return {std::istreambuf_iterator<char>{file}, {}};
 }
 
-std::string pem_of(std::string_view name) {
-    return text_of(JOT_SOURCE_DIR "/tests/keys/" + std::string{name} + ".pem");
-}
-
 class KeyFile : public testing::Test {
   protected:
     void SetUp() override {
@@ -42,9 +38,9 @@ class KeyFile : public testing::Test {
 };
 
 TEST_F(KeyFile, opens_with_the_passphrase_it_was_created_with) {
-    const auto created = wallet::create_key_file(path_, "secret");
+    const auto created = wallet::create_key_file(path_, "twelve chars");
     EXPECT_EQ(created->key().bits(), wallet::kBitsDefault);
-    const auto opened = wallet::open_key_file(path_, "secret");
+    const auto opened = wallet::open_key_file(path_, "twelve chars");
     ASSERT_TRUE(opened);
     EXPECT_EQ((*opened)->key(), created->key());
     EXPECT_TRUE(jose::Verifier{}.verify("text", (*opened)->sign("text"), created->key()));
@@ -53,15 +49,16 @@ TEST_F(KeyFile, opens_with_the_passphrase_it_was_created_with) {
 
 // Threat: key-file
 TEST_F(KeyFile, is_readable_only_by_its_owner) {
-    (void)wallet::create_key_file(path_, "secret");
+    (void)wallet::create_key_file(path_, "twelve chars");
     EXPECT_EQ(fs::status(path_).permissions(), fs::perms::owner_read | fs::perms::owner_write);
     EXPECT_EQ(std::distance(fs::directory_iterator{folder_}, {}), 1);
 }
 
 TEST_F(KeyFile, contains_a_jwk_with_exactly_the_private_members) {
-    const auto signer = wallet::import_key_file(path_, "secret", pem_of("alice"));
+    const auto signer =
+        wallet::import_key_file(path_, "twelve chars", test_keys::private_der("alice"));
     ASSERT_TRUE(signer);
-    const auto plaintext = jose::decrypt_with_passphrase(text_of(path_), "secret");
+    const auto plaintext = jose::decrypt_with_passphrase(text_of(path_), "twelve chars");
     ASSERT_TRUE(plaintext);
     const auto jwk = base::parse_json(*plaintext);
     ASSERT_TRUE(jwk);
@@ -72,48 +69,54 @@ TEST_F(KeyFile, contains_a_jwk_with_exactly_the_private_members) {
     EXPECT_EQ(*jwk->find("n"), *jose::to_jwk((*signer)->key()).find("n"));
 }
 
-TEST_F(KeyFile, imports_a_key_from_pem) {
-    const auto imported = wallet::import_key_file(path_, "secret", pem_of("bob"));
+TEST_F(KeyFile, imports_an_existing_key) {
+    const auto imported =
+        wallet::import_key_file(path_, "twelve chars", test_keys::private_der("bob"));
     ASSERT_TRUE(imported);
     EXPECT_EQ((*imported)->key(), test_keys::signer("bob")->key());
-    const auto opened = wallet::open_key_file(path_, "secret");
+    const auto opened = wallet::open_key_file(path_, "twelve chars");
     ASSERT_TRUE(opened);
     EXPECT_EQ((*opened)->key(), test_keys::signer("bob")->key());
 }
 
 TEST_F(KeyFile, leaves_nothing_behind_when_an_import_is_refused) {
-    EXPECT_EQ(wallet::import_key_file(path_, "secret", "no pem").fault(), Fault::payload_value);
+    EXPECT_EQ(wallet::import_key_file(path_, "twelve chars", "no key").fault(),
+              Fault::payload_value);
     EXPECT_TRUE(fs::is_empty(folder_));
 }
 
 TEST_F(KeyFile, is_never_overwritten) {
     std::ofstream{path_} << "another file";
-    EXPECT_THROW((void)wallet::create_key_file(path_, "secret"), wallet::Error);
-    EXPECT_THROW((void)wallet::import_key_file(path_, "secret", pem_of("bob")), wallet::Error);
+    EXPECT_THROW((void)wallet::create_key_file(path_, "twelve chars"), wallet::Error);
+    EXPECT_THROW(
+        (void)wallet::import_key_file(path_, "twelve chars", test_keys::private_der("bob")),
+        wallet::Error);
     EXPECT_EQ(text_of(path_), "another file");
     const fs::path link = folder_ / "link";
     fs::create_symlink(folder_ / "nowhere", link);
-    EXPECT_THROW((void)wallet::create_key_file(link, "secret"), wallet::Error);
+    EXPECT_THROW((void)wallet::create_key_file(link, "twelve chars"), wallet::Error);
     EXPECT_TRUE(fs::is_symlink(link));
 }
 
-TEST_F(KeyFile, refuses_an_empty_passphrase_and_other_key_sizes) {
-    EXPECT_THROW((void)wallet::create_key_file(path_, ""), wallet::Error);
-    EXPECT_THROW((void)wallet::import_key_file(path_, "", pem_of("bob")), wallet::Error);
+TEST_F(KeyFile, refuses_a_short_passphrase_and_other_key_sizes) {
+    EXPECT_THROW((void)wallet::create_key_file(path_, "eleven chär"), wallet::Error);
+    EXPECT_THROW((void)wallet::import_key_file(path_, "", test_keys::private_der("bob")),
+                 wallet::Error);
     for (const int bits : {0, -1, 1024, 2047, 8192})
-        EXPECT_THROW((void)wallet::create_key_file(path_, "secret", bits), wallet::Error);
+        EXPECT_THROW((void)wallet::create_key_file(path_, "twelve chars", bits), wallet::Error);
     EXPECT_TRUE(fs::is_empty(folder_));
-    EXPECT_THROW((void)wallet::import_key_file(folder_ / "none" / "w", "secret", pem_of("bob")),
+    EXPECT_THROW((void)wallet::import_key_file(folder_ / "none" / "w", "twelve chars",
+                                               test_keys::private_der("bob")),
                  std::system_error);
 }
 
 TEST_F(KeyFile, reports_why_a_file_cannot_be_opened) {
-    EXPECT_THROW((void)wallet::open_key_file(path_, "secret"), std::system_error);
-    EXPECT_THROW((void)wallet::open_key_file(folder_, "secret"), std::system_error);
+    EXPECT_THROW((void)wallet::open_key_file(path_, "twelve chars"), std::system_error);
+    EXPECT_THROW((void)wallet::open_key_file(folder_, "twelve chars"), std::system_error);
     std::ofstream{path_} << "";
-    EXPECT_EQ(wallet::open_key_file(path_, "secret").fault(), Fault::bad_jwe);
+    EXPECT_EQ(wallet::open_key_file(path_, "twelve chars").fault(), Fault::bad_jwe);
     std::ofstream{path_} << std::string(100'000, 'A');
-    EXPECT_THROW((void)wallet::open_key_file(path_, "secret"), wallet::Error);
+    EXPECT_THROW((void)wallet::open_key_file(path_, "twelve chars"), wallet::Error);
 }
 
 TEST_F(KeyFile, refuses_a_malformed_key_in_a_valid_jwe) {
@@ -124,20 +127,20 @@ TEST_F(KeyFile, refuses_a_malformed_key_in_a_valid_jwe) {
     for (const auto& [plaintext, fault] :
          {Case{"no JSON", Fault::json_syntax}, Case{"{}", Fault::payload_members}}) {
         std::ofstream{path_} << jose::encrypt_with_passphrase(
-            plaintext, "secret", jose::kPbes2IterationsMin, "jwk+json",
+            plaintext, "twelve chars", jose::kPbes2IterationsMin, "jwk+json",
             {.salt = wallet::random_bytes(16),
              .content_key = wallet::random_bytes(32),
              .iv = wallet::random_bytes(12)});
-        EXPECT_EQ(wallet::open_key_file(path_, "secret").fault(), fault) << plaintext;
+        EXPECT_EQ(wallet::open_key_file(path_, "twelve chars").fault(), fault) << plaintext;
     }
 }
 
 TEST_F(KeyFile, may_end_with_one_newline) {
-    (void)wallet::import_key_file(path_, "secret", pem_of("carol"));
+    (void)wallet::import_key_file(path_, "twelve chars", test_keys::private_der("carol"));
     std::ofstream{path_, std::ios::app} << '\n';
-    EXPECT_TRUE(wallet::open_key_file(path_, "secret"));
+    EXPECT_TRUE(wallet::open_key_file(path_, "twelve chars"));
     std::ofstream{path_, std::ios::app} << '\n';
-    EXPECT_EQ(wallet::open_key_file(path_, "secret").fault(), Fault::bad_jwe);
+    EXPECT_EQ(wallet::open_key_file(path_, "twelve chars").fault(), Fault::bad_jwe);
 }
 
 }  // namespace

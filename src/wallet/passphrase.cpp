@@ -8,10 +8,12 @@
 #include <cstdlib>
 #include <system_error>
 
+#include "base/json.hpp"
 #include "jose/secret.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
+#include "wallet/random.hpp"
 
 namespace wallet {
 
@@ -63,7 +65,7 @@ std::string read_typed_line(const File& terminal) {
         const char key = typed.bytes.back();
         const bool is_control = (key >= 0 && key < ' ') || key == kDelete;
         if (is_control) typed.bytes.pop_back();
-        if (key == '\n' || key == '\r') return typed.bytes;
+        if (key == '\n' || key == '\r') return std::move(typed.bytes);
         if (key == kControlC || key == kControlD) break;
         if (key == kControlU) jose::wipe(typed.bytes);
         if (key == '\b' || key == kDelete) erase_character(typed.bytes);
@@ -75,7 +77,24 @@ std::string read_typed_line(const File& terminal) {
 
 }  // namespace
 
+bool is_long_enough(std::string_view passphrase) {
+    return base::code_points(passphrase) >= kPassphraseCharactersMin;
+}
+
+std::string generate_passphrase() {
+    constexpr std::string_view kSymbols =
+        "0123456789abcdefghjkmnpqrstvwxyz";  // without i, l, o and u
+    static_assert(256 % kSymbols.size() == 0);
+    disable_core_dumps();
+    std::string text = random_bytes(29);
+    for (std::size_t i = 0; i < text.size(); ++i)
+        text[i] =
+            i % 6 == 5 ? '-' : kSymbols[static_cast<unsigned char>(text[i]) % kSymbols.size()];
+    return text;
+}
+
 std::string passphrase_from_file(const fs::path& path) {
+    disable_core_dumps();
     const File file{path, O_RDONLY | O_NOCTTY};
     jose::Secret line{{}};
     line.bytes.reserve(kPassphraseBytesMax + 3);
@@ -87,7 +106,7 @@ std::string passphrase_from_file(const fs::path& path) {
     if (line.bytes.size() > kPassphraseBytesMax)
         throw Error{"The first line of " + path.string() +
                     " is too long for a passphrase. The limit is 1024 bytes."};
-    return line.bytes;
+    return std::move(line.bytes);  // a short copy would be on the stack, where nothing wipes it
 }
 
 std::optional<std::string> passphrase_from_environment() {
@@ -102,7 +121,8 @@ std::string passphrase_from_terminal(std::string_view prompt, const fs::path& pa
         terminal.emplace(path, O_RDWR | O_NOCTTY);
     } catch (const std::system_error&) {
         throw Error{"There is no terminal to ask for the passphrase. Use --passphrase-file, or set "
-                    "JOTCHAIN_PASSPHRASE."};
+                    "JOTCHAIN_PASSPHRASE. If the command needs a second passphrase, its --help "
+                    "names the option."};
     }
     disable_core_dumps();
     const NoEcho no_echo{*terminal};
@@ -113,17 +133,22 @@ std::string passphrase_from_terminal(std::string_view prompt, const fs::path& pa
 std::string new_passphrase_from_terminal(std::string_view key_file, const fs::path& terminal) {
     const std::string prompt = "New passphrase for " + std::string{key_file} + ": ";
     for (;;) {
-        std::string first = passphrase_from_terminal(prompt, terminal);
-        const bool empty = first.empty();
-        if (!empty) {
-            const jose::Secret second{
-                passphrase_from_terminal("Repeat the passphrase: ", terminal)};
-            if (first == second.bytes) return first;
-            jose::wipe(first);
+        jose::Secret first{passphrase_from_terminal(prompt, terminal)};
+        const File screen{terminal, O_WRONLY | O_NOCTTY};
+        if (first.bytes.empty()) {
+            first.bytes = generate_passphrase();
+            write_all(screen, "This is a random passphrase. Keep it in a safe place.\n");
+            write_all(screen, first.bytes);
+            write_all(screen, "\n");
         }
-        write_all(File{terminal, O_WRONLY | O_NOCTTY},
-                  empty ? "An empty passphrase does not protect the key. Try again.\n"
-                        : "The two passphrases differ. Try again.\n");
+        if (!is_long_enough(first.bytes)) {
+            write_all(screen, "A passphrase needs at least 12 characters. Leave it empty to get a "
+                              "random one. Try again.\n");
+            continue;
+        }
+        const jose::Secret second{passphrase_from_terminal("Repeat the passphrase: ", terminal)};
+        if (first.bytes == second.bytes) return std::move(first.bytes);
+        write_all(screen, "The two passphrases differ. Try again.\n");
     }
 }
 

@@ -9,6 +9,13 @@
 namespace wallet {
 
 inline constexpr std::size_t kPassphraseBytesMax = 1024;
+inline constexpr std::size_t kPassphraseCharactersMin = 12;
+
+/// Returns true if a new file may get this passphrase.
+bool is_long_enough(std::string_view passphrase);
+
+/// Returns 125 random bits as five groups of five letters and digits.
+std::string generate_passphrase();
 
 /// Returns the first line of a file, without its line end.  Reads nothing after that line, so the
 /// file can be a pipe such as /dev/stdin or /dev/fd/N.  Throws std::system_error, and Error if the
@@ -24,7 +31,8 @@ std::string passphrase_from_terminal(std::string_view prompt,
                                      const std::filesystem::path& terminal = "/dev/tty");
 
 /// Asks for the passphrase of a new key file, whose path is part of the prompt.  Asks twice, and
-/// repeats this until both answers are the same and not empty.  Throws Error like
+/// repeats this until both answers are the same and long enough.  If the first answer is empty, it
+/// shows a generated passphrase, which the user must repeat.  Throws Error like
 /// `passphrase_from_terminal`.
 std::string new_passphrase_from_terminal(std::string_view key_file,
                                          const std::filesystem::path& terminal = "/dev/tty");

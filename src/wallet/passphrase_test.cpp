@@ -150,14 +150,14 @@ TEST(Passphrase, is_asked_for_again_until_both_answers_are_the_same) {
         terminal.type(keys);
     };
     const std::string_view first = "New passphrase for alice/wallet.jwe: ";
-    type(first, "secret\n");
+    type(first, "twelve chars\n");
     type("Repeat the passphrase: ", "sekret\n");
     EXPECT_TRUE(terminal.shown_until("again.").contains("The two passphrases differ."));
-    type(first, "\n");
-    EXPECT_TRUE(terminal.shown_until("again.").contains("An empty passphrase"));
-    type(first, "secret\n");
-    type("Repeat the passphrase: ", "secret\n");
-    EXPECT_EQ(prompt.get(), "secret");
+    type(first, "eleven char\n");
+    EXPECT_TRUE(terminal.shown_until("again.").contains("at least 12 characters"));
+    type(first, "twelve chars\n");
+    type("Repeat the passphrase: ", "twelve chars\n");
+    EXPECT_EQ(prompt.get(), "twelve chars");
 }
 
 }  // namespace

@@ -8,16 +8,20 @@
 #include <openssl/evp.h>
 #include <openssl/param_build.h>
 #include <openssl/pem.h>
+#include <openssl/pkcs12.h>
 
+#include <algorithm>
 #include <array>
 #include <vector>
 
 #include "base/assert.hpp"
 #include "base/base64url.hpp"
 #include "base/json.hpp"
+#include "jose/jwe.hpp"
 #include "jose/openssl_call.hpp"
 #include "jose/secret.hpp"
 #include "wallet/error.hpp"
+#include "wallet/secret_json.hpp"
 
 namespace wallet {
 
@@ -62,12 +66,70 @@ Number number_of(const Key& key, const char* name) {
     return Number{number};
 }
 
-/// Refuses encrypted PEM files.  By default, OpenSSL would ask for their passphrase on the
-/// terminal.
-int no_passphrase(char* /*buffer*/, int /*size*/, int /*writing*/, void* /*unused*/) { return -1; }
+/// Gives OpenSSL the passphrase of a PEM file.  By default, it would ask on the terminal.
+int copy_passphrase(char* buffer, int size, int /*writing*/, void* secret) {
+    const auto* const passphrase = static_cast<const Secret*>(secret);
+    if (passphrase == nullptr || std::ssize(passphrase->bytes) > size) return -1;
+    return static_cast<int>(passphrase->bytes.copy(buffer, passphrase->bytes.size()));
+}
+
+Key key_from_der(std::string_view der) {
+    const unsigned char* at = jose::bytes(der);
+    return Key{
+        check_openssl(d2i_PrivateKey(EVP_PKEY_RSA, nullptr, &at, static_cast<long>(der.size())),
+                      "d2i_PrivateKey")};
+}
+
+base::Result<Key> key_from_jwk(const base::Json& json) {
+    const auto* const kty = json.find("kty");
+    if (kty == nullptr) return Fault::payload_members;
+    if (*kty != base::Json{"RSA"}) return Fault::payload_value;
+    const OpenSslPtr<OSSL_PARAM_BLD, OSSL_PARAM_BLD_free> builder{
+        check_openssl(OSSL_PARAM_BLD_new(), "OSSL_PARAM_BLD_new")};
+    std::vector<Number> numbers;  // the builder stores only pointers to them
+    for (const Member& member : kMembers) {
+        const auto* const value = json.find(member.jwk);
+        if (value == nullptr) return Fault::payload_members;
+        if (value->string() == nullptr) return Fault::payload_value;
+        auto decoded = base::base64url_decode(*value->string());
+        if (!decoded) return decoded.fault();
+        const Secret big_endian{std::move(*decoded)};
+        // OpenSSL wipes its copies of a number only if that is marked as secure.
+        numbers.emplace_back(
+            check_openssl(BN_bin2bn(jose::bytes(std::string_view{big_endian.bytes}),
+                                    static_cast<int>(big_endian.bytes.size()), BN_secure_new()),
+                          "BN_bin2bn"));
+        check_openssl(OSSL_PARAM_BLD_push_BN(builder.get(), member.openssl, numbers.back().get()),
+                      "push");
+    }
+    const OpenSslPtr<OSSL_PARAM, OSSL_PARAM_free> params{
+        check_openssl(OSSL_PARAM_BLD_to_param(builder.get()), "OSSL_PARAM_BLD_to_param")};
+    const KeyContext maker{
+        check_openssl(EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr), "RSA")};
+    check_openssl(EVP_PKEY_fromdata_init(maker.get()), "EVP_PKEY_fromdata_init");
+    EVP_PKEY* result = nullptr;
+    if (EVP_PKEY_fromdata(maker.get(), &result, EVP_PKEY_KEYPAIR, params.get()) != 1) {
+        ERR_clear_error();
+        return Fault::payload_value;
+    }
+    return Key{result};
+}
+
+/// A key must be used with only one algorithm (RFC 8725, section 3.1).
+bool allows_signing(const base::Json& jwk) {
+    const auto* const alg = jwk.find("alg");
+    const auto* const use = jwk.find("use");
+    const auto* const operations = jwk.find("key_ops");
+    if (alg != nullptr && *alg != base::Json{"RS256"}) return false;
+    if (use != nullptr && *use != base::Json{"sig"}) return false;
+    return operations == nullptr ||
+           (operations->array() != nullptr &&
+            std::ranges::count(*operations->array(), base::Json{"sign"}) > 0);
+}
 
 bool is_valid(const Key& key) {
     if (EVP_PKEY_is_a(key.get(), "RSA") != 1) return false;
+    if (EVP_PKEY_get_bits(key.get()) > 8192) return false;  // testing its primes would take minutes
     if (number_of(key, OSSL_PKEY_PARAM_RSA_FACTOR3)) return false;
     for (const Member& member : kMembers)
         if (!number_of(key, member.openssl)) return false;
@@ -84,39 +146,45 @@ std::string generate_private_der(int bits) {
     return der_of(key);
 }
 
-base::Result<std::string> private_der_from_pem(std::string_view pem) {
+base::Result<std::string> private_der_from_pem(std::string_view pem, const Secret* passphrase) {
     const OpenSslPtr<BIO, BIO_free> bio{check_openssl(
         BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())), "BIO_new_mem_buf")};
-    const Key key{PEM_read_bio_PrivateKey(bio.get(), nullptr, no_passphrase, nullptr)};
+    const Key key{PEM_read_bio_PrivateKey(bio.get(), nullptr, copy_passphrase,
+                                          const_cast<Secret*>(passphrase))};
     const bool valid = key && is_valid(key);
     ERR_clear_error();
+    if (!key && passphrase != nullptr) return Fault::wrong_passphrase;
     if (!valid) return Fault::payload_value;
     return der_of(key);
 }
 
-namespace {
+bool is_encrypted_pem(std::string_view pem) {
+    return pem.contains("BEGIN ENCRYPTED PRIVATE KEY") || pem.contains("Proc-Type: 4,ENCRYPTED");
+}
 
-/// Overwrites the strings in a JSON object at the end of the scope.
-struct WipeStrings {
-    base::Json& json;
-    explicit WipeStrings(base::Json& value) : json{value} {}
-    WipeStrings(const WipeStrings&) = delete;
-    WipeStrings& operator=(const WipeStrings&) = delete;
-    ~WipeStrings() {
-        if (json.members() == nullptr) return;
-        for (const auto& member : *json.members())  // Json has no way to change a string
-            if (const auto* text = member.value.string())
-                jose::wipe(const_cast<std::string&>(*text));
+std::string pem_from_private_der(std::string_view der, const Secret* passphrase) {
+    constexpr int kSaltBytes = 16;
+    const OpenSslPtr<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free> info{
+        check_openssl(EVP_PKEY2PKCS8(key_from_der(der).get()), "EVP_PKEY2PKCS8")};
+    const OpenSslPtr<BIO, BIO_free> bio{check_openssl(BIO_new(BIO_s_secmem()), "BIO_new")};
+    if (passphrase == nullptr) {
+        check_openssl(PEM_write_bio_PKCS8_PRIV_KEY_INFO(bio.get(), info.get()), "PEM_write_bio");
+    } else {
+        // The simpler functions of OpenSSL use only 2,048 iterations.
+        const OpenSslPtr<X509_SIG, X509_SIG_free> encrypted{check_openssl(
+            PKCS8_encrypt(NID_hmacWithSHA512, EVP_aes_256_cbc(), passphrase->bytes.data(),
+                          static_cast<int>(passphrase->bytes.size()), nullptr, kSaltBytes,
+                          jose::kPbes2IterationsMin, info.get()),
+            "PKCS8_encrypt")};
+        check_openssl(PEM_write_bio_PKCS8(bio.get(), encrypted.get()), "PEM_write_bio");
     }
-};
-
-}  // namespace
+    char* text = nullptr;
+    const long size = BIO_get_mem_data(bio.get(), &text);
+    return {text, static_cast<std::size_t>(size)};
+}
 
 std::string jwk_from_private_der(std::string_view der) {
-    const unsigned char* at = jose::bytes(der);
-    const Key key{
-        check_openssl(d2i_PrivateKey(EVP_PKEY_RSA, nullptr, &at, static_cast<long>(der.size())),
-                      "d2i_PrivateKey")};
+    const Key key = key_from_der(der);
     std::string jwk;
     jwk.reserve(4 * der.size());  // a reallocation would leave a copy in freed memory
     for (const Member& member : kMembers) {
@@ -141,39 +209,22 @@ base::Result<std::string> private_der_from_jwk(std::string_view jwk) {
     if (!json) return json.fault();
     const WipeStrings wipe_strings{*json};
     if (json->members() == nullptr) return Fault::payload_value;
-    const auto* const kty = json->find("kty");
-    if (kty == nullptr || json->members()->size() != kMembers.size() + 1)
-        return Fault::payload_members;
-    if (*kty != base::Json{"RSA"}) return Fault::payload_value;
+    if (json->members()->size() != kMembers.size() + 1) return Fault::payload_members;
+    const auto key = key_from_jwk(*json);
+    if (!key) return key.fault();
+    return der_of(*key);
+}
 
-    const OpenSslPtr<OSSL_PARAM_BLD, OSSL_PARAM_BLD_free> builder{
-        check_openssl(OSSL_PARAM_BLD_new(), "OSSL_PARAM_BLD_new")};
-    std::vector<Number> numbers;  // the builder stores only pointers to them
-    for (const Member& member : kMembers) {
-        const auto* const value = json->find(member.jwk);
-        if (value == nullptr) return Fault::payload_members;
-        if (value->string() == nullptr) return Fault::payload_value;
-        auto decoded = base::base64url_decode(*value->string());
-        if (!decoded) return decoded.fault();
-        const Secret big_endian{std::move(*decoded)};
-        numbers.emplace_back(
-            check_openssl(BN_bin2bn(jose::bytes(std::string_view{big_endian.bytes}),
-                                    static_cast<int>(big_endian.bytes.size()), nullptr),
-                          "BN_bin2bn"));
-        check_openssl(OSSL_PARAM_BLD_push_BN(builder.get(), member.openssl, numbers.back().get()),
-                      "push");
-    }
-    const OpenSslPtr<OSSL_PARAM, OSSL_PARAM_free> params{
-        check_openssl(OSSL_PARAM_BLD_to_param(builder.get()), "OSSL_PARAM_BLD_to_param")};
-    const KeyContext maker{
-        check_openssl(EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr), "RSA")};
-    check_openssl(EVP_PKEY_fromdata_init(maker.get()), "EVP_PKEY_fromdata_init");
-    EVP_PKEY* result = nullptr;
-    if (EVP_PKEY_fromdata(maker.get(), &result, EVP_PKEY_KEYPAIR, params.get()) != 1) {
-        ERR_clear_error();
-        return Fault::payload_value;
-    }
-    return der_of(Key{result});
+base::Result<std::string> private_der_from_foreign_jwk(std::string_view jwk) {
+    auto json = base::parse_json(jwk);
+    if (!json) return json.fault();
+    const WipeStrings wipe_strings{*json};
+    const auto key = key_from_jwk(*json);
+    if (!key) return key.fault();
+    const bool valid = allows_signing(*json) && is_valid(*key);
+    ERR_clear_error();
+    if (!valid) return Fault::payload_value;
+    return der_of(*key);
 }
 
 }  // namespace wallet

@@ -13,3 +13,12 @@ int fdatasync(int file) {
     int (*sync)(int) = (int (*)(int))dlsym(RTLD_NEXT, "fdatasync");
     return sync(file);
 }
+
+// The process also kills itself at the call of fsync whose number, from 1 on, is in DIE_AT_FSYNC.
+int fsync(int file) {
+    static int calls = 0;
+    const char* number = getenv("DIE_AT_FSYNC");
+    if (number != NULL && ++calls == atoi(number)) raise(SIGKILL);
+    int (*sync)(int) = (int (*)(int))dlsym(RTLD_NEXT, "fsync");
+    return sync(file);
+}

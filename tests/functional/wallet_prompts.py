@@ -7,6 +7,8 @@ import select
 import time
 
 from harness import ENV, FOLDER, JOTCHAIN
+from keyfiles import decrypt
+from softhsm import PIN, uri
 
 
 def run(arguments, answers):
@@ -28,18 +30,35 @@ def run(arguments, answers):
                 assert prompt is None, f"no {prompt!r}:\n{text}"
                 return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]), text
         at = seen.end()
-        os.write(end, answer.encode() + b"\n")
+        os.write(end, (answer(text) if callable(answer) else answer).encode() + b"\n")
 
 
 JOTCHAIN = os.path.abspath(JOTCHAIN)
 NEW, REPEAT = "New passphrase for alice/wallet.jwe: ", "Repeat the passphrase: "
 code, output = run(["wallet", "new", "--home", "alice"],
-                   [(NEW, "one"), (REPEAT, "another"), (NEW, "one"), (REPEAT, "one")])
+                   [(NEW, "twelve chars"), (REPEAT, "another"), (NEW, "twelve chars"), (REPEAT, "twelve chars")])
 assert code == 0 and "The two passphrases differ. Try again." in output, output
 assert (FOLDER / "alice/wallet.jwe").exists()
 
 OPEN = "Passphrase for alice/wallet.jwe: "
-code, output = run(["wallet", "show", "--home", "alice"], [(OPEN, "another"), (OPEN, "one")])
+code, output = run(["wallet", "show", "--home", "alice"], [(OPEN, "another"), (OPEN, "twelve chars")])
 assert code == 0 and "BEGIN RSA PUBLIC KEY" in output, output
 code, output = run(["wallet", "show", "--home", "alice"], [(OPEN, "wrong")] * 3)
 assert code == 1 and "alice/wallet.jwe" in output.splitlines()[-1], output
+
+
+# A short passphrase is refused.  An empty one gives a random one, which the user must repeat.
+def shown(text):
+    return re.search(r"(\w{5}-){4}\w{5}", text)[0]
+
+
+code, output = run(["wallet", "passwd", "--home", "alice"],
+                   [(OPEN, "twelve chars"), (NEW, "eleven char"), (NEW, ""), (REPEAT, shown)])
+assert code == 0 and "at least 12 characters" in output, output
+assert decrypt(FOLDER / "alice/wallet.jwe", shown(output))
+
+CREATE, ASK = ["wallet", "new", "--home", "bob", "--hsm", uri("bob", pin_file=None)], 'PIN for the token "office": '
+code, output = run(CREATE, [(ASK, "wrong")])
+assert code == 1 and output.count(ASK) == 1 and "is wrong" in output, output
+code, output = run(CREATE, [(ASK, PIN)])
+assert code == 0 and PIN not in output, output

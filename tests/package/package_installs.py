@@ -54,7 +54,7 @@ def sources():
 
 def inside(*command):
     environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOME": "/root", "LC_ALL": "C.UTF-8",
-                   "DEBIAN_FRONTEND": "noninteractive", "JOTCHAIN_PASSPHRASE": "for tests"}
+                   "DEBIAN_FRONTEND": "noninteractive", "JOTCHAIN_PASSPHRASE": "a passphrase for tests"}
     environment |= {k: v for k, v in os.environ.items() if k.lower().endswith("_proxy")}
     return ["chroot", str(CHROOT), "env", "-i", *(f"{k}={v}" for k, v in environment.items()),
             *map(str, command)]

@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <system_error>
+
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
 #include "programs/jotchain/wallet_files.hpp"
+#include "wallet/core_dumps.hpp"
+#include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
+#include "wallet/private_key.hpp"
 
 namespace programs {
 
@@ -11,17 +17,52 @@ namespace {
 struct WalletImportOptions {
     CommonOptions common;
     std::string file;
+    std::string key_passphrase_file;
+    std::string generated_file;
 };
+
+std::string read_imported_file(const std::string& file) {
+    wallet::disable_core_dumps();
+    try {
+        return wallet::read_file(file == "-" ? "/dev/stdin" : file, wallet::kKeyFileBytesMax);
+    } catch (const std::system_error& error) {
+        throw UsageError{file + " cannot be read: " + error.code().message() + '.'};
+    }
+}
+
+/// Returns the key of the file as DER.
+base::Result<std::string> read_imported_key(const WalletImportOptions& options) {
+    const jose::Secret text{read_imported_file(options.file)};
+    auto passphrase = read_passphrase(options.key_passphrase_file);
+    if (text.bytes.starts_with("eyJ"))  // the header of a JWE
+        return wallet::private_der_from_foreign_jwk(
+            decrypt_file(options.file, text.bytes, passphrase)->plaintext.bytes);
+    if (!text.bytes.contains("-----BEGIN "))
+        return wallet::private_der_from_foreign_jwk(text.bytes);
+    if (!wallet::is_encrypted_pem(text.bytes)) return wallet::private_der_from_pem(text.bytes);
+    if (!passphrase) passphrase = ask_passphrase(options.file);
+    return wallet::private_der_from_pem(text.bytes, passphrase.get());
+}
 
 void import_wallet(const WalletImportOptions& options) {
     const auto& common = options.common;
-    const auto pem = read_text(options.file);
-    const auto path = wallet_path(common);
-    const auto signer = wallet::import_key_file(path, prepare_new_wallet(common), pem);
-    if (!signer && signer.fault() == base::Fault::payload_value)
+    if (options.file.starts_with("pkcs11:"))
+        return print_hsm_wallet(common, *create_hsm_wallet(common, options.file, std::nullopt));
+    auto read = read_imported_key(options);
+    if (!read && read.fault() == base::Fault::wrong_passphrase)
+        throw RefusedError{
+            "The passphrase does not open " + options.file +
+            ". It is wrong, or the file is damaged; the PEM format does not show which."};
+    if (!read)
         throw RefusedError{options.file +
                            " does not contain a usable private RSA key. The file must be in PEM "
-                           "format and not encrypted."};
+                           "format, or be a JWK that allows RS256 signatures."};
+    const jose::Secret der{std::move(*read)};
+    const auto path = prepare_wallet_file(common);
+    const auto passphrase = options.generated_file.empty()
+                                ? choose_passphrase(given_passphrase(common), path)
+                                : generate_passphrase_file(options.generated_file);
+    const auto signer = wallet::import_key_file(path, passphrase->bytes, der.bytes);
     if (!signer) throw RefusedError{base::Refusal{signer.fault(), options.file}};
     const auto& key = (*signer)->key();
     if (common.json) return print_json(key_document(key));
@@ -36,8 +77,15 @@ void add_wallet_import(CommandLine& line) {
                               .summary = "Create a wallet from an existing RSA key.",
                               .example = "jotchain wallet import key.pem"});
     auto& options = command.make_options<WalletImportOptions>();
-    command.add_text("file", options.file, "PEM file with the private key, not encrypted")
+    command
+        .add_text("file", options.file,
+                  "file with the private key as PEM or JWK, which may be encrypted; or the pkcs11: "
+                  "URI of a key in an HSM")
         .required();
+    command.add_text(
+        "--key-passphrase-file FILE", options.key_passphrase_file,
+        "file whose first line is the passphrase of the imported key (default: a prompt)");
+    add_generate_option(command, options.generated_file);
     add_common_options(command, options.common, {.wallet = true});
     command.set_action([&options] { import_wallet(options); });
 }

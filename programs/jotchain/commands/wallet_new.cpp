@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "wallet/key_file.hpp"
 
@@ -11,18 +12,31 @@ struct WalletNewOptions {
     CommonOptions common;
     std::string name;
     std::string token_file;
+    std::string hsm;
+    std::string generated_file;
     int bits = wallet::kBitsDefault;
 };
+
+std::unique_ptr<jose::Signer> create_wallet_key(const WalletNewOptions& options) {
+    const auto& common = options.common;
+    if (!options.hsm.empty()) return create_hsm_wallet(common, options.hsm, options.bits);
+    const auto path = prepare_wallet_file(common);
+    const auto passphrase = options.generated_file.empty()
+                                ? choose_passphrase(given_passphrase(common), path)
+                                : generate_passphrase_file(options.generated_file);
+    return wallet::create_key_file(path, passphrase->bytes, options.bits);
+}
 
 void create_wallet(const WalletNewOptions& options) {
     const auto& common = options.common;
     if (!options.name.empty()) check_name(options.name);
     const auto path = wallet_path(common);
-    const auto signer = wallet::create_key_file(path, prepare_new_wallet(common), options.bits);
+    const auto signer = create_wallet_key(options);
     if (common.wallet.empty()) save_unused_key(common.home, signer->key().id());
     if (!options.name.empty()) save_wallet_name(common, options.name);
     if (!options.token_file.empty())
         write_text(options.token_file, sign_wallet_token(*signer, options.name, nullptr) + '\n');
+    if (!options.hsm.empty()) return print_hsm_wallet(common, *signer);
     if (common.json) return print_json(key_document(signer->key()));
     print(
         "Created the wallet " + path + ".\n" +
@@ -37,7 +51,9 @@ void add_wallet_new(CommandLine& line) {
         line.add({.name = "wallet new",
                   .summary = "Create a wallet.",
                   .details = "A wallet is an RSA key pair. The private key is in a file "
-                             "that is encrypted with a passphrase.",
+                             "that is encrypted with a passphrase, or in a hardware security "
+                             "module (HSM). A passphrase has at least 12 characters. Leave it "
+                             "empty at the prompt to get a random one.",
                   .example = "jotchain wallet new --name Alice --token alice.token"});
     auto& options = command.make_options<WalletNewOptions>();
     add_common_options(command, options.common, {.wallet = true});
@@ -51,6 +67,11 @@ void add_wallet_new(CommandLine& line) {
     command.add_choice("--bits NUMBER", options.bits,
                        {{"2048", 2048}, {"3072", 3072}, {"4096", 4096}},
                        "size of the key: 2048, 3072 or 4096");
+    const auto hsm = command.add_text(
+        "--hsm URI", options.hsm,
+        "create the key in the HSM with this pkcs11: URI (RFC 7512). The PIN comes from the file "
+        "in pin-source or $JOTCHAIN_PIN_FILE, or from a prompt.");
+    add_generate_option(command, options.generated_file).excludes(hsm);
     command.set_action([&options] { create_wallet(options); });
 }
 

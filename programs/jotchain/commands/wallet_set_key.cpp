@@ -8,9 +8,12 @@
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
 #include "programs/jotchain/members.hpp"
 #include "programs/jotchain/transactions.hpp"
 #include "programs/jotchain/wallet_files.hpp"
+#include "wallet/key_file.hpp"
+#include "wallet/replace_files.hpp"
 
 namespace programs {
 
@@ -27,14 +30,42 @@ struct WalletSetKeyOptions {
     bool install = false;
 };
 
+/// The result has no signer if the user has passed only a token.
+UnlockedKey unlock_new_key(const WalletSetKeyOptions& options) {
+    if (options.key_file.empty()) return {};
+    if (!std::filesystem::exists(options.key_file))
+        throw UsageError{options.key_file + " does not exist."};
+    auto for_new = options.common;
+    if (!options.new_passphrase_file.empty()) for_new.passphrase_file = options.new_passphrase_file;
+    return unlock_key(for_new, options.key_file);
+}
+
+/// Returns the files that --install replaces: the wallet, and private.jwe, which gets the
+/// passphrase of the new key.  If that key is in an HSM, private.jwe keeps its passphrase.
+std::vector<wallet::Replacement> prepare_install(const WalletSetKeyOptions& options,
+                                                 const Passphrase& old_passphrase,
+                                                 const Passphrase& new_passphrase) {
+    if (!options.install) return {};
+    const std::filesystem::path path = wallet_path(options.common);
+    std::vector<wallet::Replacement> files{
+        {path.filename(), wallet::read_key_file(path), wallet::read_key_file(options.key_file)}};
+    const auto data_keys = path.parent_path() / kDataKeysFile;
+    if (path.filename() != "wallet.jwe" || !new_passphrase || !std::filesystem::exists(data_keys))
+        return files;
+    const auto file =
+        decrypt_file(data_keys, wallet::read_key_file(data_keys),
+                     old_passphrase ? old_passphrase : given_passphrase(options.common));
+    files.push_back(
+        {kDataKeysFile, file->text,
+         wallet::encrypt_keys(file->plaintext.bytes, new_passphrase->bytes, wallet::kJwkSetType)});
+    return files;
+}
+
 /// Signs a wallet token with the new key, which proves that its owner agrees.
-std::string sign_token_of(const CommonOptions& common, const std::string& key_file,
-                          const Json& wallet, const std::string& url) {
-    if (!std::filesystem::exists(key_file)) throw UsageError{key_file + " does not exist."};
-    const auto signer = open_key_file(common, key_file);
+std::string sign_token_of(jose::Signer& signer, const Json& wallet, const std::string& url) {
     const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
     const auto id = parse_wallet_id(text_of(wallet, "id"));
-    return sign_wallet_token(*signer, text_of(wallet, "name"), &network, &id);
+    return sign_wallet_token(signer, text_of(wallet, "name"), &network, &id);
 }
 
 /// How the node of this data directory gets the new key.
@@ -53,12 +84,13 @@ class KeySwitch {
         if (!keeps_old_) {
             print("To use the new key in this data directory, run: mv " + new_file_ + ' ' +
                   wallet_);
-            return print("If a node uses this wallet, restart it.");
+            return print("If a node uses this wallet, restart it. If the two keys have different "
+                         "passphrases, pass the old one once with --previous-passphrase-file.");
         }
         print("The old key must vote until the new one is in the list of witnesses. To give the "
               "node both keys, run:");
         print("  jotchain stop --home " + home_);
-        print("  mv " + wallet_ + ' ' + home_ + '/' + kPreviousKey);
+        print("  mv " + wallet_ + ' ' + home_ + '/' + kPreviousKeyFile);
         print("  mv " + home_ + '/' + node::VoteStore::kFile + ' ' + home_ + '/' +
               node::VoteStore::kPreviousFile);
         print("  mv " + new_file_ + ' ' + wallet_);
@@ -68,15 +100,16 @@ class KeySwitch {
 
     /// Does what `print_commands` prints.  Copies the files before it replaces one, so that no key
     /// is lost if the machine fails meanwhile.
-    void install(const base::NetworkId& network, const base::KeyId& new_key) const {
+    void install(const base::NetworkId& network, const base::KeyId& new_key,
+                 const std::vector<wallet::Replacement>& files) const {
         stop_node(home_);
         const store::DataDir dir{home_};
         if (keeps_old_) {
             const auto votes = dir.read_file(node::VoteStore::kFile, kFileBytesMax);
-            dir.write_file(kPreviousKey, read_text(wallet_), 0600);
+            dir.write_file(kPreviousKeyFile, read_text(wallet_), 0600);
             if (votes) dir.write_file(node::VoteStore::kPreviousFile, *votes, 0600);
         }
-        store::write_file(wallet_, read_text(new_file_), 0600);
+        wallet::replace_files(std::filesystem::path{wallet_}.parent_path(), files);
         // The new key has never voted, so it may vote at once.
         if (keeps_old_) node::VoteStore{dir, network, new_key}.write({});
         std::filesystem::remove(new_file_);
@@ -88,7 +121,6 @@ class KeySwitch {
     }
 
   private:
-    static constexpr const char* kPreviousKey = "previous.jwe";
     static constexpr std::size_t kFileBytesMax = 65'536;
 
     void print_end() const {
@@ -96,8 +128,8 @@ class KeySwitch {
               "--previous-passphrase-file, too.");
         print("`jotchain wallet list` shows whether the old key still votes. When it does not, "
               "delete " +
-              home_ + '/' + kPreviousKey + " and " + home_ + '/' + node::VoteStore::kPreviousFile +
-              '.');
+              home_ + '/' + kPreviousKeyFile + " and " + home_ + '/' +
+              node::VoteStore::kPreviousFile + '.');
     }
 
     std::string home_;
@@ -108,7 +140,8 @@ class KeySwitch {
 
 /// Replaces the key of the wallet that signs.
 void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const std::string& url,
-                 const std::string& id, const std::string& token) {
+                 const std::string& id, const std::string& token,
+                 const std::vector<wallet::Replacement>& files) {
     const auto& common = options.common;
     const auto voting = find_voting_keys(url)[id];
     // The node can use only one old key.
@@ -123,7 +156,7 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
     const KeySwitch change{common, options.key_file, voting.present && common.wallet.empty()};
     if (options.install)
         change.install(parse_network_id(text_of(get(url, "/v1/network"), "id")),
-                       jose::parse_jws(token, jose::Typ::wallet)->kid);
+                       jose::parse_jws(token, jose::Typ::wallet)->kid, files);
     if (common.json) return;
     if (options.install)
         change.print_installed();
@@ -138,16 +171,16 @@ void set_key(const WalletSetKeyOptions& options) {
             "No new key given. Pass its wallet file, or its wallet token with --token."};
     const auto url = node_url(common);
     const auto other = options.wallet.empty() ? "" : find_wallet_id(url, options.wallet);
-    const auto signer = open_wallet(common);
+    const auto [signer, passphrase] = unlock_key(common, find_wallet_file(common));
     const auto wallet =
         get(url, "/v1/wallets/" + (other.empty() ? base::text(signer->key().id()) : other));
     const auto id = text_of(wallet, "id");
-    auto for_new = common;
-    if (!options.new_passphrase_file.empty()) for_new.passphrase_file = options.new_passphrase_file;
-    const auto token = options.key_file.empty()
-                           ? read_wallet_token(options.token_file)
-                           : sign_token_of(for_new, options.key_file, wallet, url);
-    if (other.empty()) return set_own_key(options, *signer, url, id, token);
+    const auto new_key = unlock_new_key(options);
+    const auto token = new_key.signer ? sign_token_of(*new_key.signer, wallet, url)
+                                      : read_wallet_token(options.token_file);
+    if (other.empty())
+        return set_own_key(options, *signer, url, id, token,
+                           prepare_install(options, passphrase, new_key.passphrase));
     const bool is_applied =
         submit_actions(common, *signer, {ledger::set_key_action(parse_wallet_id(id), token)});
     if (is_applied && !common.json)

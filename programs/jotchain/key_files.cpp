@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/key_files.hpp"
+
+#include <chrono>
+#include <filesystem>
+
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/data_key_file.hpp"
+#include "wallet/file.hpp"
+#include "wallet/hsm_signer.hpp"
+#include "wallet/key_file.hpp"
+#include "wallet/replace_files.hpp"
+
+namespace programs {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+std::unique_ptr<jose::Signer> open_hsm_wallet(const std::string& path, const std::string& text,
+                                              KeyUser user) {
+    auto opened = wallet::HsmSigner::open(path, text);
+    if (!opened) throw RefusedError{base::Refusal{opened.fault(), path}};
+    auto signer = std::move(*opened);
+    try {
+        if (user == KeyUser::command || signer->needs_terminal()) signer->connect();
+    } catch (const wallet::PinError& error) {
+        throw RefusedError{error.what()};
+    }
+    if (user == KeyUser::node) signer->disconnect();  // --detach forks
+    return signer;
+}
+
+wallet::Pkcs11Uri parse_hsm_uri(const std::string& text) {
+    try {
+        return wallet::Pkcs11Uri{text};
+    } catch (const wallet::Error& error) {
+        throw UsageError{error.what()};
+    }
+}
+
+std::shared_ptr<const jose::DataKeys> create_data_keys(const CommonOptions& common,
+                                                       Passphrase passphrase) {
+    const auto path = common.home + '/' + kDataKeysFile;
+    const auto values = common.home + "/private.log";
+    if (fs::exists(values) && !fs::is_empty(values))
+        throw RefusedError{
+            path + " is missing, so the private values in " + values +
+            " cannot be read. Restore it from a backup. If there is none, move " + values +
+            " to another directory; the node then fetches the values that other members have."};
+    if (!passphrase) passphrase = choose_passphrase(given_passphrase(common), path);
+    const jose::Secret keys{wallet::generate_data_keys()};
+    wallet::write_new_file(
+        path, wallet::encrypt_keys(keys.bytes, passphrase->bytes, wallet::kJwkSetType));
+    return *wallet::parse_data_keys(keys.bytes);
+}
+
+/// Decrypts private.jwe after the passphrase of the wallet has failed.
+std::unique_ptr<DecryptedFile> decrypt_with_old_passphrase(const std::string& path,
+                                                           const std::string& text,
+                                                           const Passphrase& old, bool may_ask) {
+    if (auto file = try_passphrases(path, text, {old})) return file;
+    const auto problem =
+        path + " has another passphrase than the wallet, probably that of an earlier wallet.";
+    if (!may_ask) throw RefusedError{problem + " Pass it once with --previous-passphrase-file."};
+    print_error(problem);
+    return decrypt_file(path, text, nullptr);
+}
+
+/// `current` is the passphrase of the wallet, or null for an HSM.  `old` may be null.
+std::shared_ptr<const jose::DataKeys> open_data_keys(const CommonOptions& common,
+                                                     const Passphrase& current,
+                                                     const Passphrase& old) {
+    const auto path = common.home + '/' + kDataKeysFile;
+    if (!fs::exists(path)) return create_data_keys(common, current);
+    const auto text = wallet::read_key_file(path);
+    auto file = try_passphrases(path, text, {current ? current : old});
+    if (!file && !current) file = decrypt_file(path, text, given_passphrase(common));
+    if (!file)
+        file = decrypt_with_old_passphrase(
+            path, text, old, common.passphrase_file.empty() && !given_passphrase(common));
+    const auto keys = wallet::parse_data_keys(file->plaintext.bytes);
+    if (!keys) throw RefusedError{base::Refusal{keys.fault(), path}};
+    if (current && file->passphrase != current) {
+        wallet::replace_files(
+            common.home,
+            {{kDataKeysFile, text,
+              wallet::encrypt_keys(file->plaintext.bytes, current->bytes, wallet::kJwkSetType)}});
+        print_error(path + " now has the passphrase of the wallet.");
+    }
+    return *keys;
+}
+
+}  // namespace
+
+std::string find_wallet_file(const CommonOptions& common) {
+    auto path = wallet_path(common);
+    if (!fs::exists(path))
+        throw UsageError{"There is no wallet " + path + ". Create one with `jotchain wallet new`."};
+    return path;
+}
+
+std::string prepare_wallet_file(const CommonOptions& common) {
+    auto path = wallet_path(common);
+    if (fs::exists(path))
+        throw UsageError{"The wallet " + path +
+                         " exists already. To create another one, choose a name with --wallet."};
+    store::create_data_dir(common.home);
+    return path;
+}
+
+UnlockedKey unlock_key(const CommonOptions& common, const std::string& path, KeyUser user) {
+    const auto text = wallet::read_key_file(path);
+    if (wallet::is_hsm_wallet(text)) return {open_hsm_wallet(path, text, user), nullptr};
+    const auto file = decrypt_file(path, text, given_passphrase(common));
+    auto signer = wallet::signer_from_jwk(file->plaintext.bytes);
+    if (!signer) throw RefusedError{base::Refusal{signer.fault(), path}};
+    return {std::move(*signer), file->passphrase};
+}
+
+std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, const std::string& uri,
+                                                std::optional<int> bits) {
+    const auto parsed = parse_hsm_uri(uri);
+    try {
+        return wallet::HsmSigner::create(prepare_wallet_file(common), parsed, bits);
+    } catch (const wallet::PinError& error) {
+        throw RefusedError{error.what()};
+    }
+}
+
+void print_hsm_wallet(const CommonOptions& common, jose::Signer& signer) {
+    using Clock = std::chrono::steady_clock;
+    constexpr int kSignaturesMax = 100;
+    const auto start = Clock::now();
+    std::int64_t signatures = 0;
+    do signer.sign("test");
+    while (++signatures < kSignaturesMax && Clock::now() - start < std::chrono::seconds{1});
+    const std::int64_t rate = std::chrono::seconds{signatures} / (Clock::now() - start);
+    auto document = key_document(signer.key());
+    document.set("signatures_per_second", rate);
+    if (common.json) return print_json(document);
+    print("Created the wallet " + wallet_path(common) +
+          ". The private key is in the HSM, and this file only refers to it.\nThe HSM makes " +
+          (rate < 2 ? "fewer than 2" : std::to_string(rate)) + " signatures per second.\nid " +
+          base::text(signer.key().id()));
+}
+
+NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous_passphrase_file,
+                        bool votes) {
+    auto current = unlock_key(common, find_wallet_file(common), KeyUser::node);
+    UnlockedKey previous;
+    if (const auto path = common.home + '/' + kPreviousKeyFile; votes && fs::exists(path)) {
+        auto for_previous = common;
+        if (!previous_passphrase_file.empty())
+            for_previous.passphrase_file = previous_passphrase_file;
+        previous = unlock_key(for_previous, path, KeyUser::node);
+    }
+    // The option may remain in a service file after its file was deleted.
+    if (!previous.passphrase && fs::exists(previous_passphrase_file))
+        previous.passphrase = read_passphrase(previous_passphrase_file);
+    return {std::move(current.signer), std::move(previous.signer),
+            open_data_keys(common, current.passphrase, previous.passphrase)};
+}
+
+}  // namespace programs

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "jose/data_keys.hpp"
+#include "jose/jws.hpp"
+#include "programs/jotchain/passphrases.hpp"
+
+namespace programs {
+
+// For the node and the commands that manage keys.  Other commands need only `open_wallet`.
+
+inline constexpr const char* kDataKeysFile = "private.jwe";
+inline constexpr const char* kPreviousKeyFile = "previous.jwe";
+
+/// Returns `wallet_path`.  Throws UsageError if the wallet does not exist.
+std::string find_wallet_file(const CommonOptions& common);
+/// Creates the data directory and returns `wallet_path`.  Throws UsageError if the wallet exists.
+std::string prepare_wallet_file(const CommonOptions& common);
+
+struct UnlockedKey {
+    std::unique_ptr<jose::Signer> signer;
+    Passphrase passphrase;  // null if the key is in an HSM
+};
+
+/// A command fails if its HSM does not work.  A node starts all the same, and connects later.
+enum class KeyUser { command, node };
+
+/// Opens a wallet file, with its passphrase or with the PIN of its HSM.  Throws RefusedError.
+UnlockedKey unlock_key(const CommonOptions& common, const std::string& path,
+                       KeyUser user = KeyUser::command);
+
+/// Creates the wallet for a key in an HSM.  With `bits`, it first creates the key there.
+std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, const std::string& uri,
+                                                std::optional<int> bits);
+/// Measures how fast the HSM signs, and prints the result of the command that created the wallet.
+void print_hsm_wallet(const CommonOptions& common, jose::Signer& signer);
+
+struct NodeKeys {
+    std::unique_ptr<jose::Signer> signer;
+    std::unique_ptr<jose::Signer> previous_signer;  // may be null
+    std::shared_ptr<const jose::DataKeys> data_keys;
+};
+
+/// Opens wallet.jwe and private.jwe, and also previous.jwe if the node `votes`.  Creates
+/// private.jwe at the first start.  If this file still has the passphrase of a wallet that was
+/// replaced, it gets that of the new wallet.  No passphrase remains in memory.
+NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous_passphrase_file,
+                        bool votes);
+
+}  // namespace programs

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "wallet/replace_files.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <system_error>
+
+#include "base/hash.hpp"
+#include "base/json.hpp"
+#include "wallet/error.hpp"
+#include "wallet/file.hpp"
+
+namespace wallet {
+
+namespace {
+
+namespace fs = std::filesystem;
+using base::Json;
+
+constexpr const char* kJournalName = "keys.journal";
+constexpr const char* kUnfinishedName = ".keys.new";
+constexpr std::size_t kJournalBytesMax = 256 * 1024;
+
+/// The journal of a directory.  Only one process at a time has such an object.
+class Journal {
+  public:
+    explicit Journal(const fs::path& folder)
+        : folder_{folder}, directory_{folder, O_RDONLY | O_DIRECTORY} {
+        check(flock(directory_.descriptor(), LOCK_EX));
+        fs::remove(folder_ / kUnfinishedName);
+    }
+
+    void commit(const std::vector<Replacement>& files) const {
+        Json::Array journal;
+        for (const auto& file : files) {
+            const auto old_hash = base::hex(base::sha256(file.old_text));
+            if (hash_file(file.name) != old_hash)
+                throw Error{"Another process has changed " + (folder_ / file.name).string() +
+                            ". No file was replaced. Try again."};
+            journal.push_back(
+                Json::object({{"name", file.name}, {"new", file.new_text}, {"old", old_hash}}));
+        }
+        write(kJournalName, base::write_json(journal), files.front().name);
+    }
+
+    void apply() const {
+        const auto path = folder_ / kJournalName;
+        if (!fs::exists(path)) return;
+        const auto journal = base::parse_json(read_file(path, kJournalBytesMax));
+        if (!journal || journal->array() == nullptr ||
+            !std::ranges::all_of(*journal->array(), is_entry))
+            throw Error{path.string() + " is damaged. Delete it. Each key file then has either its "
+                                        "old or its new passphrase."};
+        for (const auto& entry : *journal->array()) {
+            const auto& name = *entry.find("name")->string();
+            if (hash_file(name) == *entry.find("old")->string())
+                write(name, *entry.find("new")->string(), name);
+        }
+        fs::remove(path);
+        check(fsync(directory_.descriptor()));
+    }
+
+  private:
+    static bool is_entry(const Json& entry) {
+        if (!base::has_members(entry, {"name", "new", "old"})) return false;
+        for (const auto& member : *entry.members())
+            if (member.value.string() == nullptr) return false;
+        const auto& name = *entry.find("name")->string();
+        return name.ends_with(".jwe") && !name.contains('/');
+    }
+
+    [[nodiscard]] std::string hash_file(const std::string& name) const {
+        if (!fs::exists(folder_ / name)) return "missing";
+        return base::hex(base::sha256(read_file(folder_ / name, kJournalBytesMax)));
+    }
+
+    /// The file gets the owner of `model`, so that a service can read what root has changed.
+    void write(const std::string& name, std::string_view text, const std::string& model) const {
+        const File file{folder_ / kUnfinishedName, O_WRONLY | O_CREAT | O_EXCL, 0600};
+        if (geteuid() == 0) {
+            struct stat old {};
+            check(lstat((folder_ / model).c_str(), &old));
+            check(fchown(file.descriptor(), old.st_uid, old.st_gid));
+        }
+        write_all(file, text);
+        check(fsync(file.descriptor()));
+        fs::rename(folder_ / kUnfinishedName, folder_ / name);
+        check(fsync(directory_.descriptor()));
+    }
+
+    void check(int result) const {
+        if (result != 0)
+            throw std::system_error{errno, std::generic_category(),
+                                    "Cannot replace the key files in " + folder_.string()};
+    }
+
+    fs::path folder_;
+    File directory_;
+};
+
+}  // namespace
+
+void replace_files(const fs::path& folder, const std::vector<Replacement>& files) {
+    if (files.empty()) return;
+    const Journal journal{folder};
+    journal.apply();
+    journal.commit(files);
+    journal.apply();
+}
+
+void finish_replacement(const fs::path& folder) {
+    if (fs::exists(folder / kJournalName) || fs::exists(folder / kUnfinishedName))
+        Journal{folder}.apply();
+}
+
+}  // namespace wallet

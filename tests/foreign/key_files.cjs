@@ -1,0 +1,30 @@
+// Decrypts the key files of jotchain with npm jose, and writes a new key in the forms that jotchain reads.
+const jose = require("jose");
+
+async function main({ passphrase, wallet, exported, dataKeys }) {
+    const secret = new TextEncoder().encode(passphrase);
+    const alg = "PBES2-HS512+A256KW";
+    const decrypt = async (jwe) => {
+        const options = { keyManagementAlgorithms: [alg], maxPBES2Count: 600000 };
+        return JSON.parse(Buffer.from((await jose.compactDecrypt(jwe, secret, options)).plaintext));
+    };
+    const encrypt = (json, cty) => new jose.CompactEncrypt(Buffer.from(JSON.stringify(json)))
+        .setProtectedHeader({ alg, enc: "A256GCM", cty })
+        .setKeyManagementParameters({ p2c: 600000 })
+        .encrypt(secret);
+    const idOf = async (jwe) =>
+        jose.calculateJwkThumbprint(await jose.exportJWK(await jose.importJWK(await decrypt(jwe), "RS256")));
+
+    const [store, agreement] = (await decrypt(dataKeys)).keys;
+    const keys = [await jose.importJWK(agreement, "ECDH-ES+A256KW"), await jose.importJWK(store)];
+    const jwk = await jose.exportJWK((await jose.generateKeyPair("RS256", { extractable: true })).privateKey);
+    return {
+        ids: [await idOf(wallet), await idOf(exported)],
+        dataKeys: await encrypt({ keys: await Promise.all(keys.map(jose.exportJWK)) }, "jwk-set+json"),
+        id: await jose.calculateJwkThumbprint(jwk),
+        jwk,
+        wallet: await encrypt(jwk, "jwk+json"),
+    };
+}
+
+main(JSON.parse(require("fs").readFileSync(0))).then((result) => console.log(JSON.stringify(result)));

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// For LD_PRELOAD: the process never reuses freed memory, and writes all its writable memory to the
+// file DUMP_MEMORY when it exits.  So the file contains every secret that was not overwritten.
+#include <fcntl.h>
+#include <malloc.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+void free(void* block) { (void)block; }
+
+void* realloc(void* block, size_t size) {
+    const size_t old_size = malloc_usable_size(block);
+    void* copy = malloc(size);
+    if (block != NULL) memcpy(copy, block, old_size < size ? old_size : size);
+    return copy;
+}
+
+__attribute__((destructor)) static void dump(void) {
+    const int out = open(getenv("DUMP_MEMORY"), O_WRONLY | O_CREAT | O_TRUNC, 0600);
+    FILE* maps = fopen("/proc/self/maps", "r");
+    unsigned long from, to;
+    char access[5];
+    while (fscanf(maps, "%lx-%lx %4s%*[^\n]", &from, &to, access) == 3)
+        if (access[1] == 'w' && write(out, (void*)from, to - from) < 0) _exit(99);
+}

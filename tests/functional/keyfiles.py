@@ -1,0 +1,44 @@
+"""Reads key files as SPEC describes them, without jotchain, and prepares tests of them."""
+import base64
+import functools
+import hashlib
+import json
+import pathlib
+import subprocess
+
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap
+
+from harness import FOLDER
+
+derive_key = functools.cache(hashlib.pbkdf2_hmac)
+
+
+def decode(text):
+    return base64.urlsafe_b64decode(text + "==")
+
+
+def decrypt(path, passphrase):
+    """Returns the JSON in a key file, or None if the passphrase is wrong."""
+    parts = path.read_text().split(".")
+    header, wrapped, iv, ciphertext, tag = map(decode, parts)
+    header = json.loads(header)
+    salt = header["alg"].encode() + b"\0" + decode(header["p2s"])
+    try:
+        key = aes_key_unwrap(derive_key("sha512", passphrase.encode(), salt, header["p2c"], 32), wrapped)
+    except InvalidUnwrap:
+        return None
+    return json.loads(AESGCM(key).decrypt(iv, ciphertext + tag, parts[0].encode()))
+
+
+def write_line(name, text):
+    """Writes a file for a passphrase or a PIN, and returns its path."""
+    (FOLDER / name).write_text(text + "\n")
+    return FOLDER / name
+
+
+def build_library(name):
+    """Compiles NAME.c for LD_PRELOAD, and returns the path of the library."""
+    library = FOLDER / f"{name}.so"
+    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, pathlib.Path(__file__).with_name(f"{name}.c")], check=True)
+    return str(library)

@@ -1,0 +1,74 @@
+"""`wallet passwd` is killed at each of its syncs.  Afterwards, all key files have the same passphrase."""
+# Threat: key-loss
+import itertools
+import os
+import re
+import shutil
+import signal
+import subprocess
+
+from harness import ENV, FOLDER, JOTCHAIN, create_network, jotchain
+from keyfiles import build_library, decrypt, write_line
+
+OLD, NEW = ENV["JOTCHAIN_PASSPHRASE"], "the new passphrase"
+NAMES = ["private.jwe", "wallet.jwe"]
+LIBRARY, NEW_FILE = build_library("die_at_sync"), write_line("new", NEW)
+node, = create_network("passwd")
+node.start("--alone").kill()
+keys = [decrypt(node.home / name, OLD) for name in NAMES]
+assert all(keys)
+
+
+def read_wallet(home):
+    """Runs a command that reads the wallet file, but ends before the slow derivation of a key."""
+    assert "only to a new file" in jotchain("wallet", "export", "-", "--home", home, code=2)
+
+
+outcomes = []
+for number in itertools.count(1):
+    home = FOLDER / f"killed{number}"
+    home.mkdir()
+    for name in NAMES:
+        shutil.copy(node.home / name, home)
+    result = subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", home, "--new-passphrase-file", NEW_FILE],
+                            env={**ENV, "LD_PRELOAD": LIBRARY, "DIE_AT_FSYNC": str(number)}, capture_output=True)
+    assert result.returncode in (0, -signal.SIGKILL), result
+    if number == 2:
+        shutil.copytree(home, FOLDER / "interrupted")
+    read_wallet(home)
+    outcomes.append(NEW if decrypt(home / "wallet.jwe", NEW) else OLD)
+    assert [decrypt(home / name, outcomes[-1]) for name in NAMES] == keys, number
+    assert sorted(os.listdir(home)) == NAMES, os.listdir(home)
+    if result.returncode == 0:
+        break
+assert outcomes == [OLD] + [NEW] * 7, outcomes
+
+# An interrupted change does not overwrite a wallet that was put there afterwards.
+home = FOLDER / "interrupted"
+assert (home / "keys.journal").exists()
+(home / "wallet.jwe").write_text("another key")
+read_wallet(home)
+assert (home / "wallet.jwe").read_text() == "another key"
+
+PASSWD = ("wallet", "passwd", "--new-passphrase-file")
+assert "at least 12 characters" in node.cli(*PASSWD, write_line("short", "ä" * 11), code=2)
+assert "at least 12 characters" in jotchain("wallet", "new", "--passphrase-file", FOLDER / "short", code=2)
+assert "The passphrase is wrong" in node.cli(*PASSWD, NEW_FILE, "--passphrase-file", NEW_FILE, code=1)
+
+# The old key of a witness follows, and root does not take the files from the user of a service.
+shutil.copy(node.home / "wallet.jwe", node.home / "previous.jwe")
+owner = os.geteuid() or 65534
+os.chown(node.home / "wallet.jwe", owner, -1)
+output = node.cli("wallet", "passwd", "--generate-passphrase", FOLDER / "generated")
+generated = (FOLDER / "generated").read_text()
+assert re.fullmatch(r"(\w{5}-){4}\w{5}", generated) and generated not in output
+assert decrypt(node.home / "previous.jwe", generated) == keys[1]
+assert (node.home / "wallet.jwe").stat().st_uid == owner
+node.start("--member", "--passphrase-file", FOLDER / "generated", mine=False).kill()
+
+# Damage in any part of the file is not reported as a wrong passphrase.
+text = (node.home / "wallet.jwe").read_text()
+for part in re.finditer(r"[^.]+", text):
+    at = part.end() - 10
+    (node.home / "wallet.jwe").write_text(text[:at] + ("B" if text[at] == "A" else "A") + text[at + 1:])
+    assert "The file is damaged" in node.cli("wallet", "show", "--passphrase-file", FOLDER / "generated", code=1)

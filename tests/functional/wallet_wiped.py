@@ -1,0 +1,43 @@
+"""When a command ends, its memory contains no private key and no passphrase, not even in blocks that it has freed."""
+# Threat: key-file
+import pathlib
+import signal
+import sys
+
+from harness import ENV, FOLDER, JOTCHAIN, Node
+from keyfiles import build_library, decode, decrypt, write_line
+
+if any(name in pathlib.Path(JOTCHAIN).read_bytes() for name in (b"__asan_init", b"__tsan_init")):
+    sys.exit(77)  # a sanitizer has its own `free`
+
+PASSPHRASE, PLANTED = "x7Kq-p2Zw-m9T", "a secret that nothing wipes"
+FILE, DUMP = write_line("passphrase", PASSPHRASE), FOLDER / "memory"
+node = Node("wiped")
+node.env = {**ENV, "LD_PRELOAD": build_library("dump_memory"), "DUMP_MEMORY": str(DUMP), "PLANTED": PLANTED}
+
+
+def check_memory(command):
+    jwk = decrypt(node.home / "wallet.jwe", PASSPHRASE)
+    numbers = {name: jwk[name] for name in ("d", "p", "q", "dp", "dq", "qi")}
+    if (node.home / "private.jwe").exists():
+        store, agreement = decrypt(node.home / "private.jwe", PASSPHRASE)["keys"]
+        numbers |= {"store": store["k"], "agreement": agreement["d"]}
+    secrets = {"passphrase": PASSPHRASE.encode(), "planted": PLANTED.encode()}
+    for name, text in numbers.items():
+        secrets |= {f"{name} as text": text.encode(), name: decode(text), f"{name} reversed": decode(text)[::-1]}
+    memory = DUMP.read_bytes()
+    DUMP.unlink()
+    found = [name for name, secret in secrets.items() if secret in memory]
+    assert found == ["planted"], (command, found)
+
+
+for command in (("wallet", "new"),
+                ("wallet", "export", FOLDER / "key.pem", "--new-passphrase-file", FILE),
+                ("wallet", "import", FOLDER / "key.pem", "--key-passphrase-file", FILE, "--wallet", "copy"),
+                ("network", "create", "--name", "wiped", "--single-admin", "--difficulty", "256")):
+    node.cli(*command, "--passphrase-file", FILE)
+    check_memory(command)
+
+node.start("--member", "--passphrase-file", FILE, mine=False, environment={"LD_PRELOAD": ""}).kill(signal.SIGTERM)
+node.cli("wallet", "passwd", "--passphrase-file", FILE, "--new-passphrase-file", FILE)
+check_memory("wallet passwd")
