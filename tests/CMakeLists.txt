@@ -34,6 +34,7 @@ target_include_directories(jotchain_vectors PRIVATE ${root})
 target_compile_definitions(jotchain_vectors PRIVATE JOT_SOURCE_DIR="${root}")
 jot_check(vectors jotchain_vectors --check ${root}/tests/vectors)
 jot_check(second_client_vectors ${python} ${root}/tests/second_client/verify.py --vectors ${root}/tests/vectors)
+jot_check(jose_attack_vectors ${python} ${root}/tests/vectors/jose/make_attacks.py --check)
 jot_check(difficulty_oracle ${python} ${root}/tests/vectors/difficulty_oracle.py
     --check ${root}/tests/vectors/difficulty.txt)
 

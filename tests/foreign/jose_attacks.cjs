@@ -1,0 +1,15 @@
+// Reads tests/vectors/jose/attacks.json from stdin, and prints the names of the tokens that `jose` accepts.
+const jose = require("jose");
+
+async function main() {
+  const { alg, aud, jwk, now, tests, typ } = JSON.parse(require("fs").readFileSync(0, "utf8"));
+  const key = await jose.importJWK(jwk, alg);
+  const options = { algorithms: [alg], audience: aud, currentDate: new Date(now * 1000), typ };
+  const accepted = [];
+  for (const { name, token } of tests) {
+    await jose.jwtVerify(token, key, options).then(() => accepted.push(name), () => {});
+  }
+  console.log(JSON.stringify(accepted));
+}
+
+main();
