@@ -4,7 +4,7 @@ set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the ins
 install(TARGETS jotchain RUNTIME DESTINATION bin)
 install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
 install(FILES README.md docs/SPEC.md docs/VERIFY.md docs/CONTRACTS.md docs/GLOSSARY.md packaging/copyright DESTINATION share/doc/jotchain)
-install(FILES docs/KEYS.md DESTINATION share/doc/jotchain)
+install(FILES docs/HTTPS.md docs/KEYS.md DESTINATION share/doc/jotchain)
 install(FILES packaging/completion.bash DESTINATION share/bash-completion/completions RENAME jotchain)
 # The Debian policy requires that these files are compressed, without a time in the gzip header.
 foreach(pair "CHANGELOG.md share/doc/jotchain/changelog" "packaging/jotchain.1 share/man/man1/jotchain.1")
@@ -25,6 +25,7 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_PACKAGE_CONTACT "The jotchain developers")
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS ca-certificates)
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "peer-to-peer ledger of signed JWTs over BitTorrent
 jotchain is a peer-to-peer ledger for organisations that keep a common
 register, such as student records, without a central server.  Every change is

@@ -121,7 +121,12 @@ void add_node_options(Command& command, NodeOptions& options) {
     command.add_number("--download-limit RATE", node.download_limit, {0, kRateMax},
                        "maximum download rate in KiB/s; 0: no limit");
     command.add_text("--api ADDRESS", node.api_address,
-                     "local address of the HTTP API and the web page");
+                     "local address of the HTTP API and the web page; 0.0.0.0 allows other "
+                     "machines, which must use HTTPS");
+    command.add_text("--tls-cert FILE", node.tls_cert,
+                     "certificate chain of the API in PEM format, which is read again when it "
+                     "changes (default: a self-signed certificate)");
+    command.add_text("--tls-key FILE", node.tls_key, "private key of --tls-cert in PEM format");
     command.add_number("--api-port PORT", node.api_port, {0, kPortMax},
                        "port of the HTTP API and the web page (default: any free port)");
     command.add_list(
@@ -149,6 +154,8 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     const auto& common = options.common;
     if (options.node.lsd && options.node.no_lsd)
         throw UsageError{"--lsd and --no-lsd contradict each other. Pass only one of them."};
+    if (options.node.tls_cert.empty() != options.node.tls_key.empty())
+        throw UsageError{"--tls-cert and --tls-key belong together. Pass both or neither."};
     if (auto& listen = options.node.listen; listen.starts_with('[') && listen.ends_with(']'))
         listen = listen.substr(1, listen.size() - 2);
     normalize_api_origins(options.node);

@@ -15,6 +15,7 @@
 #include "api/private_values.hpp"
 #include "api/respond.hpp"
 #include "api/status.hpp"
+#include "base/bencode.hpp"
 #include "base/nearest.hpp"
 #include "base/torrent.hpp"
 #include "chain/proof_token.hpp"
@@ -313,15 +314,30 @@ Outcome get_wallet(const NodeRequest& request) {
     return document(wallet_document(request.view, *wallet));
 }
 
-/// Names this node as the tracker, so that a BitTorrent client needs only this file.
+/// Names this node as the tracker, and possibly as a web seed (BEP 19), so that a BitTorrent client
+/// needs only this file.
 Outcome get_torrent(const NodeRequest& request) {
     const auto file = request.info.torrent_files.find(request.path.at("file"));
     if (file == request.info.torrent_files.end())
         return not_found("This node has no such torrent.");
-    const auto text =
-        base::with_announce(file->second, "http://" + request.http.host + "/announce");
+    auto text = base::with_announce(file->second, "http://" + request.http.host + "/announce");
     if (!text) return problem(500, "Internal Server Error");
+    if (request.info.tls.web_seeds && request.http.tls) {
+        auto members = *base::parse_bencode(*text)->dict();
+        // Clients append the name.  With the URL of the file, libtorrent 2.0 would append it too.
+        members.emplace("url-list", "https://" + request.http.host + "/v1/files/");
+        *text = base::write_bencode(members);
+    }
     return Response{200, "application/x-bittorrent", *text, {}};
+}
+
+/// Only a file that has a torrent is served, so the name cannot lead to any other file.
+Outcome get_seeded_file(const NodeRequest& request) {
+    const auto& name = request.path.at("file");
+    const auto stem = name.substr(0, name.find('.'));
+    if (name != stem + ".txt" || !request.info.torrent_files.contains(stem + ".torrent"))
+        return not_found("This node seeds no such file.");
+    return SeededFile{name};
 }
 
 Outcome submit_token(const NodeRequest& request) {
@@ -417,6 +433,8 @@ constexpr std::array kEndpoints{
              "Returns a proof of what a transaction did."},
     Endpoint{"GET", "/v1/succession", get_succession, anyone,
              "Returns the votes that lead from a final block to the last one."},
+    Endpoint{"GET", "/v1/files/{file}", get_seeded_file, anyone,
+             "Returns the file of a torrent, or a range of its bytes."},
     Endpoint{"GET", "/v1/torrents/{file}", get_torrent, anyone,
              "Returns a .torrent file that names this node as the tracker."},
     Endpoint{"POST", "/v1/tokens", submit_token, anyone, "Submits a transaction.",

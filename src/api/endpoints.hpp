@@ -36,13 +36,17 @@ struct ExportBlocks {
 };
 using Command = std::variant<SubmitToken, ExportBlocks>;
 
+/// A file of blocks that the node seeds.  The module `node` reads it from the disk.
+struct SeededFile {
+    std::string name;
+};
 /// A file of the web page.  The module `node` contains their text.
 enum class PageFile : std::uint8_t { html, css, js };
 /// A request to the BitTorrent tracker (api/tracker.hpp), whose state the module `node` keeps.
 struct TrackerRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome = std::variant<Response, Command, PageFile, TrackerRequest, LoginRequest>;
+using Outcome = std::variant<Response, Command, PageFile, SeededFile, TrackerRequest, LoginRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

@@ -30,6 +30,14 @@ struct TorrentInfo {
     bool seeding = false;
 };
 
+/// The certificate of the API.
+struct TlsInfo {
+    std::string fingerprint;  // empty if the node has no certificate
+    base::Time expires;
+    bool web_seeds = false;  // it is from --tls-cert, so BitTorrent clients should accept it
+    std::string problem;     // why its changed files cannot be used
+};
+
 /// A file that was downloaded completely.
 struct DownloadInfo {
     std::string name;
@@ -52,6 +60,7 @@ struct NodeInfo {
     bool listens_locally = false;  // other machines cannot connect to the swarm
     std::int64_t swarm_port = 0;
     std::int64_t api_port = 0;
+    TlsInfo tls;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;  // bytes, on the disk of the data directory

@@ -302,6 +302,11 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (view.clock_error != 0)
         add(engine::describe_clock_error(view.clock_error) +
             " Set it, for example with `timedatectl set-ntp true`.");
+    if (!info.tls.problem.empty())
+        add("Repair the files of the API's certificate: " + info.tls.problem +
+            ". The node uses the previous certificate, but cannot start again with these files.");
+    if (!info.tls.fingerprint.empty() && info.tls.expires.seconds < view.now.seconds)
+        add("The certificate of the API has expired. Renew it. The node needs no restart.");
     if (view.has_conflict)
         add("Two thirds of the witnesses have voted for a chain that does not contain the last "
             "final block of this node. The node keeps its own chain. Agree with the other "
@@ -388,6 +393,10 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"version", info.version},
          {"pending", static_cast<std::int64_t>(view.pending_count)},
          {"wallet", info.wallet}});
+    if (!info.tls.fingerprint.empty())
+        document.set("tls", Json::object({{"expires", info.tls.expires.seconds},
+                                          {"fingerprint", info.tls.fingerprint},
+                                          {"web_seeds", info.tls.web_seeds}}));
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.private_values) document.set("private", private_status(view));
     if (view.last_refusal) {

@@ -87,7 +87,8 @@ std::string Tracker::announce(const Announce& request) {
         if (!address.empty()) compact += address + port_bytes(peer.port);
         list.emplace_back(Bencode::Dict{{"ip", peer.address}, {"port", peer.port}});
     }
-    if (query_value(request.query, "compact") == "0")
+    // The compact form has no place for the host name under which the client knows this node.
+    if (query_value(request.query, "compact") == "0" || ipv4_bytes(request.own_host).empty())
         reply.emplace("peers", std::move(list));
     else
         reply.emplace("peers", std::move(compact));

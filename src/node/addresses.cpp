@@ -47,6 +47,14 @@ std::optional<IpAddress> parse_ip_address(const std::string& host_port) {
     return std::nullopt;
 }
 
+bool is_loopback_host(const std::string& host) {
+    if (in_addr v4{}; ::inet_pton(AF_INET, host.c_str(), &v4) == 1)
+        return ntohl(v4.s_addr) >> 24U == 127;
+    if (in6_addr v6{}; ::inet_pton(AF_INET6, host.c_str(), &v6) == 1)
+        return IN6_IS_ADDR_LOOPBACK(&v6);
+    return host == "localhost";
+}
+
 std::vector<std::string> addresses_of(const std::string& listen) {
     if (listen != "0.0.0.0" && listen != "::")
         return {listen.contains(':') ? '[' + listen + ']' : listen};

@@ -21,6 +21,9 @@ struct IpAddress {
 /// Describes the host of HOST:PORT.  Returns nullopt if the host is a name.
 std::optional<IpAddress> parse_ip_address(const std::string& host_port);
 
+/// Returns whether a host without brackets and port is `localhost` or a loopback address.
+bool is_loopback_host(const std::string& host);
+
 /// Returns the addresses at which others reach a service that listens on `listen`, with IPv6
 /// addresses in brackets.  For 0.0.0.0 these are the IPv4 addresses of this machine's network
 /// interfaces, or 127.0.0.1 if there is no other.  For :: they include the IPv6 addresses.

@@ -13,11 +13,13 @@
 #include "api/tracker.hpp"
 #include "base/torrent.hpp"
 #include "node/addresses.hpp"
+#include "node/file_reply.hpp"
 #include "node/http_server.hpp"
 #include "node/logins.hpp"
 #include "node/own_origins.hpp"
 #include "node/page.hpp"
 #include "node/shared_responses.hpp"
+#include "node/torrent_files.hpp"
 
 namespace node {
 
@@ -43,6 +45,7 @@ struct HttpApi::Impl {
     OwnOrigins origins{options.address, options.names, options.origins};
     Logins logins{options.home, options.api_key, options.rate};
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
+    std::atomic<int> local_port = 0;
     HttpServer server;
 
     Impl(HttpApiOptions o, EventQueue& q, const Latest<engine::View>& v,
@@ -52,11 +55,17 @@ struct HttpApi::Impl {
           view{v},
           info{i},
           limits{options.rate},
-          server{{options.address, options.port},
+          server{{.address = options.address,
+                  .port = options.port,
+                  .identity = options.identity,
+                  .handshakes_per_second = options.rate,
+                  // BitTorrent clients refuse a tracker with a self-signed certificate.
+                  .plain_path = "/announce"},
                  [this](const api::Request& request, const Respond& respond) {
                      handle(request, respond);
                  }} {
         own_port = server.port();
+        local_port = server.local_port();
     }
 
     void handle(api::Request request, const Respond& respond) {
@@ -84,6 +93,10 @@ struct HttpApi::Impl {
                        },
                        [&](api::LoginRequest what) {
                            respond(logins.respond(what, login_call(request, *now->tip)));
+                       },
+                       [&](api::SeededFile& file) {
+                           respond(reply_with_file(seeded_file_path(options.home, file.name),
+                                                   request.range));
                        },
                        [&](api::PageFile file) { respond(page(file, request.if_none_match)); },
                        [&](api::TrackerRequest) { respond(announce(request)); }},
@@ -116,7 +129,10 @@ struct HttpApi::Impl {
 
     Logins::Call login_call(const api::Request& request, const chain::ValidBlock& tip) const {
         const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
-        return {request, tip, {origins.of(request, own_port), now}, steady_ms()};
+        return {request,
+                tip,
+                {origins.of(request, request.tls ? own_port : local_port), now},
+                steady_ms()};
     }
 
     /// Returns 401 if the request has a credential that is not valid.
@@ -168,9 +184,18 @@ HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine:
 HttpApi::~HttpApi() = default;
 int HttpApi::port() const { return impl_->server.port(); }
 
-std::vector<std::string> HttpApi::urls() const {
-    auto urls = addresses_of(impl_->options.address);
-    for (auto& url : urls) url = "http://" + url + ':' + std::to_string(port());
+std::vector<std::string> HttpApi::addresses() const {
+    auto hosts = addresses_of(impl_->options.address);
+    for (auto& host : hosts) host += ':' + std::to_string(port());
+    return hosts;
+}
+
+std::string HttpApi::local_url() const { return impl_->server.local_url(); }
+
+std::string HttpApi::describe_urls() const {
+    auto urls = local_url();
+    if (impl_->options.identity != nullptr)
+        for (const auto& address : addresses()) urls += ", https://" + address;
     return urls;
 }
 

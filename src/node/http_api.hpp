@@ -12,6 +12,8 @@
 
 namespace node {
 
+class TlsIdentity;
+
 struct HttpApiOptions {
     std::string address;
     int port = 0;
@@ -20,7 +22,8 @@ struct HttpApiOptions {
     std::vector<std::string> names = {};  // host names of this machine that browsers may use
     std::string home = {};                // data directory
     std::string api_key = {};
-    std::vector<std::string> origins = {};  // see OwnOrigins
+    std::vector<std::string> origins = {};          // see OwnOrigins
+    const Latest<TlsIdentity>* identity = nullptr;  // null: no TLS
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the
@@ -31,8 +34,12 @@ class HttpApi {
             const Latest<api::NodeInfo>& info);
     ~HttpApi();
     [[nodiscard]] int port() const;
-    /// http://ADDRESS:PORT for each address of this machine at which the API is available.
-    [[nodiscard]] std::vector<std::string> urls() const;
+    /// ADDRESS:PORT for each address of this machine at which the API is available.
+    [[nodiscard]] std::vector<std::string> addresses() const;
+    /// The URL for programs on this machine, which need no TLS.
+    [[nodiscard]] std::string local_url() const;
+    /// The URLs of the API, for the log.
+    [[nodiscard]] std::string describe_urls() const;
 
   private:
     struct Impl;

@@ -7,11 +7,15 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cerrno>
 #include <charconv>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 
+#include "node/addresses.hpp"
+#include "node/certificate_pin.hpp"
 #include "node/http_tls.hpp"
 
 namespace node {
@@ -60,6 +64,18 @@ Address parse_url(const std::string& url) {
     if (to.host.starts_with('[') && to.host.ends_with(']'))
         to.host = to.host.substr(1, to.host.size() - 2);
     to.port = ported ? to.host_port.substr(colon + 1) : (to.tls ? "443" : "80");
+    // Each server has one spelling, because another one would have another pin.
+    for (char& c : to.host) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    std::uint16_t port = 0;
+    std::from_chars(to.port.data(), to.port.data() + to.port.size(), port);
+    if (to.host.empty() || to.port != std::to_string(port) || !is_visible_ascii(to.host) ||
+        to.path.find_first_of("\r\n") != std::string::npos)
+        throw ConnectionError{"This address does not have the form https://HOST:PORT/PATH: " + url};
+    if (!to.tls && !is_loopback_host(to.host))
+        throw ConnectionError{
+            "Others could read and change a request to " + to.origin() +
+            ", so http:// is allowed only for localhost and loopback addresses. Use https://" +
+            to.host_port + '.'};
     return to;
 }
 
@@ -104,15 +120,24 @@ std::string header_value(std::string_view head, std::string_view name) {
 
 }  // namespace
 
+std::string pin_name(const std::string& url) {
+    auto to = parse_url(url);
+    if (to.host.ends_with('.')) to.host.pop_back();
+    return (to.host.contains(':') ? '[' + to.host + ']' : to.host) + ':' + to.port;
+}
+
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body,
-                       int timeout_seconds) {
+                       int timeout_seconds, FirstUse first_use) {
     const auto address = parse_url(url);
     if (!is_visible_ascii(body.bearer))
         throw ConnectionError{"The access token contains characters that HTTP does not allow."};
     Socket socket;
     connect(socket, address, timeout_seconds);
     std::optional<TlsClient> tls;
-    if (address.tls) tls.emplace(socket.fd, address.host);
+    if (address.tls)
+        tls.emplace(socket.fd, address.host, [&](const ServerCertificate& certificate) {
+            CertificatePin{pin_name(url)}.check(certificate, first_use);
+        });
     std::string out{method};
     out += ' ' + address.path + " HTTP/1.1\r\nHost: " + address.host_port +
            "\r\nConnection: close\r\nContent-Length: " + std::to_string(body.bytes.size()) + "\r\n";

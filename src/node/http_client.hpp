@@ -25,9 +25,19 @@ struct HttpBody {
     std::string_view bearer = {};  // sent as `Authorization: Bearer …` (RFC 6750)
 };
 
-/// Sends a request to `http://HOST:PORT/PATH` or `https://…` and returns the response, which has at
-/// most 64 MiB.  Throws ConnectionError.
+/// What to do with the self-signed certificate of a server that has no pin yet.
+enum class FirstUse { pin, refuse };
+
+inline constexpr int kHttpTimeoutSeconds = 40;
+
+/// Sends a request to `https://HOST:PORT/PATH` and returns the response, which has at most 64 MiB.
+/// `http://` is allowed only for `localhost` and loopback addresses.  Sends nothing unless
+/// CertificatePin accepts the server.  Throws ConnectionError.
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body = {},
-                       int timeout_seconds = 40);
+                       int timeout_seconds = kHttpTimeoutSeconds,
+                       FirstUse first_use = FirstUse::pin);
+
+/// Returns the HOST:PORT under which the certificate for a URL is pinned.  Throws ConnectionError.
+std::string pin_name(const std::string& url);
 
 }  // namespace node

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
 #include <utility>
 
 #include "api/request.hpp"
+#include "node/latest.hpp"
 
 namespace node {
+
+class TlsIdentity;
 
 struct HttpOptions {
     std::string address = "127.0.0.1";
@@ -17,6 +21,17 @@ struct HttpOptions {
     int body_seconds = 20;      // to receive the body, and to send each 256 KiB of a response
     int idle_seconds = 60;      // between two requests
     int response_seconds = 30;  // for the handler; after that, the client gets 504
+    /// The certificate for new connections.  Without one, the server does not offer TLS.
+    const Latest<TlsIdentity>* identity = nullptr;
+    std::int64_t handshakes_per_second = 0;  // for each address; 0: no limit
+    std::string plain_path = {};  // the only path that other machines can get without TLS
+};
+
+/// A body that is too large for the memory.
+struct StreamedBody {
+    std::uint64_t bytes = 0;
+    /// Overwrites the whole string with the next bytes.  If it throws, the connection is closed.
+    std::function<void(std::string&)> read_next;
 };
 
 /// A response that several connections can send without a copy for each.
@@ -26,6 +41,10 @@ class Reply {
         : response_{std::make_shared<const api::Response>(std::move(response))} {}
     Reply(std::shared_ptr<const api::Response> response)  // NOLINT: implicit, for handlers
         : response_{std::move(response)} {}
+    /// `body` takes the place of the body of the response.
+    Reply(api::Response response, StreamedBody body) : Reply{std::move(response)} {
+        streamed_ = std::move(body);
+    }
     /// The server's thread calls `make`, so that it does not delay the thread that responds.  If it
     /// throws, the client gets 500.
     explicit Reply(std::function<api::Response()> make) : make_{std::move(make)} {}
@@ -35,10 +54,12 @@ class Reply {
         if (make_) response_ = std::make_shared<const api::Response>(std::exchange(make_, {})());
     }
     const api::Response* operator->() const { return response_.get(); }
+    [[nodiscard]] const StreamedBody& streamed() const { return streamed_; }
 
   private:
     std::shared_ptr<const api::Response> response_;  // null until `make` was called
     std::function<api::Response()> make_;
+    StreamedBody streamed_;
 };
 
 /// Sends the response.  Any thread may call it at any time, also after the server was destroyed.
@@ -49,6 +70,9 @@ using Respond = std::function<void(Reply)>;
 using Handler = std::function<void(const api::Request&, Respond)>;
 
 /// An HTTP/1.1 server.  api/request.hpp has the limits for headers, bodies and connections.
+///
+/// One port accepts connections with and without TLS.  Clients that do not come from a loopback
+/// address must use TLS.  The server can always be reached on loopback, whatever its address is.
 class HttpServer {
   public:
     /// Starts to listen.  Throws std::system_error if that fails.
@@ -60,6 +84,10 @@ class HttpServer {
     HttpServer& operator=(const HttpServer&) = delete;
 
     [[nodiscard]] int port() const;
+    /// The port on loopback.  It differs from `port` only if another program has that port there.
+    [[nodiscard]] int local_port() const;
+    /// http://ADDRESS:PORT with a loopback address.
+    [[nodiscard]] std::string local_url() const;
 
   private:
     struct Impl;

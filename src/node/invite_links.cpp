@@ -31,9 +31,10 @@ std::string InviteLinks::link_with_note() const {
     return link() + '\n' + api::kLocalLinkNote;
 }
 
-std::string InviteLinks::v1_link(const std::vector<std::string>& api_urls) const {
+std::string InviteLinks::v1_link(const std::vector<std::string>& apis) const {
     auto with_trackers = magnet;
-    for (const auto& url : api_urls) with_trackers.trackers.push_back(url + "/announce");
+    for (const auto& address : apis)
+        with_trackers.trackers.push_back("http://" + address + "/announce");
     return wire::write_v1_magnet(genesis_v1, with_trackers);
 }
 

@@ -25,9 +25,9 @@ struct InviteLinks {
     [[nodiscard]] std::string link() const { return wire::write_magnet(magnet); }
     /// Returns the link, followed by a line with a warning if it works only on this machine.
     [[nodiscard]] std::string link_with_note() const;
-    /// Returns a link for BitTorrent clients without v2.  `api_urls` are the addresses of this
+    /// Returns a link for BitTorrent clients without v2.  `apis` has each ADDRESS:PORT of this
     /// node's API, which is also a tracker.
-    [[nodiscard]] std::string v1_link(const std::vector<std::string>& api_urls) const;
+    [[nodiscard]] std::string v1_link(const std::vector<std::string>& apis) const;
 };
 
 }  // namespace node

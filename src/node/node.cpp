@@ -18,6 +18,7 @@
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
 #include "node/addresses.hpp"
+#include "node/api_certificate.hpp"
 #include "node/api_key.hpp"
 #include "node/draft_budget.hpp"
 #include "node/event_queue.hpp"
@@ -76,6 +77,7 @@ struct Node::Impl final : engine::Host {
 
     store::DataDir dir{options.home};
     ApiKey api_key{options.home};
+    ApiCertificate certificate{options, log};
     std::unique_ptr<store::BlockLog> block_log;
     std::unique_ptr<PrivateFile> private_file;
     struct VotingKey {
@@ -277,6 +279,7 @@ struct Node::Impl final : engine::Host {
             draft_timer.draft(
                 [this](std::int64_t gas) { driver->handle(engine::DraftAllowed{gas}); });
             if (!ticks.take()) continue;
+            certificate.refresh();
             if (const auto progress = files->log_progress()) driver->handle(*progress);
             for (auto& vote : key_devices.poll())
                 driver->handle(engine::VoteSigned{std::move(vote)});
@@ -297,10 +300,11 @@ struct Node::Impl final : engine::Host {
         now->magnet = invite_links.link();
         now->magnet_is_local = wire::works_only_locally(invite_links.magnet);
         now->v1_magnet =
-            invite_links.v1_link(http == nullptr ? std::vector<std::string>{} : http->urls());
+            invite_links.v1_link(http == nullptr ? std::vector<std::string>{} : http->addresses());
         now->listens_locally = wire::is_loopback(addresses_of(options.listen).front() + ":1");
         now->swarm_port = torrents->port();
         now->api_port = http == nullptr ? 0 : http->port();
+        now->tls = certificate.info();
         using Task = api::NodeInfo::Task;
         now->task = options.mine ? Task::mine : options.vote ? Task::vote : Task::member;
         now->alone = options.alone;
@@ -493,24 +497,20 @@ struct Node::Impl final : engine::Host {
     }
 
     void open_api() {
-        http = std::make_unique<HttpApi>(HttpApiOptions{options.api_address, options.api_port,
-                                                        torrents->port(), options.api_rate,
-                                                        options.api_names, options.home,
-                                                        api_key.text(), options.api_origins},
-                                         queue, view, info);
+        http = std::make_unique<HttpApi>(
+            HttpApiOptions{options.api_address, options.api_port, torrents->port(),
+                           options.api_rate, options.api_names, options.home, api_key.text(),
+                           options.api_origins, certificate.identity()},
+            queue, view, info);
         refresh_info();
-        dir.write_file("api.url", api_url() + '\n', 0644);
-    }
-
-    [[nodiscard]] std::string api_url() const {
-        return "http://" + options.api_address + ':' + std::to_string(http->port());
+        dir.write_file("api.url", http->local_url() + '\n', 0644);
     }
 
     void log_ready(const chain::ValidBlock& genesis) {
         log.write("ready",
                   "network " + chain::network_name(genesis) + ", swarm on port " +
-                      std::to_string(torrents->port()) + ", API on " + api_url() + '\n' +
-                      invite_links.link_with_note(),
+                      std::to_string(torrents->port()) + ", API on " + http->describe_urls() +
+                      '\n' + invite_links.link_with_note(),
                   Json::object({{"api", http->port()},
                                 {"magnet", invite_links.link()},
                                 {"network", genesis.id().hex()},

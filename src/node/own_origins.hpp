@@ -21,7 +21,9 @@ class OwnOrigins {
                std::vector<std::string> configured)
         : addresses_{addresses_of(listen)},
           names_{std::move(names)},
-          configured_{std::move(configured)} {
+          configured_{std::move(configured)},
+          has_own_loopback_socket_{listen != "0.0.0.0" && listen != "::" &&
+                                   !is_loopback_host(listen)} {
         if (listen == "0.0.0.0" || listen == "::") addresses_.emplace_back("127.0.0.1");
         if (listen == "::") addresses_.emplace_back("[::1]");
     }
@@ -29,6 +31,8 @@ class OwnOrigins {
     /// Returns the origins that the client of this connection can have used.
     [[nodiscard]] std::vector<std::string> of(const api::Request& request, int port) const {
         if (!configured_.empty()) return configured_;
+        if (has_own_loopback_socket_ && request.loopback && !request.tls)
+            return {"http://127.0.0.1:" + std::to_string(port)};
         std::vector<std::string> origins;
         const std::string scheme = request.tls ? "https://" : "http://";
         for (const auto* hosts : {&addresses_, &names_})
@@ -45,6 +49,7 @@ class OwnOrigins {
     std::vector<std::string> addresses_;
     std::vector<std::string> names_;
     std::vector<std::string> configured_;
+    bool has_own_loopback_socket_;  // see HttpServer::local_port
 };
 
 }  // namespace node

@@ -37,6 +37,10 @@ void delete_folder(const std::string& folder) {
 
 }  // namespace
 
+std::string seeded_file_path(const std::string& home, const std::string& name) {
+    return home + '/' + relative_path(name);
+}
+
 api::TorrentInfo torrent_info(const swarm::TorrentStats& t) {
     return {t.name, t.id,         t.version,  t.done,  t.total,  t.down,
             t.up,   t.downloaded, t.uploaded, t.peers, t.seeding};
@@ -112,7 +116,7 @@ std::vector<std::string> TorrentFiles::saved_files() const {
 }
 
 std::string TorrentFiles::path_of(const std::string& name) const {
-    return home_ + '/' + relative_path(name);
+    return seeded_file_path(home_, name);
 }
 
 void TorrentFiles::download(const engine::DownloadFile& file) {

@@ -17,6 +17,8 @@
 
 namespace node {
 
+/// Returns the path of a file of blocks in the data directory `home`.
+std::string seeded_file_path(const std::string& home, const std::string& name);
 api::TorrentInfo torrent_info(const swarm::TorrentStats& stats);
 /// Adds the peers and torrents of the swarm to `info`.
 void describe_swarm(api::NodeInfo& info, const swarm::SwarmStats& stats);

@@ -20,7 +20,7 @@ sys.path.append(str(TESTS / "second_client"))  # some tests build tokens and cha
 FOLDER = pathlib.Path(tempfile.mkdtemp(prefix="jotchain_test_"))
 atexit.register(shutil.rmtree, FOLDER, ignore_errors=True)
 ENV = {name: value for name, value in os.environ.items() if not name.startswith("JOTCHAIN_")}
-ENV |= {"JOTCHAIN_PASSPHRASE": "a passphrase for tests", "HOME": str(FOLDER)}
+ENV |= {"JOTCHAIN_PASSPHRASE": "a passphrase for tests", "HOME": str(FOLDER), "XDG_CONFIG_HOME": f"{FOLDER}/.config"}
 
 
 def jotchain(*arguments, code=0, timeout=120, env=None):

@@ -31,8 +31,9 @@ class HostedNode(Node):
         return f"[{address}]:{self.port}" if ":" in address else f"{address}:{self.port}"
 
     def start(self, *arguments, listen="0.0.0.0", port=PORT, mine=False, link=None):
+        rate = [] if "--api-rate" in arguments else ["--api-rate", 0]
         with self.host.entered():
-            return super().start("--listen", listen, "--api-rate", 0, *arguments, port=port, mine=mine, link=link)
+            return super().start("--listen", listen, *rate, *arguments, port=port, mine=mine, link=link)
 
     def get(self, path):
         with self.host.entered():

@@ -32,7 +32,11 @@ wire::Magnet read_link(const std::string& link, std::vector<std::string>& tracke
         return *magnet;
     }
     const bool remote = link.starts_with("http://") || link.starts_with("https://");
-    const std::string text = remote ? node::http_request("GET", link).body : read_text(link);
+    // The file decides which network is joined, so an unknown certificate is not enough.
+    const std::string text = remote ? node::http_request("GET", link, {}, node::kHttpTimeoutSeconds,
+                                                         node::FirstUse::refuse)
+                                          .body
+                                    : read_text(link);
     const auto torrent = base::read_torrent(text);
     if (!torrent || !torrent->v2)
         throw RefusedError{
@@ -61,7 +65,7 @@ void add_join(CommandLine& line) {
     auto& options = command.make_options<JoinOptions>();
     command
         .add_text("link", options.link,
-                  "magnet link, .torrent file, or the HTTP address of a .torrent file")
+                  "magnet link, .torrent file, or the HTTPS address of a .torrent file")
         .required();
     command.add_flag("--only", options.node.node.only_join,
                      "end after blocks 0 to 2, which define the network, have been downloaded and "

@@ -190,6 +190,8 @@ void print_status(const Json& status) {
         "port",
         std::to_string(number_of(status, "swarm_port")) +
             (flag_of(status, "listens_locally") ? ", only for this machine; see --listen" : ""));
+    if (const Json* tls = status.find("tls"))
+        print_row("certificate", "SHA-256 " + text_of(*tls, "fingerprint"));
     print_row("peers", describe_peers(status));
     for (const auto& line : list_peers(status)) print_row("", line);
     print_row("pending", count(number_of(status, "pending"), "transaction"));

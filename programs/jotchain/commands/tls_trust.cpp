@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <cctype>
+
+#include "node/certificate_pin.hpp"
+#include "programs/jotchain/command_line.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+namespace {
+
+struct TlsTrustOptions {
+    std::string url;
+    std::string fingerprint;
+};
+
+void pin_certificate(const TlsTrustOptions& options) {
+    if (!options.url.starts_with("https://"))
+        throw UsageError{"The address of the node must begin with https://: " + options.url};
+    std::string digits;
+    for (const char c : options.fingerprint)
+        if (c != ':') digits += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    const auto hash = base::hash_from_hex(digits);
+    if (!hash)
+        throw UsageError{options.fingerprint +
+                         " is not a SHA-256 fingerprint, which has 64 hex digits. `jotchain "
+                         "status` prints it on the machine of the node."};
+    const auto server = node::pin_name(options.url);
+    node::CertificatePin{server}.set(node::fingerprint_text(*hash));
+    print("Pinned the certificate of " + server + '.');
+}
+
+}  // namespace
+
+void add_tls_trust(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "tls trust",
+         .summary = "Pin the certificate of a node, before the first use or after it has changed.",
+         .details = "Get the fingerprint from the operator of the node, where `jotchain status` "
+                    "prints it. A certificate that an authority confirms needs no pin.",
+         .example = "jotchain tls trust https://192.0.2.7:8001 3F:A1:…"});
+    auto& options = command.make_options<TlsTrustOptions>();
+    command.add_text("url", options.url, "address of the node").required();
+    command.add_text("fingerprint", options.fingerprint, "SHA-256 fingerprint of its certificate")
+        .required();
+    command.set_action([&options] { pin_certificate(options); });
+}
+
+}  // namespace programs
