@@ -14,6 +14,7 @@
 
 #include "base/base64url.hpp"
 #include "jose/jws.hpp"
+#include "jose/value_jwe.hpp"
 
 namespace {
 
@@ -98,6 +99,22 @@ TEST(AttackVectors, refuses_every_attack_vector) {
         const bool accepted =
             jws && jose::Verifier{}.verify(*jws, key) && base::parse_json(jws->payload);
         EXPECT_EQ(accepted, *test.find("result") == Json{"valid"}) << *test.find("name")->string();
+    }
+}
+
+TEST(AttackVectors, refuses_every_encrypted_attack_vector) {
+    const Json jwe = *read_vectors("jose/attacks.json").find("jwe");
+    const auto secret = [&](const char* alg, const char* member) {
+        return base::base64url_decode(*jwe.find("keys")->find(alg)->find(member)->string()).value();
+    };
+    const jose::Secret direct{secret("dir", "k")};
+    const jose::Secret recipient{secret("ECDH-ES+A256KW", "d")};
+    for (const Json& test : *jwe.find("tests")->array()) {
+        const auto& token = *test.find("token")->string();
+        EXPECT_EQ(jose::decrypt_directly(token, direct) ||
+                      jose::decrypt_as_recipient(token, recipient),
+                  *test.find("result") == Json{"valid"})
+            << *test.find("name")->string();
     }
 }
 

@@ -10,6 +10,6 @@ import npm
 
 vectors = json.loads((TESTS / "vectors/jose/attacks.json").read_text())
 accepted = npm.node("jose_attacks.cjs", **vectors)
-for test in vectors["tests"]:
+for test in vectors["tests"] + vectors["jwe"]["tests"]:
     if test["result"] != "malformed":
         assert (test["name"] in accepted) == (test["result"] != "invalid"), test

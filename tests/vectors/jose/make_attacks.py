@@ -7,12 +7,15 @@ import pathlib
 import sys
 
 from cryptography.hazmat.primitives import hashes
-from cryptography.hazmat.primitives.asymmetric import padding
+from cryptography.hazmat.primitives.asymmetric import padding, x25519
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+from cryptography.hazmat.primitives.keywrap import aes_key_wrap
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_private_key
 
 HERE = pathlib.Path(__file__).resolve().parent
 TYP, AUDIENCE, NOW = "transaction+jwt", "ab" * 32, 1_700_000_000
+CONTENT_KEY, RECIPIENT_KEY = b"k" * 32, b"r" * 32
+RECIPIENT = x25519.X25519PrivateKey.from_private_bytes(RECIPIENT_KEY)
 
 
 def encode(data):
@@ -58,12 +61,16 @@ def with_signature_plus_modulus():
     return min((token(payload=claims(seq=seq), sign=add_modulus) for seq in range(1, 10)), key=len)
 
 
+def jwe(encrypted_key=b"", iv=b"i" * 12, **members):
+    head = encode(compact({"alg": "dir", "enc": "A256GCM"} | members))
+    sealed = AESGCM(CONTENT_KEY).encrypt(iv, claims().encode(), head.encode())
+    return ".".join([head, *map(encode, (encrypted_key, iv, sealed[:-16], sealed[-16:]))])
+
+
 def encrypted_with_public_key():
     """Anyone can make this JWE.  Its padding is fixed, so that the file does not change."""
-    key, iv, head = b"k" * 32, b"i" * 12, encode(header(alg="RSA1_5", enc="A256GCM"))
-    wrapped = pow(int.from_bytes(b"\2" + b"p" * 221 + b"\0" + key), 65537, SIGNER.modulus).to_bytes(256)
-    sealed = AESGCM(key).encrypt(iv, claims().encode(), head.encode())
-    return ".".join([head, *map(encode, (wrapped, iv, sealed[:-16], sealed[-16:]))])
+    padded = int.from_bytes(b"\2" + b"p" * 221 + b"\0" + CONTENT_KEY)
+    return jwe(pow(padded, 65537, SIGNER.modulus).to_bytes(256), alg="RSA1_5", kid=SIGNER.kid, typ=TYP)
 
 
 def valid_tokens():
@@ -136,12 +143,47 @@ def tokens_outside_profile():
         yield f"{name} in the header", token(header(**{name: value}))
 
 
+def x25519_jwk(point, curve="X25519"):
+    return {"crv": curve, "kty": "OKP", "x": encode(point)}
+
+
+def point_of(key):
+    return key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
+
+
+def agreed(epk, secret, **members):
+    """Returns a JWE whose key is derived from this shared secret (RFC 7518 section 4.6.2)."""
+    alg = "ECDH-ES+A256KW"
+    key = hashlib.sha256((1).to_bytes(4) + secret + len(alg).to_bytes(4) + alg.encode() + bytes(8) + (256).to_bytes(4))
+    return jwe(aes_key_wrap(key.digest(), CONTENT_KEY), alg=alg, epk=epk, **members)
+
+
+def encrypted_tokens():
+    sender = x25519.X25519PrivateKey.from_private_bytes(b"s" * 32)
+    epk, secret = x25519_jwk(point_of(sender)), sender.exchange(RECIPIENT.public_key())
+    yield "valid", "dir", jwe()
+    yield "valid", "ECDH-ES+A256KW", agreed(epk, secret)
+    for name, members in {"zip": {"zip": "DEF"}, "crit": {"crit": ["x"], "x": 1}, "A128GCM": {"enc": "A128GCM"}}.items():
+        yield "invalid", f"dir with {name}", jwe(**members)
+        yield "invalid", f"ECDH-ES+A256KW with {name}", agreed(epk, secret, **members)
+    yield "invalid", "alg DIR", jwe(alg="DIR")
+    yield "invalid", "dir with an encrypted key", jwe(bytes(40))
+    yield "invalid", "an IV of 8 bytes", jwe(iv=bytes(8))
+    yield "invalid", "a tag of 12 bytes", jwe()[:-6]
+    yield "invalid", "epk on another curve", agreed(x25519_jwk(point_of(sender), "Ed25519"), secret)
+    for name, point in {"0": 0, "1": 1, "p - 1": 2**255 - 20, "p": 2**255 - 19}.items():
+        yield "invalid", f"epk of low order: {name}", agreed(x25519_jwk(point.to_bytes(32, "little")), bytes(32))
+
+
 def main():
     groups = {"valid": valid_tokens, "invalid": invalid_tokens, "malformed": malformed_tokens,
               "outside_profile": tokens_outside_profile}
     tests = [{"name": name, "result": result, "token": text} for result in groups for name, text in groups[result]()]
+    encrypted = {"keys": {"dir": {"k": encode(CONTENT_KEY), "kty": "oct"},
+                          "ECDH-ES+A256KW": x25519_jwk(point_of(RECIPIENT)) | {"d": encode(RECIPIENT_KEY)}},
+                 "tests": [{"name": name, "result": result, "token": text} for result, name, text in encrypted_tokens()]}
     text = json.dumps({"license": "Apache-2.0", "alg": "RS256", "typ": TYP, "aud": AUDIENCE, "now": NOW,
-                       "jwk": SIGNER.jwk, "tests": tests}, indent=1) + "\n"
+                       "jwk": SIGNER.jwk, "tests": tests, "jwe": encrypted}, indent=1) + "\n"
     if "--check" not in sys.argv:
         (HERE / "attacks.json").write_text(text)
     elif (HERE / "attacks.json").read_text() != text:
