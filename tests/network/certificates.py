@@ -1,8 +1,14 @@
-"""Makes certificates with `openssl`, and sends requests with and without TLS."""
+"""Makes certificates, and sends requests with and without TLS."""
+import datetime
 import hashlib
 import http.client
+import ipaddress
 import ssl
-import subprocess
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from harness import FOLDER
 
@@ -12,16 +18,20 @@ class Certificate:
 
     def __init__(self, file, name=None, issuer=None, expired=False):
         self.path, self.key = FOLDER / f"{file}.crt", FOLDER / f"{file}.key"
-        command = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc",
-                   "-days", "2", "-subj", f"/CN={file}", "-out", self.path, "-keyout", self.key]
+        self.private = ec.generate_private_key(ec.SECP256R1())
+        self.subject = x509.Name.from_rfc4514_string(f"CN={file}")
+        signer = issuer or self
+        now, day = datetime.datetime.utcnow(), datetime.timedelta(days=1)
+        builder = x509.CertificateBuilder(signer.subject, self.subject, self.private.public_key(),
+                                          x509.random_serial_number(), now - 2 * day, now + (-day if expired else day))
+        builder = builder.add_extension(x509.BasicConstraints(ca=not name, path_length=None), critical=True)
         if name:
-            command += ["-addext", f"subjectAltName={name}", "-addext", "basicConstraints=CA:FALSE"]
-        if issuer:
-            command += ["-CA", issuer.path, "-CAkey", issuer.key]
-        subprocess.run(["faketime", "-f", "-3d" if expired else "-1h", *command], check=True, capture_output=True)
-        self.fingerprint = fingerprint_of(self.path.read_text())
-        if issuer:
-            self.path.write_text(self.path.read_text() + issuer.path.read_text())
+            host = x509.IPAddress(ipaddress.ip_address(name)) if name[0].isdigit() else x509.DNSName(name)
+            builder = builder.add_extension(x509.SubjectAlternativeName([host]), critical=False)
+        pem = builder.sign(signer.private, hashes.SHA256()).public_bytes(Encoding.PEM).decode()
+        self.fingerprint = fingerprint_of(pem)
+        self.path.write_text(pem + (issuer.path.read_text() if issuer else ""))
+        self.key.write_bytes(self.private.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()))
 
 
 def fingerprint_of(pem):

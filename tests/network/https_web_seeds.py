@@ -27,7 +27,7 @@ server, laptop = Host(internet), Host(internet)
 (FOLDER / "hosts").write_text(f"127.0.0.1 localhost\n{server.line.address} {NAME}\n")
 run(f"mount --bind {FOLDER}/hosts /etc/hosts")
 root = Certificate("root")
-certificate = Certificate("node", f"DNS:{NAME}", Certificate("intermediate", issuer=root))
+certificate = Certificate("node", NAME, Certificate("intermediate", issuer=root))
 ENV["SSL_CERT_FILE"] = str(root.path)
 options = ("--api", server.line.address, "--api-port", API_PORT, "--api-name", NAME,
            "--tls-cert", certificate.path, "--tls-key", certificate.key)
