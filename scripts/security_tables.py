@@ -2,7 +2,8 @@
 """scripts/security_tables.py [--check]: writes the tables of evidence and of limits into docs/SECURITY.md.
 
 The sources are tests/threats.toml, the tags in the tests, and src/wire/peer_limits.def.  The script fails if a tag is
-unknown or a threat has no test.  With --check it changes nothing, and also fails if the document is out of date."""
+unknown, a threat has no test, or the JOSE checklist names a test that does not exist.
+With --check it changes nothing, and also fails if the document is out of date."""
 import collections
 import pathlib
 import re
@@ -12,6 +13,7 @@ import tomllib
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 DOCUMENT = ROOT / "docs/SECURITY.md"
 PROPERTIES = ("confidentiality", "integrity", "availability")
+JOSE_SECTIONS = {f"3.{number}" for number in range(1, 16)}
 TAG = re.compile(r"^ *(?:#|//) Threat: (.*)\n(?:TEST\w*\(\w+,\s*(\w+)\)|@attack.*\ndef (\w+))?", re.M)
 LIMIT = re.compile(r"^LIMIT\((\w+),\s*([\d']+)" + r',\s*"([^"]*)"' * 4 + r"\)", re.M)
 
@@ -48,6 +50,24 @@ def find_mistakes(threats, tags):
             yield f"tests/threats.toml: the property of {name} must be one of {', '.join(PROPERTIES)}."
         if all(tag.threat != name for tag in tags):
             yield f"tests/threats.toml: no test has the tag {name}."
+
+
+def has_test(path, name):
+    if path.suffix == ".py":
+        return path.is_file() and path.name == name
+    return path.is_file() and re.search(rf"^TEST\w*\(\w+,\s*{re.escape(name)}\)", path.read_text(), re.M)
+
+
+def find_checklist_mistakes(document):
+    checklist = document.partition("\n## JOSE checklist\n")[2].partition("\n## ")[0]
+    rows = re.findall(r"^\| (3\.\d+).*\|(.*)\|$", checklist, re.M)
+    for section in sorted(JOSE_SECTIONS - {section for section, _ in rows}):
+        yield f"docs/SECURITY.md: the JOSE checklist has no row for section {section}."
+    for section, tests in rows:
+        for test in tests.strip().split("<br>"):
+            link = re.fullmatch(r"\[(.+)\]\((.+)\)", test)
+            if not link or not has_test(DOCUMENT.parent / link[2], link[1]):
+                yield f"docs/SECURITY.md: in row {section} of the JOSE checklist, '{test}' is not a link to a test."
 
 
 def link_to(tag):
@@ -88,7 +108,7 @@ def main():
     threats = read_threats()
     tags = [tag for pattern in ("src/*/*_test.cpp", "tests/*/*_test.cpp", "tests/*/*.py")
             for path in sorted(ROOT.glob(pattern)) for tag in read_tags(path)]
-    if mistakes := list(find_mistakes(threats, tags)):
+    if mistakes := [*find_mistakes(threats, tags), *find_checklist_mistakes(DOCUMENT.read_text())]:
         sys.exit("\n".join(mistakes))
     old = DOCUMENT.read_text()
     new = replace_part(replace_part(old, "evidence", evidence_lines(threats, tags)), "limits", limit_lines())

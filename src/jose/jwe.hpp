@@ -8,7 +8,7 @@
 namespace jose {
 
 inline constexpr int kPbes2IterationsMin = 600'000;
-inline constexpr int kPbes2IterationsMax = 2'000'000;
+inline constexpr int kPbes2IterationsMax = 1'200'000;
 
 /// Random bytes for one JWE.  The caller provides them, because this module has no source of
 /// randomness.

@@ -100,7 +100,7 @@ TEST(Jwe, refuses_headers_with_other_algorithms_members_or_values) {
     const std::vector<std::string> headers{
         start + R"("p2c":10000,)" + salt + "}",
         start + R"("p2c":599999,)" + salt + "}",
-        start + R"("p2c":2000001,)" + salt + "}",
+        start + R"("p2c":1200001,)" + salt + "}",
         start + R"("p2c":9007199254740991,)" + salt + "}",
         start + R"("p2c":0,)" + salt + "}",
         start + R"("p2c":-600000,)" + salt + "}",
