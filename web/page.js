@@ -367,13 +367,70 @@ function checks(...run) {
   }));
 }
 
+// ---- private values ----
+
+/** Stands for a private value that cannot be shown.  No data from the network has this class. */
+class Withheld {
+  /** `item` is what the node says about the value, if it says anything. */
+  constructor(item) {
+    this.reason = !item ? "private"
+      : item.missing === "deleted" ? "deleted" : `not delivered by ${item.by}`;
+  }
+  toJSON() { return {"...": this.reason}; }
+  view() { return make("bdi", {class: "withheld"}, this.reason); }
+}
+
+const hasDigests = (value) => JSON.stringify(value ?? null).includes('[{"...":"');
+
+/** Replaces each digest by its value in `items`, which are from `/v1/private`, or by a Withheld. */
+function reveal(value, items = {}) {
+  if (value === null || typeof value !== "object") return value;
+  if (!Array.isArray(value))
+    return Object.fromEntries(Object.entries(value).map(([name, v]) => [name, reveal(v, items)]));
+  const digest = value.length === 1 && value[0]?.["..."];
+  if (typeof digest !== "string") return value.map((item) => reveal(item, items));
+  const item = Object.hasOwn(items, digest) ? items[digest] : null;
+  return item?.disclosure ? item.value : new Withheld(item);
+}
+
+/** Loads the private values of a collection, or of the record at `path` in it.  Returns {items}, or
+    {note} with the reason why there are none, and `retry` if that reason may pass by itself. */
+async function loadPrivate(collection, path = "") {
+  if (!page.status?.private?.reads.includes(collection))
+    return {note: `This node may not read the private values in ${collection}. It must run with ` +
+      `a wallet to which the admins have given the role reads_${collection}.`};
+  if (!isSignedIn())
+    return {note: "To see private values, sign in with the command: jotchain login --browser"};
+  try {
+    return {items: (await fetchJson(`/v1/private/${collection}${path}`)).private};
+  } catch (error) {
+    return {note: `The private values in ${collection} are not shown. ${error.message}`,
+      retry: error.status !== 403};
+  }
+}
+
+/** Loads the private values of all collections if they may have changed.  Returns true then. */
+async function updatePrivate() {
+  const {head, state} = page.state;
+  const stamp = JSON.stringify([head, isSignedIn(), page.status.private]);
+  if (stamp === page.privateStamp) return false;
+  const loaded = new Map();
+  for (const [name, records] of Object.entries(state))
+    if (hasDigests(records)) loaded.set(name, await loadPrivate(name));
+  page.private = loaded;
+  page.privateStamp = [...loaded.values()].some(({retry}) => retry) ? null : stamp;
+  return true;
+}
+
 // ---- values ----
 
 /** Shows a JSON value with indentation.  Long strings are collapsed. */
 function json(value, indent = "") {
   const out = document.createDocumentFragment();
   const inner = indent + "  ";
-  if (typeof value === "string") {
+  if (value instanceof Withheld) {
+    out.append(value.view());
+  } else if (typeof value === "string") {
     const full = JSON.stringify(value);
     const text = make("bdi", {class: "text"}, full);
     out.append(full.length <= LONG_TEXT ? text : make("details", {},
@@ -402,6 +459,9 @@ const plain = (value) => typeof value === "string" ? value : JSON.stringify(valu
 
 /** A table cell for a member of a record. */
 function cell(name, value) {
+  if (value instanceof Withheld) return make("td", {}, value.view());
+  if (Array.isArray(value) && value.length === 0)  // a private value that was cleared
+    return make("td", {}, make("span", {class: "withheld"}, "none"));
   if (name === "votes" && Number.isInteger(value))
     return make("td", {class: "figure"}, formatNumber(value));
   if (name === "owner" && typeof value === "string") return make("td", {}, walletName(value));
@@ -424,6 +484,8 @@ const page = {
   from: null,                  // height of the first block in the list; null: the last block
   block: null, selected: null, // the block that is shown, and the height or id that was asked for
   record: null,                // the record whose history is shown
+  private: new Map(),          // collection -> result of `loadPrivate`
+  privateStamp: null,          // what these results depend on
 };
 
 function showTiles() {
@@ -515,7 +577,12 @@ function inPath(key) {
 }
 
 function showState() {
-  const {state} = page.state;
+  const state = {...page.state.state};
+  for (const [name, {items}] of page.private)
+    if (state[name]) state[name] = reveal(state[name], isSignedIn() ? items : {});
+  const notes = new Set([...page.private.values()].flatMap(({note}) => note ?? []));
+  reconcile(byId("private-notes"), [...notes], (text) => text,
+    (text) => make("p", {class: "note"}, text));
   for (const {name, title, columns} of REGISTRIES) {
     const heads = ["id", ...columns].map((name) => name[0].toUpperCase() + name.slice(1));
     const rows = Object.entries(state[name] ?? {}).map(([key, record]) => {
@@ -562,6 +629,22 @@ function showVotes(proposals) {
     });
 }
 
+/** Shows how many private values the node holds, and up to which block members have deleted. */
+function showPrivateStatus(held) {
+  const rows = [
+    ["This node may read", held.reads.join(", ") || "none"],
+    ["Stored", formatNumber(held.values) + (held.is_current ? "" : " (the node is catching up)")],
+    ["Not delivered yet", formatNumber(held.missing)],
+    ["Only on this node", formatNumber(held.only_here)],
+    ["Kept encrypted for others", formatNumber(held.held_for_others)],
+    ["This node has deleted", `up to block ${held.deleted_up_to}`],
+    ...held.members.map((member) =>
+      [`${member.name} states it has deleted`, `up to block ${member.deleted_up_to}`]),
+  ].map(([name, value], key) =>
+    ({key, text: `${name} ${value}`, cells: () => [rowHead(name), make("td", {}, value)]}));
+  tableCard(byId("swarm-cards"), "private", "Private values", ["Subject", "Status"], rows, "");
+}
+
 function showSwarm() {
   const {status, network} = page;
   // Two nodes can have several connections.
@@ -584,6 +667,7 @@ function showSwarm() {
     number(formatBytes(torrent.uploaded))]}));
   tableCard(byId("swarm-cards"), "torrents", "Torrents",
     ["File", "Complete", "Peers", "Received", "Sent"], torrents, "No torrents yet.");
+  if (status.private) showPrivateStatus(status.private);
   if (!network) return;
   setText(byId("magnet"), network.magnet);
   byId("magnet-note").hidden = !network.magnet_is_local;
@@ -789,10 +873,23 @@ function versionView({height, iat, value}) {
     "aria-label": `Version of block ${height}`}, json(value)));
 }
 
-/** The current content of a record.  Its history is loaded again only if this changes. */
+/** What the history of a record depends on.  It is loaded again only if this changes. */
 function currentText({collection, path}) {
   const key = path.replace(/%[0-7][0-9A-F]/gi, decodeURIComponent);
-  return JSON.stringify(page.state.state[collection]?.[key]);
+  const held = isSignedIn() && page.status?.private;
+  const access = held && held.reads.includes(collection) &&
+    [held.values, held.missing, held.is_current, page.private.get(collection)?.note];
+  return JSON.stringify([page.state.state[collection]?.[key], access]);
+}
+
+/** Puts private values into versions of a record.  Returns why some are not shown, if that is so. */
+async function revealVersions({collection, path}, versions) {
+  let found = {};
+  for (const version of versions.filter(({value}) => hasDigests(value))) {
+    if (!found.note) found = await loadPrivate(collection, `/${path}?at=${version.height}`);
+    version.value = reveal(version.value, found.items);
+  }
+  return found.note;
 }
 
 /** Shows the versions of a record, newest first.  A button loads older ones.  If `arrive` is true,
@@ -802,17 +899,20 @@ async function showRecord(record, arrive) {
   if (page.state) record.text = currentText(record);
   const versions = make("ol", {class: "versions"});
   const more = make("button", {type: "button", hidden: true}, "Show older versions");
+  const note = make("p", {class: "note", hidden: true});
   let next;
   const load = async () => {
     const from = next === undefined ? "" : `?from=${next}`;
     const found = await fetchJson(`/v1/history/${record.collection}/${record.path}${from}`);
+    setText(note, await revealVersions(record, found.versions) ?? "");
+    note.hidden = !note.textContent;
     versions.append(...found.versions.map(versionView));
     next = found.next;
     more.hidden = next === undefined;
   };
   const failure = (error) => make("p", {class: "note"}, `The history cannot be loaded: ${error.message}`);
   more.addEventListener("click", () => load().catch((error) => more.replaceWith(failure(error))));
-  let body = [versions, more];
+  let body = [versions, note, more];
   try {
     await load();
     if (!versions.firstChild)
@@ -865,7 +965,7 @@ async function refresh() {
   showTiles();
   showSwarm();
   showList();
-  if (changed) showState();
+  if (await updatePrivate() || changed) showState();
   document.title = `${status.height} · ${page.network.name} · jotchain`;
   if (before && moved && page.from === null && page.list.blocks.length) {
     // For screen readers.  Blocks that contain only votes are not announced.

@@ -21,6 +21,16 @@ Json student_action() {
         Json::object({{"department", "Computer Science"}, {"id", "S001"}, {"name", "John Doe"}}));
 }
 
+Json second_student_action() {
+    return make_action("register_student", "student",
+                       Json::object({{"born", "2004-05-17"},
+                                     {"department", "Physics"},
+                                     {"id", "S002"},
+                                     {"name", "Jane Roe"}}));
+}
+
+Json erase_second_student_action() { return make_action("erase_student", "student", "S002"); }
+
 Json course_action() {
     return make_action("add_course", "course",
                        Json::object({{"department", "Computer Science"},

@@ -7,6 +7,8 @@ namespace programs {
 // The actions that the peers of the demo submit.  The data is that of the prototype.
 
 base::Json student_action();
+base::Json second_student_action();
+base::Json erase_second_student_action();
 base::Json course_action();
 base::Json vote_action();
 base::Json nft_action();

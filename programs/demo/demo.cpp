@@ -34,7 +34,7 @@ using Clock = std::chrono::steady_clock;
 
 namespace {
 
-constexpr std::chrono::seconds kTimeout{40};
+constexpr std::chrono::seconds kTimeout{180};  // a deletion needs up to nine blocks
 constexpr int kSegmentBlocks = 4;  // small, so that the first segment is complete within the demo
 
 /// Waits until the condition is true.
@@ -76,6 +76,7 @@ class Demo {
         execute_contracts();
         refuse_transactions();
         join_fourth_peer();
+        show_private_values();
         compare_peers();
         if (options_.keep) leave_running();
     }
@@ -143,9 +144,11 @@ class Demo {
                                            "peer 1",
                                            "--single-admin",
                                            "--wallet",
-                                           peers_[1].token_file + "=miner,registrar",
+                                           peers_[1].token_file + "=miner,reads_students,registrar",
                                            "--wallet",
                                            peers_[2].token_file + "=miner,registrar",
+                                           "--private-keep-seconds",
+                                           "0",
                                            "--interval",
                                            "1",
                                            "--miner-spacing",
@@ -361,8 +364,37 @@ class Demo {
              "/blocks.torrent   peers 2 and 3 share the same file");
     }
 
+    void show_private_values() {
+        step(8, "Names are private, and can be deleted");
+        const auto& office = peers_[0];
+        const auto height =
+            number_of(submit(office, office.sign_transaction({second_student_action()})), "height");
+        check_same_state();
+        const auto name = member_of(peers_[3].get("/v1/state/students/S002"), "name");
+        const auto show = [this](const char* who, const Json& value) {
+            line(fmt::format("   {:<46} name: {}", who, base::write_json(value)));
+        };
+        const auto wait_for_name = [&](const Json& expected) {
+            for (std::size_t i = 0; i < 2; ++i)
+                wait_until(
+                    peers_[i].name + " shows the name as " + base::write_json(expected), [&] {
+                        return peers_[i].read_students("S002", height).reveal(name) == expected;
+                    });
+            return expected;
+        };
+        line(fmt::format("   Peer 1 registered the student S002 in block {}.", height));
+        show("peer 2 has the role reads_students and reads", wait_for_name("Jane Roe"));
+        show("a stranger sees only the digest in the ledger", name);
+        const auto erased =
+            submit(office, office.sign_transaction({erase_second_student_action()}));
+        line(fmt::format("   Peer 1 erased the student in block {}. This network deletes values as "
+                         "soon as that is final.",
+                         number_of(erased, "height")));
+        show("peers 1 and 2 now read in the history", wait_for_name(mark_digests(name, "deleted")));
+    }
+
     void compare_peers() {
-        step(8, "The records of each peer, read from its own node");
+        step(9, "The records of each peer, read from its own node");
         const auto root = check_same_state();
         for (const auto& peer : peers_) line("   " + peer.name + " │ " + peer.records());
         check_segment();

@@ -63,8 +63,20 @@ std::string DemoPeer::wallet_id() const { return base::text(signer->key().id());
 
 std::int64_t DemoPeer::votes() const { return number_of(get("/v1/state/proposals/P001"), "votes"); }
 
+PrivateValues DemoPeer::read_students(const std::string& key,
+                                      std::optional<std::int64_t> height) const {
+    CommonOptions common;
+    common.home = home;
+    common.node_url = api;
+    try {
+        return PrivateValues::request(common, "students", key, height, signer.get());
+    } catch (const RefusedError&) {
+        return {};
+    }
+}
+
 std::string DemoPeer::records() const {
-    const auto state = get("/v1/state");
+    const auto state = read_students().reveal(get("/v1/state"));
     std::string text;
     for (const char* collection : {"students", "courses", "proposals", "nfts"}) {
         text += text.empty() ? "{" : ", ";

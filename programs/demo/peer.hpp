@@ -7,6 +7,7 @@
 
 #include "base/json.hpp"
 #include "jose/jws.hpp"
+#include "programs/jotchain/private_values.hpp"
 #include "programs/jotchain/process.hpp"
 
 namespace programs {
@@ -35,7 +36,11 @@ class DemoPeer {
     [[nodiscard]] std::string wallet_id() const;
     /// The number of votes for proposal P001.
     [[nodiscard]] std::int64_t votes() const;
-    /// The records of the four collections that the demo uses.
+    /// Returns the private values that the node shows to its operator: those of one student after a
+    /// block, or those of all students.  There are none if the node refuses.
+    [[nodiscard]] PrivateValues read_students(const std::string& key = {},
+                                              std::optional<std::int64_t> height = {}) const;
+    /// The records of the four collections that the demo uses, as the operator sees them.
     [[nodiscard]] std::string records() const;
     /// Returns the info-hash of the file of blocks with this name, or an empty string if the node
     /// does not share such a file.

@@ -2,13 +2,14 @@
 #include "programs/jotchain/proofs.hpp"
 
 #include <fmt/core.h>
+#include <sys/stat.h>
 
 #include <algorithm>
 
 #include "api/request.hpp"
+#include "programs/jotchain/disclosed_values.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
-#include "programs/jotchain/wallet_files.hpp"
 #include "wire/magnet.hpp"
 
 namespace programs {
@@ -83,11 +84,10 @@ Json request_proof(const std::string& url, const ProofSubject& subject,
     return payload;
 }
 
-SignedProof sign_proof(const CommonOptions& common, const Json& payload,
-                       const ProofSubject& subject, const std::optional<ledger::Checkpoint>& pin) {
-    const auto signer = open_wallet(common);
-    auto token = jose::sign_token(*signer, jose::Typ::proof,
-                                  chain::proof_payload(payload, signer->key(), now()));
+SignedProof sign_proof(jose::Signer& signer, const Json& payload, const ProofSubject& subject,
+                       const std::optional<ledger::Checkpoint>& pin) {
+    auto token = jose::sign_token(signer, jose::Typ::proof,
+                                  chain::proof_payload(payload, signer.key(), now()));
     jose::Verifier verifier;
     auto proof = chain::check_proof(token, verifier);
     if (!proof) throw RefusedError{proof.error()};
@@ -103,8 +103,12 @@ SignedProof sign_proof(const CommonOptions& common, const Json& payload,
 }
 
 void write_proof(const CommonOptions& common, const SignedProof& proof, const std::string& file) {
-    if (file.empty()) return print(proof.token);
-    write_text(file, proof.token + '\n');
+    if (const auto valid = DisclosedValues::check(proof.content, proof.disclosures); !valid)
+        throw RefusedError{valid.error()};
+    const auto text = contract::write_sd_jwt({proof.token, proof.disclosures});
+    if (file.empty()) return print(text);
+    if (!proof.disclosures.empty()) ::umask(0077);  // other users must not read the new file
+    write_text(file, text + '\n');
     if (common.json) return;
     const auto& start = proof.content.start;
     print_error(

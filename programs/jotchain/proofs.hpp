@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "chain/proof_token.hpp"
+#include "contract/disclosure.hpp"
 #include "programs/jotchain/client.hpp"
 
 namespace programs {
@@ -37,13 +38,15 @@ base::Json request_proof(const std::string& url, const ProofSubject& subject,
 struct SignedProof {
     std::string token;
     chain::CheckedProof content;
+    std::vector<contract::Disclosure> disclosures = {};
 };
 /// Signs the result of `request_proof` with the wallet.  Throws RefusedError if it is not a valid
 /// proof of what was requested: the node may belong to somebody else.
-SignedProof sign_proof(const CommonOptions& common, const base::Json& payload,
-                       const ProofSubject& subject, const std::optional<ledger::Checkpoint>& pin);
+SignedProof sign_proof(jose::Signer& signer, const base::Json& payload, const ProofSubject& subject,
+                       const std::optional<ledger::Checkpoint>& pin);
 
 /// Writes the proof to a file, or to stdout if `file` is empty.  Says on stderr how to verify it.
+/// Throws RefusedError if a verifier would refuse its disclosures.
 void write_proof(const CommonOptions& common, const SignedProof& proof, const std::string& file);
 
 }  // namespace programs

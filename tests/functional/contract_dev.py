@@ -192,6 +192,15 @@ assert (event["name"], event["version"]) == ("burn", 7), event
 dev.act("admin", "burn", id="B1")
 assert fetch(dev.api + "/v1/state/books/B1")[0] == 404
 
+# The wallet of the node gets the role to read a new collection with private values.
+FILE.write_text(FILE.read_text() + """collection phones: { number: private string; };
+action set_phone(number: private string(1..20)) { phones["desk"] = { number }; }
+""")
+assert "reads_phones" in dev.event("roles", "refused")["text"], dev.output()
+dev.event("registered")
+dev.act("bob", "set_phone", number="555 0100")
+assert json.loads(dev.cli("state", "phones", "desk")) == {"number": "555 0100"}
+
 # Control-C stops the node and deletes the files.  The difficulty has not increased.
 assert dev.get("/v1/status")["difficulty"] == 256, dev.get("/v1/status")
 assert dev.get("/v1/status")["head_age"] >= 0, "the last block is in the future"

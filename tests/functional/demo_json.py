@@ -5,7 +5,7 @@ import subprocess
 from harness import ENV, FOLDER, JOTCHAIN
 
 run = subprocess.run([JOTCHAIN, "demo", "--json", "--folder", str(FOLDER / "demo")], env=ENV,
-                     timeout=150, capture_output=True, text=True)
+                     timeout=600, capture_output=True, text=True)
 assert run.returncode == 0, run.stdout + run.stderr
 document = json.loads(run.stdout)
 assert [p["name"] for p in document["peers"]] == ["peer 1", "peer 2", "peer 3", "peer 4"]

@@ -67,8 +67,13 @@ STEPS = [
     r"peer 4 │ Download complete",
     r"peer 4 │ verified and executed blocks 0 to \d+",
     r"peer 4 │ registered by peer 1 in block \d+; voted for P001 in block \d+; votes: 3",
-    r"8  The records of each peer, read from its own node",
-    *[rf'peer {n} │ \{{students: \{{"S001":' for n in (1, 2, 3, 4)],
+    r"8  Names are private, and can be deleted",
+    r'peer 2 has the role reads_students and reads +name: "Jane Roe"',
+    r'a stranger sees only the digest in the ledger +name: \[\{"\.\.\.":"[\w-]{43}"\}\]',
+    r'peers 1 and 2 now read in the history +name: \{"\.\.\.":"deleted"\}',
+    r"9  The records of each peer, read from its own node",
+    *[rf'peer {n} │ \{{students: \{{"S001":.*"name":"John Doe"' for n in (1, 2)],
+    *[rf'peer {n} │ \{{students: \{{"S001":.*"name":\{{"\.\.\.":"private"' for n in (3, 4)],
     r"All peers share blocks 0 to 3 in the same file, \S*/peer1/segments/blocks-000000\.txt\.",
     r"Block \d+ contains its info-hash\.",
     r"All 4 state roots are equal: [0-9a-f]{64}",
@@ -138,7 +143,7 @@ def check_tokens(blocks):
 
 
 folder = FOLDER / "demo"
-run = subprocess.run([JOTCHAIN, "demo", "--keep", "--folder", str(folder)], env=ENV, timeout=150,
+run = subprocess.run([JOTCHAIN, "demo", "--keep", "--folder", str(folder)], env=ENV, timeout=600,
                      capture_output=True, text=True)
 kept = re.search(r"To stop the nodes: kill ([\d ]+)", run.stdout)
 peers = [int(pid) for pid in kept[1].split()] if kept else []

@@ -18,7 +18,7 @@ from harness import ENV, FOLDER, JOTCHAIN, TESTS
 CLONE_NEWNET = 0x40000000
 ROOT = TESTS.parent
 BUILD = pathlib.Path(JOTCHAIN).resolve().parent
-SECONDS = 240  # for one block; the demo mines a dozen blocks
+SECONDS = 600  # for one block; the demo mines two dozen blocks
 PASSPHRASE = "a passphrase for all three"
 MEMBERS = ("carol", "bob", "alice")
 

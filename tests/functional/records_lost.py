@@ -44,9 +44,11 @@ assert lost in second.cli("status"), second.cli("status")
 second.kill()  # after a restart, the node still knows the lost transaction
 second.start(link=founder.magnet)
 assert second.get(f"/v1/transactions/{lost}")["status"] == "lost"
+wait_for("the node to show private values again", lambda: second.status()["private"]["is_current"])
 output = second.cli("resubmit")
 assert output.startswith("in block ") and lost in output, output
 assert wait_for_same_head([founder, second])["state"]["students"]["S001"]
+wait_for("the private name to reach a reader", lambda: "John Doe" in founder.cli("state", "students", "S001"))
 known = second.get(f"/v1/transactions/{lost}")
 assert known["sent_again"] in output and second.status()["lost"]["count"] == 0, known
 assert "No transaction" in second.cli("resubmit")

@@ -62,7 +62,7 @@ def with_payload(token, payload):
 assert verify(code=2) == "" and verify(FOLDER / "none.txt", code=2) == ""
 
 # All files of blocks in the data directories of the demo.
-jotchain("demo", "--json", "--folder", FOLDER / "demo", timeout=200)
+jotchain("demo", "--json", "--folder", FOLDER / "demo", timeout=600)
 directories = sorted((FOLDER / "demo").glob("peer*"))
 assert len(directories) == 4, directories
 for directory in directories:

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include <algorithm>
+#include <map>
+
+#include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/private_values.hpp"
 #include "programs/jotchain/proofs.hpp"
+#include "programs/jotchain/wallet_files.hpp"
 
 namespace programs {
 
@@ -13,7 +19,8 @@ namespace {
 
 struct ProofOptions {
     CommonOptions common;
-    std::vector<std::string> records;  // COLLECTION/KEY
+    std::vector<std::string> records;   // COLLECTION/KEY
+    std::vector<std::string> disclose;  // MEMBER or COLLECTION/KEY/MEMBER
     std::string transaction;
     std::string at;   // height; empty: the last final block
     std::string pin;  // HEIGHT.ID; empty: the proof begins with block 0
@@ -69,13 +76,83 @@ void check_newest(const std::string& url, const ProofSubject& subject, const Jso
     }
 }
 
+/// A member of a proven record that contains private values.
+struct PrivateMember {
+    ledger::RecordKey record;
+    std::string name;  // empty if the record is not an object
+    std::string text;  // JSON with the digests
+
+    [[nodiscard]] std::string full_name() const {
+        return record_name(record) + (name.empty() ? "" : '/' + name);
+    }
+    [[nodiscard]] bool matches(const std::string& option) const {
+        return !option.empty() && (option == name || option == full_name());
+    }
+};
+
+std::vector<PrivateMember> list_private_members(const chain::Proof& proof) {
+    std::vector<PrivateMember> found;
+    const auto* records = std::get_if<std::vector<chain::RecordProof>>(&proof.facts);
+    if (records == nullptr) return found;
+    for (const auto& record : *records) {
+        const auto value = *base::parse_json(record.text.value_or("null"));
+        for (const auto& member : value.members() ? *value.members() : Json::Object{{"", value}})
+            if (has_digests(member.value))
+                found.push_back({record.key, member.name, base::write_json(member.value)});
+    }
+    return found;
+}
+
+/// Returns the members that --disclose names.  Says on stderr which ones the proof does not show.
+std::vector<PrivateMember> choose_members(const ProofOptions& options, const chain::Proof& proof) {
+    std::vector<PrivateMember> chosen;
+    std::vector<std::string> others;
+    for (const auto& member : list_private_members(proof))
+        if (std::ranges::any_of(options.disclose,
+                                [&](const auto& name) { return member.matches(name); }))
+            chosen.push_back(member);
+        else
+            others.push_back(member.full_name());
+    for (const auto& name : options.disclose)
+        if (std::ranges::none_of(chosen, [&](const auto& member) { return member.matches(name); }))
+            throw UsageError{"These records have no private value " + name + '.' +
+                             (others.empty() ? "" : " You can disclose " + join(others) + '.')};
+    if (!others.empty())
+        print_error("The proof does not show these private values: " + join(others) +
+                    ". To show one, add --disclose MEMBER.");
+    return chosen;
+}
+
+void append_disclosures(const ProofOptions& options, jose::Signer& signer, SignedProof& proof) {
+    const auto height = proof.content.block.header.height.value;
+    std::map<ledger::RecordKey, PrivateValues> requested;
+    for (const auto& member : choose_members(options, proof.content.proof)) {
+        const auto& [collection, key] = member.record;
+        if (!requested.contains(member.record))
+            requested[member.record] =
+                PrivateValues::request(options.common, collection, key, height, &signer);
+        const auto& values = requested.at(member.record);
+        for (const auto found : contract::find_digests(member.text)) {
+            const std::string digest{found};
+            const auto* disclosure = values.find(digest);
+            if (disclosure == nullptr)
+                throw RefusedError{fmt::format(
+                    "The node does not have the value of {} ({}), so the proof cannot show it.",
+                    member.full_name(), values.describe_missing(digest))};
+            proof.disclosures.push_back(*disclosure);
+        }
+    }
+}
+
 void create_proof(const ProofOptions& options) {
     const auto subject = read_subject(options);
     const auto pin = options.pin.empty() ? std::nullopt : std::optional{parse_pin(options.pin)};
     const auto url = node_url(options.common);
     const auto payload = request_proof(url, subject, pin);
     if (options.at.empty()) check_newest(url, subject, payload);
-    const auto proof = sign_proof(options.common, payload, subject, pin);
+    const auto signer = open_wallet(options.common);
+    auto proof = sign_proof(*signer, payload, subject, pin);
+    append_disclosures(options, *signer, proof);
     for (const auto& [name, value] : values_of(payload))
         if (value == nullptr)
             print_error(fmt::format("This proves that there is no record {} as of block {}.", name,
@@ -93,7 +170,8 @@ void add_proof(CommandLine& line) {
              "Anyone who knows the id of the network can verify the proof with `jotchain verify`, "
              "without a node, also when the network no longer exists. If a record does not exist, "
              "the proof shows that. A new record must be final first.",
-         .example = "jotchain proof students/S001 grades/C001/S001 -o diploma.proof"});
+         .example =
+             "jotchain proof students/S001 grades/C001/S001 --disclose grade -o diploma.proof"});
     auto& options = command.make_options<ProofOptions>();
     command.add_list(
         "records", options.records,
@@ -103,10 +181,16 @@ void add_proof(CommandLine& line) {
                                      "show the records as they were after this block: its height, "
                                      "or `final` for the last final block (default: the same, but "
                                      "a record that is not final yet is an error)");
+    const auto disclose =
+        command.add_list("--disclose MEMBER", options.disclose,
+                         "show this private value to everyone who gets the proof: a member of all "
+                         "records, such as name, or of one, such as students/S001/name. Repeat the "
+                         "option for each member. You need the role reads_COLLECTION.");
     command
         .add_text("--transaction ID", options.transaction,
                   "show the result of this transaction instead of records")
-        .excludes(at);
+        .excludes(at)
+        .excludes(disclose);
     command.add_text("--pin HEIGHT.ID", options.pin,
                      "begin the proof with this block, which the network has published with "
                      "`jotchain network pin` (default: block 0)");

@@ -4,6 +4,7 @@
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/proofs.hpp"
+#include "programs/jotchain/wallet_files.hpp"
 
 namespace programs {
 
@@ -16,14 +17,18 @@ struct ProofRenewOptions {
     std::string out;
 };
 
-chain::CheckedProof read_proof(const std::string& file) {
+SignedProof read_proof(const std::string& file) {
     auto text = read_text(file);
     if (text.ends_with('\n')) text.pop_back();
+    const auto refuse = [&file](const base::Refusal& why) {
+        return RefusedError{file + " is not a valid proof. " + RefusedError{why}.what()};
+    };
+    auto parts = contract::parse_sd_jwt(text);
+    if (!parts) throw refuse(parts.error());
     jose::Verifier verifier;
-    auto proof = chain::check_proof(text, verifier);
-    if (!proof)
-        throw RefusedError{file + " is not a valid proof. " + RefusedError{proof.error()}.what()};
-    return std::move(*proof);
+    auto proof = chain::check_proof(parts->token, verifier);
+    if (!proof) throw refuse(proof.error());
+    return {std::move(parts->token), std::move(*proof), std::move(parts->disclosures)};
 }
 
 /// Returns what to request for a new proof of the same facts.
@@ -40,15 +45,17 @@ ProofSubject subject_of(const chain::CheckedProof& proof) {
 
 void renew_proof(const ProofRenewOptions& options) {
     const auto old = read_proof(options.file);
-    const auto subject = subject_of(old);
+    const auto subject = subject_of(old.content);
     const auto pin = parse_pin(options.pin);
     const auto url = node_url(options.common);
-    const auto renewed = sign_proof(options.common, request_proof(url, subject, pin), subject, pin);
-    if (renewed.content.block.id != old.block.id)
+    const auto payload = request_proof(url, subject, pin);
+    auto renewed = sign_proof(*open_wallet(options.common), payload, subject, pin);
+    renewed.disclosures = old.disclosures;
+    if (renewed.content.block.id != old.content.block.id)
         throw RefusedError{fmt::format(
             "The proof is about another block {} than that of the node. It belongs to another "
             "network, or to a chain that other blocks have replaced.",
-            old.block.header.height.value)};
+            old.content.block.header.height.value)};
     write_proof(options.common, renewed, options.out);
 }
 
@@ -60,7 +67,8 @@ void add_proof_renew(CommandLine& line) {
          .summary = "Create a proof of the same facts that begins with a newer pinned block.",
          .details =
              "The new proof no longer depends on the keys of earlier witnesses, which may be "
-             "stolen one day. Keep the old proof too, for verifiers who do not know the new pin.",
+             "stolen one day. It discloses the same private values. Keep the old proof too, for "
+             "verifiers who do not know the new pin.",
          .example =
              "jotchain proof renew diploma.proof --pin 812.0000003f… -o diploma-2031.proof"});
     auto& options = command.make_options<ProofRenewOptions>();

@@ -13,6 +13,8 @@
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/open_changes.hpp"
+#include "programs/jotchain/private_values.hpp"
+#include "programs/jotchain/sign_in.hpp"
 #include "programs/jotchain/transactions.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 
@@ -27,8 +29,23 @@ struct ResubmitOptions {
     std::vector<std::string> ids;
 };
 
+/// Returns the private values that were submitted with a lost transaction.
+std::vector<contract::Disclosure> request_disclosures(const CommonOptions& common,
+                                                      jose::Signer& signer, const std::string& id) {
+    const auto answer =
+        get_signed_in(common, "/v1/disclosures/" + api::percent_encode(id), &signer);
+    std::vector<contract::Disclosure> disclosures;
+    for (const auto& text : texts_of(answer, "disclosures")) {
+        auto disclosure = contract::parse_disclosure(text);
+        if (!disclosure) throw RefusedError{disclosure.error()};
+        disclosures.push_back(std::move(*disclosure));
+    }
+    return disclosures;
+}
+
 /// Submits the transaction, or a new one with its actions.
-Submission submit_again(jose::Signer& signer, const std::string& url, const std::string& id) {
+Submission submit_again(const CommonOptions& common, jose::Signer& signer, const std::string& id) {
+    const auto url = node_url(common);
     const auto found = get(url, "/v1/transactions/" + api::percent_encode(id));
     if (text_of(found, "status") != "lost") throw RefusedError{"This transaction is not lost."};
     const auto token = text_of(found, "token");
@@ -47,13 +64,15 @@ Submission submit_again(jose::Signer& signer, const std::string& url, const std:
             " of this wallet. Submit another transaction, or wait until this one has expired. "
             "Then try again."};
     const bool valid = !expired && tx->seq == next;
+    std::vector<contract::Disclosure> disclosures;
+    if (has_digests(tx->actions)) disclosures = request_disclosures(common, signer, id);
     try {
-        if (valid) return {submit_token(url, token), id};
+        if (valid) return {submit_token(url, contract::write_sd_jwt({token, disclosures})), id};
     } catch (const NeedsApprovalError&) {
         // The network has got more admins.  The proposal has the same number, so only one of the
         // two transactions can enter a block.
     }
-    return submit_or_propose(signer, url, tx->actions);
+    return submit_or_propose(signer, url, tx->actions, disclosures);
 }
 
 /// Waits until the transaction that replaces the lost one is in a block, and prints the block.
@@ -95,7 +114,7 @@ void resubmit(const ResubmitOptions& options) {
         }
     };
     for (const auto& id : ids)
-        attempt(id, [&] { submitted.emplace_back(id, submit_again(*signer, url, id)); });
+        attempt(id, [&] { submitted.emplace_back(id, submit_again(common, *signer, id)); });
     for (const auto& pair : submitted)
         attempt(pair.first, [&] { print_block_of(common, url, pair.first, pair.second); });
     if (failed > 0)

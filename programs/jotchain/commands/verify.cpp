@@ -10,8 +10,10 @@
 #include "api/request.hpp"
 #include "chain/block.hpp"
 #include "chain/verify.hpp"
+#include "programs/jotchain/disclosed_values.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/private_values.hpp"
 #include "programs/jotchain/proofs.hpp"
 #include "wire/magnet.hpp"
 
@@ -158,18 +160,22 @@ std::map<std::string, const chain::RecordProof*> records_of(const chain::Proof& 
     return by_name;
 }
 
-void print_facts(const chain::CheckedProof& proof) {
+void print_facts(const chain::CheckedProof& proof, const DisclosedValues& disclosed) {
+    const auto show = [&disclosed](const std::string& fact) {
+        return base::write_json(mark_digests(disclosed.reveal(fact), "not disclosed"));
+    };
     const auto block =
         fmt::format("block {} ({})", proof.block.header.height.value, utc(proof.block.header.iat));
     if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts))
-        return print(fmt::format("In {}, a transaction had this result: {}", block, receipt->line));
+        return print(
+            fmt::format("In {}, a transaction had this result: {}", block, show(receipt->line)));
     const auto records = records_of(proof.proof);
     const auto absent = std::ranges::count_if(
         records, [](const auto& record) { return !record.second->text.has_value(); });
     if (absent < std::ssize(records))
         print(fmt::format("The ledger contained these records after {}:", block));
     for (const auto& [name, record] : records)
-        if (record->text) print("  " + name + "  " + *record->text);
+        if (record->text) print("  " + name + "  " + show(*record->text));
     if (absent > 0) print(fmt::format("The ledger did not contain these records after {}:", block));
     for (const auto& [name, record] : records)
         if (!record->text) print("  " + name);
@@ -229,7 +235,9 @@ std::string describe_change(const std::string& url, const std::string& name, con
     const Json* value = version.find("value");
     return fmt::format("According to {}, {} has changed since: block {} {}", url, name,
                        number_of(version, "height"),
-                       value == nullptr ? "deleted it" : "set it to " + base::write_json(*value));
+                       value == nullptr
+                           ? "deleted it"
+                           : "set it to " + base::write_json(mark_digests(*value, "private")));
 }
 
 /// Prints which records have changed since, or returns them for --json.
@@ -249,7 +257,7 @@ Json compare_with_node(const VerifyOptions& options, const chain::CheckedProof& 
 }
 
 /// The result for --json: what the proof says, without the hashes and votes that prove it.
-Json result_document(const chain::CheckedProof& proof) {
+Json result_document(const chain::CheckedProof& proof, const DisclosedValues& disclosed) {
     auto json = Json::object({{"block", proof.block.id.hex()},
                               {"height", proof.block.header.height.value},
                               {"iat", proof.iat.seconds},
@@ -257,26 +265,33 @@ Json result_document(const chain::CheckedProof& proof) {
                               {"start", pin_text(proof.start)},
                               {"verified", true}});
     if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts)) {
-        json.set("receipt", *base::parse_json(receipt->line));
+        json.set("receipt", disclosed.reveal(receipt->line));
         return json;
     }
     Json::Array records;
     for (const auto& [name, record] : records_of(proof.proof)) {
         auto item =
             Json::object({{"collection", record->key.collection}, {"key", record->key.key}});
-        if (record->text) item.set("value", *base::parse_json(*record->text));
+        if (record->text) item.set("value", disclosed.reveal(*record->text));
         records.push_back(std::move(item));
     }
     json.set("records", std::move(records));
     return json;
 }
 
-void verify_proof(const VerifyOptions& options, std::string_view token) {
+/// Returns the part of a proof before its disclosures.
+std::string_view strip_disclosures(std::string_view text) { return text.substr(0, text.find('~')); }
+
+void verify_proof(const VerifyOptions& options, std::string_view text) {
     const auto trusted = read_trusted_blocks(options);
     jose::Verifier verifier;
-    const auto proof = chain::check_proof(token, verifier);
+    const auto proof = chain::check_proof(strip_disclosures(text), verifier);
     if (!proof) reject(options, RefusedError{proof.error()}.what());
     if (const auto why = explain_distrust(*proof, trusted); !why.empty()) reject(options, why);
+    const auto parts = contract::parse_sd_jwt(text);
+    if (!parts) reject(options, RefusedError{parts.error()}.what());
+    const auto disclosed = DisclosedValues::check(*proof, parts->disclosures);
+    if (!disclosed) reject(options, RefusedError{disclosed.error()}.what());
     if (!options.node.empty())
         if (const auto name = find_contradiction(options.node, *proof); !name.empty())
             reject(options,
@@ -285,12 +300,12 @@ void verify_proof(const VerifyOptions& options, std::string_view token) {
                                options.node, name, proof->block.header.height.value));
     if (!options.common.json) {
         print("VERIFIED");
-        print_facts(*proof);
+        print_facts(*proof, *disclosed);
         if (is_network_proven(*proof, trusted)) print_row("network", proof->proof.network.hex());
         print_row("rests on", describe_basis(*proof));
         print_row("proof signed by", base::text(proof->iss) + " on " + utc(proof->iat));
     }
-    auto result = result_document(*proof);
+    auto result = result_document(*proof, *disclosed);
     if (is_network_proven(*proof, trusted)) result.set("network", proof->proof.network.hex());
     if (!options.node.empty()) result.set("changes", compare_with_node(options, *proof));
     if (options.common.json) print_json(result);
@@ -357,7 +372,7 @@ void verify(const VerifyOptions& options) {
     const auto text = read_text(options.file);
     std::string_view line{text};
     if (line.ends_with('\n')) line.remove_suffix(1);
-    if (chain::is_proof(line)) return verify_proof(options, line);
+    if (chain::is_proof(strip_disclosures(line))) return verify_proof(options, line);
     verify_blocks(options, text);
 }
 

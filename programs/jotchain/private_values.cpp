@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/private_values.hpp"
+
+#include <algorithm>
+
+#include "api/request.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/sign_in.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+Json make_marker(const std::string& reason) { return Json::object({{"...", reason}}); }
+
+}  // namespace
+
+bool has_digests(const Json& value) {
+    return !contract::find_digests(base::write_json(value)).empty();
+}
+
+Json mark_digests(const Json& value, const std::string& reason) {
+    return contract::reveal(value, [&reason](const std::string&) { return make_marker(reason); });
+}
+
+PrivateValues PrivateValues::request(const CommonOptions& common, const std::string& collection,
+                                     const std::string& key, std::optional<std::int64_t> height,
+                                     jose::Signer* wallet) {
+    auto path = "/v1/private/" + api::percent_encode(collection);
+    if (!key.empty()) path += '/' + api::percent_encode(key);
+    if (height) path += "?at=" + std::to_string(*height);
+    const auto answer = get_signed_in(common, path, wallet);
+    PrivateValues values;
+    for (const auto& [digest, item] : members_of(member_of(answer, "private"))) {
+        if (item.find("missing") != nullptr) {
+            values.missing_[digest] = text_of(item, "missing") == "deleted"
+                                          ? "deleted"
+                                          : "not delivered by " + text_of(item, "by");
+            continue;
+        }
+        auto disclosure = contract::parse_disclosure(text_of(item, "disclosure"));
+        if (!disclosure || disclosure->digest != digest)
+            throw RefusedError{"The node sent a private value that does not match its digest."};
+        values.disclosures_.emplace(digest, std::move(*disclosure));
+    }
+    return values;
+}
+
+const contract::Disclosure* PrivateValues::find(const std::string& digest) const {
+    const auto found = disclosures_.find(digest);
+    return found == disclosures_.end() ? nullptr : &found->second;
+}
+
+std::string PrivateValues::describe_missing(const std::string& digest) const {
+    const auto found = missing_.find(digest);
+    return found == missing_.end() ? "private" : found->second;
+}
+
+Json PrivateValues::reveal(const Json& value) const {
+    return contract::reveal(value, [this](const std::string& digest) {
+        const auto* disclosure = find(digest);
+        return disclosure ? disclosure->value : make_marker(describe_missing(digest));
+    });
+}
+
+bool PrivateValues::has_undelivered() const {
+    return std::ranges::any_of(missing_, [](const auto& item) { return item.second != "deleted"; });
+}
+
+}  // namespace programs

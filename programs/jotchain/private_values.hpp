@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "contract/disclosure.hpp"
+#include "jose/jws.hpp"
+#include "programs/jotchain/common_options.hpp"
+
+namespace programs {
+
+/// Returns true if the value contains the digest of a private value.
+bool has_digests(const base::Json& value);
+
+/// Replaces each digest by `{"...":REASON}`.  No private value can have a member `...`, so nobody
+/// can choose a value that looks like this.
+base::Json mark_digests(const base::Json& value, const std::string& reason);
+
+/// The private values of a record or a collection, as a node shows them to a reader.
+class PrivateValues {
+  public:
+    /// Requests the values of a record after a block, or of all current records if `key` is empty.
+    /// Signs in and throws as `get_signed_in` does.
+    static PrivateValues request(const CommonOptions& common, const std::string& collection,
+                                 const std::string& key, std::optional<std::int64_t> height = {},
+                                 jose::Signer* wallet = nullptr);
+
+    /// Returns null if the node has not sent a disclosure with this digest.
+    [[nodiscard]] const contract::Disclosure* find(const std::string& digest) const;
+    /// Says why `find` returns null: `deleted`, `not delivered by NAME` or `private`.
+    [[nodiscard]] std::string describe_missing(const std::string& digest) const;
+    /// Replaces each digest by its value, or as `mark_digests` does.
+    [[nodiscard]] base::Json reveal(const base::Json& value) const;
+    [[nodiscard]] bool has_undelivered() const;
+
+  private:
+    std::map<std::string, contract::Disclosure> disclosures_;  // by digest
+    std::map<std::string, std::string> missing_;               // reasons by digest
+};
+
+}  // namespace programs
