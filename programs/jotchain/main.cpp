@@ -4,6 +4,7 @@
 #include "programs/jotchain/command_line.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "wallet/openssl_memory.hpp"
 #include "workbench/calls.hpp"
 
 namespace programs {
@@ -43,6 +44,11 @@ Create a network:
   jotchain node --mine --detach
 
 `jotchain --help` lists all commands. `jotchain COMMAND --help` explains one.)";
+
+/// The loader calls this function before it initialises shared libraries.  `main` would be too
+/// late, because they have used OpenSSL by then.
+[[gnu::used,
+  gnu::section(".preinit_array")]] void (*before_libraries)() = wallet::enable_wiping_in_openssl;
 
 int fail(const std::exception& error, int exit_code) {
     print_error(std::string{"error: "} + error.what());

@@ -65,6 +65,7 @@ struct NodeInfo {
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;  // bytes, on the disk of the data directory
     bool alone = false;          // --alone: it mines without peers
+    bool hsm_fails = false;      // the node cannot sign now
     enum class Task { mine, vote, member };
     Task task = Task::mine;  // for which it uses the wallet
     base::Time started;

@@ -299,6 +299,10 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
         add("The disk is nearly full: " + std::to_string(info.disk_free >> 20) +
             " MiB are free. Delete files that you do not need. The node stops when it cannot write "
             "a block.");
+    // Anyone may read the status, so only the log names the token and the files.
+    if (info.hsm_fails)
+        add("This node cannot sign, because its HSM fails. It serves reads, but does not mine or "
+            "vote. The log of the node says why and what to do.");
     if (view.clock_error != 0)
         add(engine::describe_clock_error(view.clock_error) +
             " Set it, for example with `timedatectl set-ntp true`.");

@@ -307,6 +307,7 @@ struct Node::Impl final : engine::Host {
         now->tls = certificate.info();
         using Task = api::NodeInfo::Task;
         now->task = options.mine ? Task::mine : options.vote ? Task::vote : Task::member;
+        now->hsm_fails = key_devices.is_failing();
         now->alone = options.alone;
         resources.measure(*now, miner ? static_cast<std::int64_t>(miner->hashes_done()) : 0);
         now->started = started;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // For LD_PRELOAD: the process never reuses freed memory, and writes all its writable memory to the
 // file DUMP_MEMORY when it exits.  So the file contains every secret that was not overwritten.
+// The stack is left out: which registers are saved there depends on the processor.
 #include <fcntl.h>
 #include <malloc.h>
 #include <stdio.h>
@@ -21,7 +22,9 @@ __attribute__((destructor)) static void dump(void) {
     const int out = open(getenv("DUMP_MEMORY"), O_WRONLY | O_CREAT | O_TRUNC, 0600);
     FILE* maps = fopen("/proc/self/maps", "r");
     unsigned long from, to;
-    char access[5];
-    while (fscanf(maps, "%lx-%lx %4s%*[^\n]", &from, &to, access) == 3)
-        if (access[1] == 'w' && write(out, (void*)from, to - from) < 0) _exit(99);
+    char rest[4096];
+    while (fscanf(maps, "%lx-%lx %4095[^\n]", &from, &to, rest) == 3) {
+        if (rest[1] != 'w' || strstr(rest, "[stack]") != NULL) continue;
+        if (write(out, (void*)from, to - from) < 0) _exit(99);
+    }
 }

@@ -1,4 +1,4 @@
-"""When a command ends, its memory contains no private key and no passphrase, not even in blocks that it has freed."""
+"""When a command ends, its heap contains no private key and no passphrase, not even in blocks that it has freed."""
 # Threat: key-file
 import pathlib
 import signal
@@ -10,10 +10,11 @@ from keyfiles import build_library, decode, decrypt, write_line
 if any(name in pathlib.Path(JOTCHAIN).read_bytes() for name in (b"__asan_init", b"__tsan_init")):
     sys.exit(77)  # a sanitizer has its own `free`
 
-PASSPHRASE, PLANTED = "x7Kq-p2Zw-m9T", "a secret that nothing wipes"
+PASSPHRASE = "x7Kq-p2Zw-m9T"
+PLANTED = "a text that is freed without wiping"
 FILE, DUMP = write_line("passphrase", PASSPHRASE), FOLDER / "memory"
-node = Node("wiped")
-node.env = {**ENV, "LD_PRELOAD": build_library("dump_memory"), "DUMP_MEMORY": str(DUMP), "PLANTED": PLANTED}
+node = Node(PLANTED)
+node.env = {**ENV, "LD_PRELOAD": build_library("dump_memory"), "DUMP_MEMORY": str(DUMP)}
 
 
 def check_memory(command):
