@@ -12,7 +12,7 @@ namespace {
 
 const std::string kPeople = R"(
 type Person { name: private string(1..9); age?: private int; home?: private { city: string; };
-              notes?: [private string]; }
+              notes?: [private string](0..5); }
 collection people: Person;
 action put(id: string(1..9), p: Person) { people[id] = p; emit("Put", p); }
 )";
