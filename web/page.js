@@ -217,7 +217,7 @@ function renewSession() {
     .finally(() => renewal = null);
 }
 
-/** Asks the command to sign and submit the actions.  Returns the id of the transaction. */
+/** Asks the command to sign and submit the actions.  Returns {id, warning}. */
 async function submitActions(actions) {
   let request = await fetchJson("/v1/browser/request", undefined, {actions});
   const {number} = request;
@@ -229,7 +229,7 @@ async function submitActions(actions) {
     if (request.number !== number) throw new Error("The terminal shows the result.");
   }
   if (request.result.refusal) throw new Error(request.result.refusal);
-  return request.result.id;
+  return request.result;
 }
 
 async function submitTypedActions() {
@@ -238,7 +238,8 @@ async function submitTypedActions() {
   try {
     const actions = [JSON.parse(byId("actions").value)].flat();
     show("Check the transaction in the terminal, and answer there.");
-    show(`The node has accepted transaction ${await submitActions(actions)}.`);
+    const {id, warning = ""} = await submitActions(actions);
+    show(`The node has accepted transaction ${id}. ${warning}`);
     byId("actions").value = "";
   } catch (error) {
     show(error instanceof SyntaxError ? `This is not JSON: ${error.message}` : error.message);

@@ -198,7 +198,7 @@ bool wait_for_yes(AnswerReader& reader, PageConnection& connection) {
     return false;
 }
 
-/// Returns the result for the page: {"id"} of the transaction, or {"refusal"}.
+/// Returns the result for the page: `id` and the `warning` of the node, or `refusal`.
 Json sign_for_page(const Json::Array& actions, jose::Signer& signer, const std::string& origin,
                    AnswerReader& reader, PageConnection& connection) {
     try {
@@ -206,10 +206,11 @@ Json sign_for_page(const Json::Array& actions, jose::Signer& signer, const std::
         show_requested_actions(actions);
         if (!wait_for_yes(reader, connection))
             throw RefusedError{"The transaction was declined in the terminal."};
-        const auto id =
-            text_of(submit_token(origin, sign_transaction(signer, origin, actions)), "id");
-        print("accepted " + id);
-        return Json::object({{"id", id}});
+        const auto accepted = submit_token(origin, sign_transaction(signer, origin, actions));
+        print("accepted " + text_of(accepted, "id"));
+        auto result = Json::object({{"id", text_of(accepted, "id")}});
+        if (const Json* warning = accepted.find("warning")) result.set("warning", *warning);
+        return result;
     } catch (const SignedOutError&) {
         throw;
     } catch (const std::runtime_error& error) {

@@ -73,10 +73,8 @@ std::optional<Response> refuse_access(Access access, const Request& request) {
     switch (access) {
         case Access::anyone: return std::nullopt;
         case Access::reader:
-            if (request.caller.has_api_key ||
-                std::ranges::count(request.caller.scopes, "private") > 0)
-                return std::nullopt;
-            return problem(401, "Unauthorized", "Sign in to read private values.");
+            if (request.caller.has_api_key) return std::nullopt;
+            return refuse_without_scope(request.caller, "private");
         case Access::signed_in:
             if (request.caller.has_api_key || request.caller.wallet) return std::nullopt;
             return unauthorized("This request needs a login. See `jotchain login --help`.");

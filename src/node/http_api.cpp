@@ -148,6 +148,7 @@ struct HttpApi::Impl {
     /// A wallet pays instead of its address, which it may share with strangers behind a proxy.  The
     /// exception is a revocation, which the thief of a token could otherwise prevent.
     std::optional<api::Response> charge(const api::Request& request) {
+        if (request.caller.has_api_key) return std::nullopt;
         if (request.caller.wallet)
             if (const auto route = api::route_of(request); route != "/v1/logout")
                 return logins.charge(request, route, steady_ms());

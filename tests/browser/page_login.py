@@ -94,7 +94,8 @@ wait_for_text("submit-result", "accepted")
 wait_for_text("registry-cards", "S002")
 assert list(node.get("/v1/state/students")) == ["S002"]
 assert "Grace" not in str(call(node, "/v1/browser/request", token))
-assert not tab.complaints(), tab.complaints()
+# The node refuses to show private values until it has caught up.
+assert not [text for text in tab.complaints() if "status of 503" not in text], tab.complaints()
 assert not [url for url in tab.requested() if code in url or token in url]
 assert not tab.call("Network.getCookies")["cookies"] and tab.run("localStorage.length") == 0
 

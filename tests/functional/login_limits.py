@@ -33,6 +33,7 @@ assert "requests to this endpoint" in flood(lambda i: call(node, f"/v1/blocks/{i
 assert call(node, "/v1/status", of_alice)[0] == 200
 assert call(node, "/v1/blocks/0")[0] == 200
 
-# Invalid tokens are charged to the address, which does not affect the wallets there.
+# Invalid tokens are charged to the address, which does not affect the wallets or the operator.
 assert "This address" in flood(lambda _: call(node, "/v1/blocks/0", of_bob[:-4]))
 assert [call(node, "/v1/blocks/0", of_bob)[0] for _ in range(5)] == [200] * 5
+assert {call(node, "/v1/sessions", node.api_key())[0] for _ in range(30)} == {200}

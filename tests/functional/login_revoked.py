@@ -3,9 +3,10 @@ revokes the wallet or replaces its key.  A crash restores no such token, and end
 # Threat: stolen-access-token
 import json
 
-from harness import claims_of, clock_ahead
+from harness import claims_of, clock_ahead, student, wait_for
 from signin import Relay, Wallet, call, create_network_with
 
+NAME = "/v1/private/students/S001"
 alice, bob, carol, dave, new_key = map(Wallet, ("alice", "bob", "carol", "dave", "erin"))
 node = create_network_with(alice, bob, carol, dave)
 proxy = Relay(node)  # its origin remains when the node gets another port
@@ -39,6 +40,7 @@ for body in ([], 1, {"jti": 1}, {"wallet": "bob"}, {"wallet": alice.id, "jti": "
 
 # The ledger ends tokens, also one that is not used until its wallet is restored.
 node.cli("submit", json.dumps([
+    json.loads(student(1, "Grace")),
     {"action": "revoke_wallet", "wallet": carol.id},
     {"action": "set_key", "wallet": dave.id, "token": new_key.wallet_token(aud=node.network, sub=dave.id)}]))
 assert statuses(of_carol[0], of_dave[0]) == {401}
@@ -51,9 +53,12 @@ assert claims_of(new_key.log_in(proxy))["sub"] == dave.id
 remote = ("--node", proxy.api)
 jti = json.loads(node.cli("login", *remote, "--json"))["jti"]
 ended.append(next(node.home.glob("*.login")).read_text())
+wait_for("the private value", lambda: "Grace" in str(call(proxy, NAME, ended[-1])))
 assert node.cli("sessions", *remote, "--passphrase-file", "/dev/null").startswith(f"{jti}  founder")
 assert node.cli("logout", *remote) == "Revoked 1 access token." and not list(node.home.glob("*.login"))
-ended.append(node.cli("login", *remote, "--print-token"))
+ended.append(node.cli("login", *remote, "--print-token", "--scope", "sessions"))
+assert call(proxy, NAME, ended[-1])[0] == 403, "the wallet has the role, but the token lacks the scope"
+assert call(proxy, NAME, by_owner)[0] == 403, "the token has the scope, but the wallet lacks the role"
 node.cli("logout", "--all", *remote)
 
 assert call(proxy, "/v1/logout", by_itself, {}) == (200, {"revoked": 1})
