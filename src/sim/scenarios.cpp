@@ -112,10 +112,13 @@ void from_backup(ScenarioRun& run) {
     run.split({0, 0, 0, 1, 1});
     run.run_for(2 * kMinutes);
     run.crash(kRestored);
-    if (run.seed() % 2 == 1)
-        backup.votes.reset();
-    else
-        run.network().allow_equivocation(kRestored);
+    // Without the file, the witness waits until the next checkpoint of the others is final.  That
+    // does not protect it if it has voted for a higher one (SPEC, "When a witness votes").
+    const auto& tip = *run.network().node(0).view().tip;
+    const bool has_voted_higher = run.network().node(kRestored).disk.votes->target.value >
+                                  tip.height().value + tip.params().checkpoint_interval;
+    if (run.seed() % 2 == 1) backup.votes.reset();
+    if (backup.votes || has_voted_higher) run.network().allow_equivocation(kRestored);
     run.network().node(kRestored).disk = backup;
     run.network().split({0, 0, 0, 0, 1});
     run.restart(kRestored);
