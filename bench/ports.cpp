@@ -138,6 +138,7 @@ std::vector<Case> sized_cases(std::size_t size) {
     const auto add = [&](Port port, const Shape& shape, const Moves& setup,
                          std::function<Moves(int)> repeated, int times = 1'000) {
         auto value = shape.make(size);
+        if (port == PUT && text_length(value) > sample_call(kGas).record_bytes_max) return;
         const bool makes_value = port == GET || port == TEXT || port == PUSH || port == SET ||
                                  port == CAT || port == SLICE || port == SHA256;
         if (makes_value) {
