@@ -85,6 +85,15 @@ def evidence_lines(threats, tags):
                 yield table_row(f"`{name}`", threat["actor"], threat["threat"], threat["mitigation"], tests)
 
 
+def promise_lines(threats):
+    promises = tomllib.loads((ROOT / "tests/promises.toml").read_text())["promise"]
+    if wrong := set(threats) ^ {name for promise in promises for name in promise["threats"].split()}:
+        sys.exit(f"tests/promises.toml and tests/threats.toml must both name: {', '.join(sorted(wrong))}.")
+    yield "\n" + table_head("promise", "threats")
+    for promise in promises:
+        yield table_row(promise["text"], ", ".join(f"`{name}`" for name in promise["threats"].split()))
+
+
 def limit_lines():
     source = (ROOT / "src/wire/peer_limits.def").read_text()
     rows = LIMIT.findall(source)
@@ -112,6 +121,7 @@ def main():
         sys.exit("\n".join(mistakes))
     old = DOCUMENT.read_text()
     new = replace_part(replace_part(old, "evidence", evidence_lines(threats, tags)), "limits", limit_lines())
+    new = replace_part(new, "promises", promise_lines(threats))
     if "--check" not in sys.argv:
         DOCUMENT.write_text(new)
     elif new != old:

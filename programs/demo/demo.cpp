@@ -173,7 +173,7 @@ class Demo {
     void share_network() {
         step(3, "Distribute JWT tokens using torrent");
         auto& first = peers_[0];
-        first.start({}, options_.keep, [&](const Json& event) {
+        first.start({}, options_, [&](const Json& event) {
             if (text_of(event, "event") == "shared")
                 line("   Torrent file created at " + first.home + "/" + text_of(event, "name"));
         });
@@ -182,7 +182,7 @@ class Demo {
     void join_peers() {
         step(4, "Each peer downloads, decodes and registers");
         for (std::size_t i = 1; i < 3; ++i) {
-            peers_[i].start(peers_[0].magnet, options_.keep, print_progress(peers_[i]));
+            peers_[i].start(peers_[0].magnet, options_, print_progress(peers_[i]));
             check_download(peers_[i], "registration_blocks.txt");
         }
         line(fmt::format("   BitTorrent ports: {}, {}, {}", peers_[0].swarm_port,
@@ -331,7 +331,7 @@ class Demo {
         export_blocks(height);
         auto& peer = peers_[3];
         create_wallet(peer);
-        peer.start(peers_[0].magnet, options_.keep, print_progress(peer));
+        peer.start(peers_[0].magnet, options_, print_progress(peer));
         peer.process->wait_for("downloaded", std::chrono::seconds{60}, print_progress(peer));
         running_ = 4;
         check_same_state();

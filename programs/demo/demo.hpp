@@ -6,7 +6,8 @@ namespace programs {
 
 struct DemoOptions {
     std::string folder = "jotchain-demo";
-    bool keep = false;  // let the nodes continue to run
+    bool keep = false;   // let the nodes continue to run
+    bool trace = false;  // write detailed logs of the nodes
     bool json = false;
 };
 

@@ -30,13 +30,15 @@ void DemoPeer::create_wallet() {
     signer = std::move(*opened);
 }
 
-void DemoPeer::start(const std::string& link, bool outlives,
+void DemoPeer::start(const std::string& link, const DemoOptions& options,
                      const std::function<void(const Json&)>& on_line) {
     std::vector<std::string> arguments{link.empty() ? "node" : "join"};
     if (!link.empty()) arguments.push_back(link);
-    arguments.insert(arguments.end(), {"--home", home, "--passphrase-file", home + "/passphrase",
-                                       "--mine", "--json"});
-    process = std::make_unique<Process>(std::move(arguments), outlives);
+    arguments.insert(arguments.end(),
+                     {"--home", home, "--passphrase-file", home + "/passphrase", "--mine", "--json",
+                      "--log-level", options.trace ? "trace" : "info"});
+    process = std::make_unique<Process>(std::move(arguments), options.keep);
+    if (options.trace) process->copy_output_to(home + "/node.log");
     const auto ready = process->wait_for("ready", std::chrono::seconds{60}, on_line);
     api = "http://127.0.0.1:" + std::to_string(number_of(ready, "api"));
     magnet = text_of(ready, "magnet");

@@ -7,6 +7,7 @@
 
 #include "base/json.hpp"
 #include "jose/jws.hpp"
+#include "programs/demo/demo.hpp"
 #include "programs/jotchain/private_values.hpp"
 #include "programs/jotchain/process.hpp"
 
@@ -19,9 +20,8 @@ class DemoPeer {
 
     void create_wallet();
     /// Starts the node, and returns when it is ready.  With a magnet link, the node joins the
-    /// network.  Calls `on_line` for each line of its output.  With `outlives`, the node continues
-    /// after the demo has ended.
-    void start(const std::string& link, bool outlives,
+    /// network.  Calls `on_line` for each line of its output.
+    void start(const std::string& link, const DemoOptions& options,
                const std::function<void(const base::Json&)>& on_line);
 
     [[nodiscard]] base::Json get(const std::string& path) const;

@@ -9,6 +9,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <fstream>
 #include <stdexcept>
 #include <system_error>
 
@@ -53,6 +54,7 @@ Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent) {
 struct Process::Impl {
     Child child;
     std::string buffer;
+    std::ofstream copy;  // may be closed
     bool ended = false;
     bool released = false;
 
@@ -62,6 +64,7 @@ struct Process::Impl {
             if (end != std::string::npos) {
                 std::string text = buffer.substr(0, end);
                 buffer.erase(0, end + 1);
+                copy << text << std::endl;
                 return text;
             }
             if (ended) return std::nullopt;
@@ -87,6 +90,8 @@ Process::Process(const std::vector<std::string>& arguments, bool outlives)
 }
 
 Process::~Process() {
+    while (impl_->copy.is_open() && impl_->read_line(Clock::now())) {
+    }
     ::close(impl_->child.output);
     if (impl_->released) return;
     ::kill(impl_->child.pid, SIGTERM);
@@ -125,6 +130,7 @@ base::Json Process::wait_for(const std::string& event, std::chrono::seconds time
                              std::to_string(timeout.count()) + " s. Its last message: " + last};
 }
 
+void Process::copy_output_to(const std::string& path) { impl_->copy.open(path); }
 void Process::release() { impl_->released = true; }
 bool Process::ended() const { return impl_->ended; }
 int Process::pid() const { return impl_->child.pid; }

@@ -29,6 +29,8 @@ class Process {
     /// Throws std::runtime_error if the process ends, or after the timeout.
     base::Json wait_for(const std::string& event, std::chrono::seconds timeout,
                         const std::function<void(const base::Json&)>& on_line = {});
+    /// Copies all output that is read from now on to this file.
+    void copy_output_to(const std::string& path);
     /// Lets the process continue after this one has ended.
     void release();
     /// True if the process has ended and its whole output was read.

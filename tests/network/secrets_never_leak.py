@@ -75,7 +75,7 @@ class DemoNode(Node):
 
 # The API of the demo is plain HTTP on loopback, which carries names to those who may read them.
 capture = Capture()
-command("demo", "--folder", FOLDER / "demo", "--json", "--log-level", "trace")
+command("demo", "--folder", FOLDER / "demo", "--json", "--trace")
 demo_streams = capture.stop()
 assert '"event":"synced"' in (FOLDER / "demo/peer1/node.log").read_text()
 seen["packets of the demo's swarm"] = b"".join(text for ports, text in demo_streams.items() if min(ports) <= 6891)
@@ -97,7 +97,7 @@ first.command("submit", "--json", student(10, CANARY * 20), fails=True)
 first.command("submit", student(10, CANARY).replace('"name"', '"nmae"'), fails=True)
 first.command("submit", student(10, CANARY)[:-1], fails=True)
 first.command("wallet", "show", "--json", env=second.env, fails=True)
-for arguments in (("wallet", "show", "--json"), ("tx", registered["id"]), ("proof", "students", "S009")):
+for arguments in (("wallet", "show", "--json"), ("tx", registered["id"]), ("proof", "students/S009")):
     first.command(*arguments)
 third.command("state", "students", "S009", "--history")
 for peer in peers:
