@@ -8,6 +8,7 @@ import subprocess
 
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, create_network, jotchain, student, wait_for
 from compose import Signer  # in tests/second_client
+from disclosures import seal_value
 from encoding import canonical
 
 CLIENT = TESTS / "second_client/verify.py"
@@ -129,6 +130,7 @@ proofs = {name: node.cli("proof", *arguments) for name, arguments in {
     "earlier": ("students/S002", "--at", sent["height"]),
     "pinned": ("students/S999", "--at", "3", "--pin", f"{pin['height']}.{pin['id']}"),
     "receipt": ("--transaction", sent["id"])}.items()}
+disclosed = node.cli("proof", "students/S002", "--disclose", "name")
 height = node.status()["height"]
 node.cli("block", "export", "0", str(height))
 segments = sorted((node.home / "segments").glob("blocks-*.txt"))
@@ -163,3 +165,16 @@ for name, token in proofs.items():
                 changed = payload[:place] + octet + payload[place + 1:]
                 rules.append(rule_of(signer.sign("proof+jwt", changed.encode()), (name, word)))
     assert "2.13" in rules, (name, rules)
+
+# Both clients open a disclosure, and refuse one that is incomplete, repeated or of another value.
+proof.write_text(disclosed + "\n")
+records = result_of(proof)["records"]
+assert records[0]["value"]["name"] == "John Doe", records
+assert records == json.loads(jotchain("verify", proof, "--json", "--network", node.network))["records"]
+token, disclosure, _ = disclosed.split("~")
+forged = []
+seal_value("Jane Doe", forged)
+for text in disclosed[:-1], f"{disclosed}{disclosure}~", f"{token}~{forged[0]}~":
+    proof.write_text(text)
+    assert "rule 2.14" in verify(proof, code=1), text
+    assert "rule 2.14" in jotchain("verify", proof, "--network", node.network, code=1), text

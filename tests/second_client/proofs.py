@@ -291,11 +291,12 @@ def is_trusted(payload, start, network, pin=None):
 
 def proof_facts(text):
     """What verify.py prints about a proof, which can have disclosures after it."""
-    token, values = split_sd_jwt(text)
-    payload, start = check_proof(token)
+    payload, start = check_proof(text.partition("~")[0])
+    _, values = split_sd_jwt(text)
     if values:
         require(set(values) <= set(digests_in(payload)) and not has_digest_twice(payload), "2.14")
         payload = reveal(payload, values)
+        require(set(values).isdisjoint(digests_in(payload)), "2.14")  # each was alone in a list
     facts = {"network": payload["network"], "start": f"{start['height']}.{start['id']}"}
     if "receipt" in payload:
         return {**facts, "receipt": payload["receipt"]["line"]}
