@@ -59,6 +59,7 @@ class DemoNode(Node):
     def start(self):
         super().start("--log-level", "trace", "--api", "0.0.0.0", "--api-rate", 0, port=6880 + int(self.name[-1]))
         self.api = self.api.replace("http:", "https:")
+        self.env["JOTCHAIN_NODE"] = self.api  # by default, commands use plain HTTP on loopback
 
     def command(self, *arguments, **options):
         return command(*arguments, "--home", self.home, **{"env": self.env, **options})
