@@ -637,10 +637,12 @@ function showPrivateStatus(held) {
     ["Stored", formatNumber(held.values) + (held.is_current ? "" : " (the node is catching up)")],
     ["Not delivered yet", formatNumber(held.missing)],
     ["Only on this node", formatNumber(held.only_here)],
+    ["Cleared, but not deleted yet", formatNumber(held.cleared)],
     ["Kept encrypted for others", formatNumber(held.held_for_others)],
     ["This node has deleted", `up to block ${held.deleted_up_to}`],
     ...held.members.map((member) =>
-      [`${member.name} states it has deleted`, `up to block ${member.deleted_up_to}`]),
+      [`${member.name} states it has deleted`,
+        member.deleted_up_to ? `up to block ${member.deleted_up_to}` : "nothing yet"]),
   ].map(([name, value], key) =>
     ({key, text: `${name} ${value}`, cells: () => [rowHead(name), make("td", {}, value)]}));
   tableCard(byId("swarm-cards"), "private", "Private values", ["Subject", "Status"], rows, "");

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "api/documents.hpp"
+#include "api/request.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
 #include "programs/jotchain/client.hpp"
@@ -31,6 +32,17 @@ Change read_change(const std::string& id, const Json& record) {
             texts_of(record, "approvals"),
             {number_of(record, "iat")},
             {number_of(record, "height")}};
+}
+
+/// An approval names only the id of a change.  The node may belong to the proposer, so the actions
+/// that an admin reads must be those of the transaction with this id.
+void check_against_proposal(const std::string& url, const Change& change) {
+    const auto found = get(url, "/v1/transactions/" + api::percent_encode(change.id));
+    const auto tx = ledger::parse_tx(text_of(found, "token"));
+    const auto proposal = Json::object({{"action", "propose_change"}, {"actions", change.actions}});
+    if (!tx || tx->id.hex() != change.id || tx->actions != Json::Array(1, proposal))
+        throw RefusedError{"The node shows other actions for the change " + change.id +
+                           " than were proposed. Do not trust this node. Use your own."};
 }
 
 bool is_open(const Change& change) {
@@ -80,6 +92,7 @@ OpenChanges::OpenChanges(std::string url)
     for (const auto& [id, record] : members_of(records))
         if (auto change = read_change(id, record); is_open(change))
             changes_.push_back(std::move(change));
+    for (const auto& change : changes_) check_against_proposal(url_, change);
     std::ranges::stable_sort(changes_, {}, &Change::proposed);
 }
 

@@ -63,9 +63,10 @@ struct NodeInfo {
     TlsInfo tls;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
-    std::int64_t disk_free = 0;  // bytes, on the disk of the data directory
-    bool alone = false;          // --alone: it mines without peers
-    bool hsm_fails = false;      // the node cannot sign now
+    std::int64_t disk_free = 0;      // bytes, on the disk of the data directory
+    bool alone = false;              // --alone: it mines without peers
+    bool has_locked_values = false;  // it has a `private.log`, but runs without its key
+    bool hsm_fails = false;          // the node cannot sign now
     enum class Task { mine, vote, member };
     Task task = Task::mine;  // for which it uses the wallet
     base::Time started;

@@ -28,7 +28,8 @@ std::optional<Response> refuse_unready(const engine::View& view) {
     return problem(503, "Service Unavailable",
                    "This node shows private values when it has caught up with another member, "
                    "because some may have been deleted while it was stopped. If there is no other "
-                   "member any more, start it with --alone.");
+                   "member any more, start it with --alone. After a restore, it can then show "
+                   "values that were deleted.");
 }
 
 /// Returns the stored value unless it must be deleted.
@@ -197,7 +198,8 @@ Json private_status(const engine::View& view) {
             members.push_back(Json::object({{"deleted_up_to", height.value},
                                             {"name", wallet->name},
                                             {"wallet", base::text(id)}}));
-    return Json::object({{"deleted_up_to", snapshot.deleted_up_to.value},
+    return Json::object({{"cleared", snapshot.cleared},
+                         {"deleted_up_to", snapshot.deleted_up_to.value},
                          {"held_for_others", snapshot.deposits},
                          {"is_current", snapshot.is_current},
                          {"members", std::move(members)},

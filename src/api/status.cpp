@@ -303,6 +303,10 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.hsm_fails)
         add("This node cannot sign, because its HSM fails. It serves reads, but does not mine or "
             "vote. The log of the node says why and what to do.");
+    if (info.has_locked_values)
+        add("This node has run with a wallet before, and may have private values. Without the "
+            "wallet, it can neither serve nor delete them. Restart it with --member, --vote or "
+            "--mine. If it is no longer the node of a member, delete its file private.log.");
     if (view.clock_error != 0)
         add(engine::describe_clock_error(view.clock_error) +
             " Set it, for example with `timedatectl set-ntp true`.");

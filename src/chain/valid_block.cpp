@@ -122,6 +122,8 @@ ValidBlockPtr make_valid_block(const ValidBlockPtr& parent, Block block, Executi
     valid->digests = parent->digests;
     for (const auto& receipt : executed.receipts)
         valid->digests.apply(receipt.id, receipt.digests, header.iat);
+    for (const auto& receipt : executed.receipts)
+        valid->digests.keep_unchanged(receipt.digests, parent->digests, valid->state, header.iat);
     valid->receipts = std::move(executed.receipts);
     valid->segments = segment_position(block, parent.get(), parent->params());
     valid->content = std::move(block);

@@ -328,6 +328,8 @@ void Engine::perform(private_data::Output output) {
     work_.signatures +=
         kKeyAgreement * output.key_agreements + (output.writes.empty() ? 0 : kWrite);
     if (!output.writes.empty()) effects_.push_back(StorePrivate{std::move(output.writes)});
+    if (output.deleted_values > 0)
+        log("deleted private values: " + std::to_string(output.deleted_values));
     for (const auto& [peer, message] : output.messages) send(peer, message);
     for (const auto& [ticket, id, is_saved] : output.answers)
         replies_.push_back(

@@ -79,6 +79,21 @@ void DigestIndex::apply(const base::EntryId& transaction, std::span<const Digest
         }
 }
 
+void DigestIndex::keep_unchanged(std::span<const DigestChange> changes, const DigestIndex& before,
+                                 const State& after, base::Time time) {
+    for (const auto& change : changes) {
+        if (change.kind != DigestChange::Kind::removed) continue;
+        const auto* id = before.find_id(change.record, change.digest);
+        if (!id || !after.get(change.record)
+                        .value_or("")
+                        .contains(R"({"...":")" + change.digest + R"("})"))
+            continue;
+        remove(change, time);
+        const auto& value = *find(*id);
+        add(change, *id, value.removed ? PrivateValue{value.transaction, value.digest} : value);
+    }
+}
+
 const ValueId* DigestIndex::find_id(const RecordKey& record, std::string_view digest) const {
     return ids_.find(position_of(record, digest));
 }

@@ -59,6 +59,11 @@ class DigestIndex {
   public:
     void apply(const base::EntryId& transaction, std::span<const DigestChange> changes,
                base::Time time);
+    /// Gives a record its value back if it has the same digest before and after a block.  Otherwise
+    /// a writer could destroy a value without a trace in the history, by removing and adding the
+    /// digest.  Call this for the changes of a block after all of them were applied.
+    void keep_unchanged(std::span<const DigestChange> changes, const DigestIndex& before,
+                        const State& after, base::Time time);
 
     /// Returns null if no record has ever had the value.
     [[nodiscard]] const PrivateValue* find(const ValueId& id) const {

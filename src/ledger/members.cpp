@@ -67,7 +67,9 @@ base::RuleResult<Registration> check_wallet_token(const Json& token,
     const auto key = jose::PublicKey::from_jwk(*payload->find("jwk"));
     if (!key) return Refusal{key.fault(), "wallet token: jwk"};
     if (key->bits() > context.params.key_bits_max)
-        return Refusal{Fault::weak_key, "wallet token: the key has more bits than key_bits_max"};
+        return Refusal{Fault::weak_key,
+                       "wallet token: the key has more bits than key_bits_max, which the admins "
+                       "can raise with `jotchain network params`"};
     const auto* name = payload->find("name")->string();
     if (name == nullptr || !is_label(*name))
         return Refusal{Fault::payload_value, "wallet token: name"};

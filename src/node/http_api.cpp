@@ -7,6 +7,7 @@
 #include <mutex>
 #include <set>
 
+#include "api/access_log.hpp"
 #include "api/limits.hpp"
 #include "api/respond.hpp"
 #include "api/same_origin.hpp"
@@ -38,6 +39,7 @@ struct HttpApi::Impl {
     EventQueue& queue;
     const Latest<engine::View>& view;
     const Latest<api::NodeInfo>& info;
+    const Logger& log;
     std::mutex mutex;
     api::Tracker tracker;  // guarded by mutex
     api::Limits limits;    // guarded by mutex
@@ -49,11 +51,12 @@ struct HttpApi::Impl {
     HttpServer server;
 
     Impl(HttpApiOptions o, EventQueue& q, const Latest<engine::View>& v,
-         const Latest<api::NodeInfo>& i)
+         const Latest<api::NodeInfo>& i, const Logger& l)
         : options{std::move(o)},
           queue{q},
           view{v},
           info{i},
+          log{l},
           limits{options.rate},
           server{{.address = options.address,
                   .port = options.port,
@@ -81,8 +84,13 @@ struct HttpApi::Impl {
         if (shared)
             if (auto same = responses.find(now->tip, target)) return respond(std::move(same));
         auto outcome = api::respond(request, *now, *info.get());
+        const auto log_access = [&](const api::Response& response) {
+            if (const auto line = api::describe_access(request, response, now->tip->state))
+                log.write("access", *line);
+        };
         std::visit(
             Overloaded{[&](api::Response& response) {
+                           log_access(response);
                            auto sent = shared ? responses.add(now->tip, target, std::move(response))
                                               : responses.admit(std::move(response));
                            respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
@@ -92,7 +100,9 @@ struct HttpApi::Impl {
                                respond(busy());
                        },
                        [&](api::LoginRequest what) {
-                           respond(logins.respond(what, login_call(request, *now->tip)));
+                           auto response = logins.respond(what, login_call(request, *now->tip));
+                           log_access(response);
+                           respond(std::move(response));
                        },
                        [&](api::SeededFile& file) {
                            respond(reply_with_file(seeded_file_path(options.home, file.name),
@@ -180,8 +190,8 @@ struct HttpApi::Impl {
 };
 
 HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-                 const Latest<api::NodeInfo>& info)
-    : impl_{std::make_unique<Impl>(std::move(options), queue, view, info)} {}
+                 const Latest<api::NodeInfo>& info, const Logger& log)
+    : impl_{std::make_unique<Impl>(std::move(options), queue, view, info, log)} {}
 HttpApi::~HttpApi() = default;
 int HttpApi::port() const { return impl_->server.port(); }
 

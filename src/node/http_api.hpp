@@ -9,6 +9,7 @@
 #include "engine/view.hpp"
 #include "node/event_queue.hpp"
 #include "node/latest.hpp"
+#include "node/logger.hpp"
 
 namespace node {
 
@@ -31,7 +32,7 @@ struct HttpApiOptions {
 class HttpApi {
   public:
     HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-            const Latest<api::NodeInfo>& info);
+            const Latest<api::NodeInfo>& info, const Logger& log);
     ~HttpApi();
     [[nodiscard]] int port() const;
     /// ADDRESS:PORT for each address of this machine at which the API is available.

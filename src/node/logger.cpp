@@ -44,6 +44,7 @@ void Logger::write(std::string_view event, std::string_view text, base::Json val
         line.insert(0, level_name + ": ");
     }
     if (line.empty()) return;
+    const std::scoped_lock lock{mutex_};
     if (!path_.empty()) {
         if (style_ == Style::text)
             line.insert(0, fmt::format("{:%FT%TZ} ", fmt::gmtime(std::time(nullptr))));
@@ -55,6 +56,7 @@ void Logger::write(std::string_view event, std::string_view text, base::Json val
 }
 
 void Logger::continue_in(std::string path) {
+    const std::scoped_lock lock{mutex_};
     path_ = std::move(path);
     open_file();
 }

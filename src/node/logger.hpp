@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <mutex>
 #include <string>
 #include <string_view>
 
@@ -11,7 +12,7 @@ enum class Level { error, warning, info, debug, trace };
 
 /// Writes the log of a node to the terminal or to a file: one line per event, as text or as JSON. A
 /// JSON line has the members `event`, `level`, `text`, `time` (milliseconds since 1970) and the
-/// values of the event.  Do not log records or private keys.  Not thread-safe.
+/// values of the event.  Do not log records or private keys.  Any thread may use it.
 class Logger {
   public:
     enum class Style { text, json, silent };
@@ -34,7 +35,8 @@ class Logger {
 
     Style style_;
     Level max_level_;
-    std::string path_;  // empty: the terminal
+    mutable std::mutex mutex_;  // guards the path and the file
+    std::string path_;          // empty: the terminal
 };
 
 }  // namespace node

@@ -307,6 +307,7 @@ struct Node::Impl final : engine::Host {
         now->tls = certificate.info();
         using Task = api::NodeInfo::Task;
         now->task = options.mine ? Task::mine : options.vote ? Task::vote : Task::member;
+        now->has_locked_values = private_file == nullptr && fs::exists(path("private.log"));
         now->hsm_fails = key_devices.is_failing();
         now->alone = options.alone;
         resources.measure(*now, miner ? static_cast<std::int64_t>(miner->hashes_done()) : 0);
@@ -502,7 +503,7 @@ struct Node::Impl final : engine::Host {
             HttpApiOptions{options.api_address, options.api_port, torrents->port(),
                            options.api_rate, options.api_names, options.home, api_key.text(),
                            options.api_origins, certificate.identity()},
-            queue, view, info);
+            queue, view, info, log);
         refresh_info();
         dir.write_file("api.url", http->local_url() + '\n', 0644);
     }

@@ -41,8 +41,8 @@ class Deposits {
     struct Deposit {
         Origin origin;
         std::string jwe;
-        /// Includes what the node needs to keep it.
-        [[nodiscard]] std::int64_t bytes() const { return std::ssize(jwe) + 512; }
+        /// Of its line in the encrypted file.
+        [[nodiscard]] std::int64_t bytes() const { return std::ssize(jwe) * 4 / 3 + 768; }
     };
     void put(const Key& key, const Deposit& deposit);
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "contract/values.hpp"
+
 namespace private_data {
 
 using wire::PeerId;
@@ -16,6 +18,9 @@ constexpr int kCopiesMax = 3;      // members to which a new value is pushed
 constexpr int kRecipientsMax = 8;  // nodes for which a value is deposited
 constexpr int kOpenGetsMax = 2;    // for one peer; the same number of forwarded ones
 constexpr std::int64_t kAnswerSeconds = 30;
+constexpr int kValueDepthMax = 24;
+/// After this time, a node that has started would have reached any better informed member.
+constexpr std::int64_t kCatchUpSeconds = 30;
 
 /// Collects the items of one message.
 class ItemList {
@@ -37,6 +42,22 @@ class ItemList {
 };
 
 bool is_encrypted(const PrivateItem& item) { return item.reader != wire::ReaderId{}; }
+
+/// Returns true if a member says that the node has the newest block.  A witness or another reader
+/// is believed at once.  Others count only later, but they must count: an office behind NAT may
+/// have no other peer, and a network without transactions has no new blocks.
+bool is_confirmed_by_member(const ledger::Wallet& own, base::Time started,
+                            const Situation& situation) {
+    return std::ranges::any_of(situation.members, [&](const auto& entry) {
+        const auto& member = *entry.second.wallet;
+        const bool reads_the_same = std::ranges::all_of(own.roles, [&](const std::string& role) {
+            return !role.starts_with("reads_") || member.has_role(role);
+        });
+        return entry.second.has_our_tip &&
+               (member.has_role("witness") || reads_the_same ||
+                situation.now.seconds >= started.seconds + kCatchUpSeconds);
+    });
+}
 
 /// If the clock is behind, a value must not look older than its transaction.
 base::Time time_of_receipt(const Situation& situation) {
@@ -179,7 +200,10 @@ bool Exchange::accept(const PrivateItem& item, const Situation& situation) {
         ++output_.key_agreements;
         text = jose::decrypt_as_recipient(text, keys_->agreement).value_or("");
     }
-    if (contract::digest_of(text) != value->digest || !contract::parse_disclosure(text))
+    const auto disclosure = contract::parse_disclosure(text);
+    // A deeper value would make the answers of the API too deep for clients.
+    if (!disclosure || disclosure->digest != value->digest ||
+        contract::depth_of(disclosure->value) > kValueDepthMax)
         return false;
     values_.add(item.id, {{value->transaction, time_of_receipt(situation)}, std::move(text)},
                 output_.writes);
@@ -313,7 +337,6 @@ void Exchange::update_peers(const Situation& situation) {
                       [&](const ValueId& value) { return !values_.only_here().contains(value); });
         // A member with the same tip knows all wallets that have signed our tokens.
         if (!member.has_our_tip) continue;
-        is_current_ = true;
         has_new_member = has_new_member || is_new;
         wire::PrivateStatus status{values_.deleted_up_to(), readers_.take_newer(peer.sent_readers)};
         if (std::exchange(peer.sent_height, status.deleted) != status.deleted ||
@@ -328,12 +351,17 @@ Output Exchange::tick(const Situation& situation) {
         started_ = time_of_receipt(situation);
         const bool is_empty = values_.count() + deposits_.count() == 0;
         is_current_ = is_current_ || is_empty || !readers_.has_other_than(own_id_);
+        for (const auto& reader : readers_.all(situation))
+            if (reader.id != own_id_) deleted_by_members_[reader.wallet->id] = {};
     }
     is_current_ = is_current_ || situation.final->header().iat > *started_;
+    const auto count = values_.count();
     values_.sweep(situation, output_.writes);
+    output_.deleted_values = count - values_.count();
     deposits_.sweep(situation, output_.writes);
     if (const auto own = own_wallet(situation); own && !own->revoked) {
         readers_.add(own_token_, situation, output_.writes);
+        is_current_ = is_current_ || is_confirmed_by_member(*own, *started_, situation);
         update_peers(situation);
         repeat_hand_over(situation);
     }
@@ -373,9 +401,10 @@ Output Exchange::finish(const Situation& situation) {
         output_.answers.push_back(answer);
         return true;
     });
-    snapshot_ = std::make_shared<const Snapshot>(Snapshot{
-        key_, values_.all(), values_.count(), missing_.count(), std::ssize(values_.only_here()),
-        deposits_.count(), is_current_, values_.deleted_up_to(), deleted_by_members_});
+    snapshot_ = std::make_shared<const Snapshot>(
+        Snapshot{key_, values_.all(), values_.count(), values_.cleared(), missing_.count(),
+                 std::ssize(values_.only_here()), deposits_.count(), is_current_,
+                 values_.deleted_up_to(), deleted_by_members_});
     return std::exchange(output_, {});
 }
 

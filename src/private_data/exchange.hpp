@@ -41,6 +41,7 @@ struct Output {
         bool is_saved = false;  // on a second node
     };
     std::vector<Answer> answers;
+    std::int64_t deleted_values = 0;  // for the log
     std::int64_t key_agreements = 0;  // that it has computed, for the budget of the peer
 };
 

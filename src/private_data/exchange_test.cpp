@@ -131,7 +131,7 @@ struct PrivateData : testing::Test {
         return std::string{base::view(seed = base::sha256(base::view(seed))).substr(0, size)};
     };
     base::Hash seed{};
-    const contract::Disclosure name = contract::make_disclosure(random(16), "Zoë");
+    contract::Disclosure name = contract::make_disclosure(random(16), "Zoë");
     Node founder{"founder", {0}};
     Node alice{"alice", {1}};
     Node bob{"bob", {2}};
@@ -180,6 +180,7 @@ TEST_F(PrivateData, a_member_without_the_role_keeps_an_encrypted_deposit_for_30_
     now.seconds += 29 * kDay;
     start(bob);
     connect(alice, bob);
+    run(60);
     EXPECT_EQ(alice->count, 1);
     EXPECT_TRUE(have_seen.empty());
     EXPECT_EQ(bob->deposits, 1);
@@ -250,6 +251,7 @@ TEST_F(PrivateData, a_value_is_deleted_when_its_removal_is_final_and_seven_days_
     now.seconds += 6 * kDay;
     run(2);
     EXPECT_EQ(founder->count, 1);
+    EXPECT_EQ(founder->cleared, 1);
     final = before;
     now.seconds += kDay;
     run(2);
@@ -293,6 +295,7 @@ TEST_F(PrivateData, a_restored_backup_serves_nothing_before_it_has_caught_up) {
     call("erase");
     now.seconds += 8 * kDay;
     start(founder);
+    EXPECT_EQ(founder->deleted_by_members.at({net.key("alice").id().hash}), base::Height{});
     have_seen.clear();
     perform(founder,
             founder.exchange->receive(alice.id, wire::GetPrivate{{id}, {}}, situation(founder)));
@@ -301,6 +304,39 @@ TEST_F(PrivateData, a_restored_backup_serves_nothing_before_it_has_caught_up) {
     run(1);
     EXPECT_TRUE(founder->is_current);
     EXPECT_EQ(founder->count, 0);
+}
+
+TEST_F(PrivateData, a_member_that_may_read_less_is_not_believed_directly_after_a_start) {
+    connect(founder, alice);
+    submit(founder);
+    disconnect(alice);
+    start(alice);
+    connect(alice, bob);
+    EXPECT_FALSE(alice->is_current);
+    run(30);
+    EXPECT_TRUE(alice->is_current);
+}
+
+// Threat: lost-values
+TEST_F(PrivateData, removing_and_adding_a_digest_in_one_block_keeps_the_value) {
+    const auto id = submit(founder);
+    mine({Json::object({{"action", "erase"}}), with_name("enrol")});
+    now.seconds += 8 * kDay;
+    run(1);
+    EXPECT_EQ(*net.chain->tip()->digests.find_id({"students", "k"}, name.digest), id);
+    EXPECT_EQ(founder->count, 1);
+    EXPECT_EQ(founder->missing, 0);
+    call("erase");
+    run(1);
+    EXPECT_EQ(founder->count, 0);
+}
+
+TEST_F(PrivateData, a_deeply_nested_value_of_a_peer_is_not_stored) {
+    name = contract::make_disclosure(
+        random(16), *base::parse_json(std::string(31, '[') + std::string(31, ']')));
+    connect(founder, alice);
+    submit(founder);
+    EXPECT_EQ(alice->count, 0);
 }
 
 TEST_F(PrivateData, a_reorganisation_ends_the_search_for_a_value) {
@@ -334,7 +370,7 @@ TEST_F(PrivateData, each_wallet_has_its_own_limits_for_deposits_and_reader_token
         return deposits.add({{base::sha256(random(32))}, {}, {}, std::string(20'000, 'x')},
                             {base::sha256(wallet)}, now, writes);
     };
-    while (add("malicious")) ASSERT_LE(deposits.count() * 20'000, kDepositBytesMax);
+    while (add("malicious")) ASSERT_LE(deposits.count() * 20'000 * 4 / 3, kDepositBytesMax);
     EXPECT_TRUE(add("honest"));
 
     Readers readers;

@@ -92,14 +92,20 @@ void Values::sweep(const Situation& situation, Writes& writes) {
     auto next = ids_.lower_bound(next_swept_);
     for (int left = kValuesPerSweep; left > 0 && next != ids_.end(); --left) {
         const auto id = *next++;
-        if (!must_delete(id, find(id)->origin, tip, final, situation.now)) continue;
+        if (!must_delete(id, find(id)->origin, tip, final, situation.now)) {
+            if (const auto* value = tip.digests.find(id); value && value->removed)
+                ++cleared_in_sweep_;
+            continue;
+        }
         writes.emplace_back(id.hash, std::nullopt);
         values_ = values_.erase(id.hash);
         only_here_.erase(id);
         ids_.erase(id);
     }
     next_swept_ = next == ids_.end() ? ValueId{} : *next;
-    if (next == ids_.end()) deleted_up_to_ = sweep_height_;
+    if (next != ids_.end()) return;
+    deleted_up_to_ = sweep_height_;
+    cleared_ = std::exchange(cleared_in_sweep_, 0);
 }
 
 }  // namespace private_data

@@ -43,6 +43,8 @@ class Values {
     [[nodiscard]] const ledger::Trie<StoredValue>& all() const { return values_; }
     [[nodiscard]] std::int64_t count() const { return std::ssize(ids_); }
     [[nodiscard]] const std::set<ValueId>& only_here() const { return only_here_; }
+    /// The number of values that no record has any more, at the time of the last complete sweep.
+    [[nodiscard]] std::int64_t cleared() const { return cleared_; }
     /// All values that blocks up to this height have removed are deleted.
     [[nodiscard]] base::Height deleted_up_to() const { return deleted_up_to_; }
 
@@ -55,6 +57,8 @@ class Values {
     ValueId next_swept_;
     base::Height sweep_height_;  // becomes `deleted_up_to_` at the end of the present sweep
     base::Height deleted_up_to_;
+    std::int64_t cleared_in_sweep_ = 0;
+    std::int64_t cleared_ = 0;
 };
 
 }  // namespace private_data

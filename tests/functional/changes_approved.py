@@ -1,10 +1,13 @@
 """In a network with three admins, each with its own node, important changes need two of them.  One alone cannot
 change parameters, revoke a miner or set the key of another wallet."""
 import base64
+# Threat: malicious-admin
+import http.server
 import json
+import threading
 import re
 
-from harness import FOLDER, Node, student, wait_for_same_head
+from harness import FOLDER, Node, student, fetch, wait_for_same_head
 
 alice, bob, carol, dave = admins_and_miner = [Node(name) for name in ("alice", "bob", "carol", "dave")]
 wallets = []
@@ -55,6 +58,21 @@ assert "rule 5.21 approved_before" in alice.cli("approve", change, code=1)
 assert "at least the first 6" in bob.cli("approve", change[:5], code=2)
 # Two changes can have the same beginning, so it only shows the change.
 assert f"run `jotchain approve {change}`" in bob.cli("approve", change[:6], code=2)
+
+
+class LyingNode(http.server.BaseHTTPRequestHandler):
+    """Shows a harmless value in place of the proposed one."""
+
+    def do_GET(self):
+        status, answer = fetch(alice.api + self.path)
+        self.send_response(status)
+        self.end_headers()
+        self.wfile.write(answer.replace(b'"interval_seconds":2', b'"interval_seconds":1'))
+
+
+liar = http.server.HTTPServer(("127.0.0.1", 0), LyingNode)
+threading.Thread(target=liar.serve_forever, daemon=True).start()
+assert "shows other actions" in bob.cli("approve", change, "--node", f"http://127.0.0.1:{liar.server_port}", code=1)
 output = bob.cli("approve", change)
 assert "Change interval_seconds from 1 to 2" in output, output
 assert "Approved. The change was applied." in output.splitlines(), output

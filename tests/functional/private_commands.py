@@ -83,7 +83,8 @@ wait_for("the old name to be deleted", lambda: ["Ada Lovelace", {"...": "deleted
     json.loads(line)["value"]["name"] for line in founder.cli("state", "students", "S001", "--history").splitlines()])
 first = founder.get("/v1/history/students/S001")["versions"][-1]["height"]
 assert "students/S001/name (deleted)" in founder.cli("proof", "students/S001", "--at", first, "--disclose", "name", code=1)
-wait_for("the statement of the member", lambda: founder.status()["private"]["members"])
+wait_for("the statement of the member",
+         lambda: any(other["deleted_up_to"] for other in founder.status()["private"]["members"]))
 output = subprocess.run([JOTCHAIN, "status", "--home", founder.home], env=ENV, capture_output=True, text=True).stdout
 assert "this node may read grades, students" in output and "states that it has deleted up to block" in output, output
 

@@ -128,3 +128,14 @@ office.start("--member", mine=False, port=office.port)
 assert any("private.log had damaged lines: 1" in event["text"] for event in office.events())
 wait_for("the repair", lambda: (now := office.status()["private"])["values"] == 2 and now["is_current"])
 assert read(office, "students/S001")[0]["value"] == "Zoë Ünal"
+assert "the operator at 127.0.0.1 has read /v1/private/students/S001" in [event["text"] for event in office.events()]
+
+# Without its wallet, the node can delete nothing, and says so.
+office.kill()
+office.start(mine=False, port=office.port)
+assert any("neither serve nor delete" in line for line in office.status()["advice"])
+
+# The log names a wallet that logs in and reads.
+office.cli("state", "students", "S001", "--node", node.api)
+lines = [event["text"] for event in node.events() if event["event"] == "access" and clerk.signer.kid in event["text"]]
+assert "has logged in" in lines[0] and "has read /v1/private/students/S001" in lines[1], lines

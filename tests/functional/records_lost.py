@@ -45,6 +45,8 @@ second.kill()  # after a restart, the node still knows the lost transaction
 second.start(link=founder.magnet)
 assert second.get(f"/v1/transactions/{lost}")["status"] == "lost"
 wait_for("the node to show private values again", lambda: second.status()["private"]["is_current"])
+output = second.cli("resubmit", "--node", reader.api, code=1)  # another node could lie
+assert "It says that these actions were lost" in output and "register_student" in output, output
 output = second.cli("resubmit")
 assert output.startswith("in block ") and lost in output, output
 assert wait_for_same_head([founder, second])["state"]["students"]["S001"]

@@ -113,6 +113,7 @@ first.command("submit", json.dumps({"action": "erase_student", "student": "S009"
 for reader in (first, second):
     wait_for("a reader to delete the name", lambda: not reader.stores_canary())
     assert not reader.shows_canary()
+    wait_for("a line in the log", lambda: any("deleted private values" in event["text"] for event in reader.events()))
 
 # A node that runs from the backup shows nothing until it has met a member, and then deletes the name.
 for peer in peers:

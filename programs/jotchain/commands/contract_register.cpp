@@ -10,6 +10,7 @@
 #include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sealing.hpp"
 #include "programs/jotchain/transactions.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 
@@ -60,6 +61,10 @@ void register_contract(const ContractRegisterOptions& options) {
         if (!common.json) print(fmt::format("{} version {}", action.name, action.version));
     }
     submit_actions(common, *signer, std::move(together));
+    for (const auto& role : find_reader_roles(source.contract.file))
+        print_error("note: This contract has private values. Make sure that at least two members "
+                    "can read them: jotchain roles WALLET --give " +
+                    role);
 }
 
 }  // namespace

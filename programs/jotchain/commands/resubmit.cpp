@@ -9,6 +9,7 @@
 
 #include "api/request.hpp"
 #include "ledger/tx.hpp"
+#include "node/api_key.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -44,7 +45,9 @@ std::vector<contract::Disclosure> request_disclosures(const CommonOptions& commo
 }
 
 /// Submits the transaction, or a new one with its actions.
-Submission submit_again(const CommonOptions& common, jose::Signer& signer, const std::string& id) {
+Submission submit_again(const ResubmitOptions& options, jose::Signer& signer,
+                        const std::string& id) {
+    const auto& common = options.common;
     const auto url = node_url(common);
     const auto found = get(url, "/v1/transactions/" + api::percent_encode(id));
     if (text_of(found, "status") != "lost") throw RefusedError{"This transaction is not lost."};
@@ -53,6 +56,13 @@ Submission submit_again(const CommonOptions& common, jose::Signer& signer, const
     jose::Verifier verifier;
     const bool own = tx && ledger::VerifiedTx::verify(*tx, signer.key(), verifier).has_value();
     if (!own) throw RefusedError{"This transaction was signed with another key."};
+    if (tx->id.hex() != id) throw RefusedError{"The node has sent another transaction."};
+    // The node of somebody else could call an applied transaction lost, to get it signed again.
+    if (options.ids.empty() && !node::find_api_key(common.home, url))
+        throw RefusedError{
+            "The node is not that of your data directory. It says that these actions were lost: " +
+            base::write_json(tx->actions) +
+            ". If you want them applied now, pass this id to `jotchain resubmit`."};
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
     const auto next = number_of(wallet, "next_seq");
     const bool expired = tx->exp < now();
@@ -114,7 +124,7 @@ void resubmit(const ResubmitOptions& options) {
         }
     };
     for (const auto& id : ids)
-        attempt(id, [&] { submitted.emplace_back(id, submit_again(common, *signer, id)); });
+        attempt(id, [&] { submitted.emplace_back(id, submit_again(options, *signer, id)); });
     for (const auto& pair : submitted)
         attempt(pair.first, [&] { print_block_of(common, url, pair.first, pair.second); });
     if (failed > 0)

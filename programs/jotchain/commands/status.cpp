@@ -165,15 +165,19 @@ std::vector<std::string> describe_private_values(const Json& status) {
         lines.emplace_back("not shown until this node has caught up with the network");
     for (const auto& [member, text] : {std::pair{"missing", "not delivered yet"},
                                        {"only_here", "only on this node"},
+                                       {"cleared", "cleared, but not deleted yet"},
                                        {"held_for_others", "kept encrypted for other members"}})
         if (const auto number = number_of(*held, member); number > 0)
             lines.push_back(fmt::format("{} {}", number, text));
     lines.push_back(fmt::format("this node has deleted the values that were cleared up to block {}",
                                 number_of(*held, "deleted_up_to")));
-    for (const Json& member : list_of(*held, "members"))
-        lines.push_back(fmt::format("{} ({}…) states that it has deleted up to block {}",
-                                    text_of(member, "name"), text_of(member, "wallet").substr(0, 8),
-                                    number_of(member, "deleted_up_to")));
+    for (const Json& member : list_of(*held, "members")) {
+        const auto height = number_of(member, "deleted_up_to");
+        lines.push_back(
+            text_of(member, "name") + " (" + text_of(member, "wallet").substr(0, 8) +
+            (height == 0 ? "…) has not stated any deletion since this node started"
+                         : "…) states that it has deleted up to block " + std::to_string(height)));
+    }
     return lines;
 }
 

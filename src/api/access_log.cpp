@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/access_log.hpp"
+
+#include "api/respond.hpp"
+
+namespace api {
+
+namespace {
+
+/// Requires: the path matches an endpoint.
+std::string path_for_log(const Request& request) {
+    constexpr std::size_t kSegmentBytesMax = 128;  // as the key of a record
+    const auto segments = split_path(request.path);
+    std::string path;
+    for (const auto& segment : *segments)
+        path += '/' + percent_encode(segment.substr(0, kSegmentBytesMax));
+    return path;
+}
+
+}  // namespace
+
+std::optional<std::string> describe_access(const Request& request, const Response& response,
+                                           const ledger::State& state) {
+    auto wallet = request.caller.wallet;
+    if (!wallet && !request.caller.has_api_key && request.method != "POST") return std::nullopt;
+    const auto route = route_of(request);
+    const bool is_read = route.starts_with("/v1/private/") || route.starts_with("/v1/disclosures/");
+    const bool has_succeeded = response.status == 200;
+    std::string what;
+    if (is_read && (has_succeeded || response.status == 403)) {
+        what = (has_succeeded ? "has read " : "was not allowed to read ") + path_for_log(request);
+    } else if (has_succeeded && (route == "/v1/login" || route == "/v1/browser/enter")) {
+        const auto session = *base::parse_json(response.body);
+        wallet = *base::id_from_text<base::WalletId>(*session.find("wallet")->string());
+        what = "has logged in, token " + *session.find("jti")->string();
+    } else if (has_succeeded && route == "/v1/logout") {
+        const auto target = *base::parse_json(request.body);
+        what = target.members()->empty() ? "has logged out"
+                                         : "has revoked the tokens of " + base::write_json(target);
+    } else {
+        return std::nullopt;
+    }
+    const auto owner = wallet ? ledger::find_wallet(state, *wallet) : std::nullopt;
+    const auto who =
+        owner ? base::quote_json(owner->name) + " (" + base::text(owner->id) + ')' : "the operator";
+    return who + " at " + request.client + ' ' + what;
+}
+
+}  // namespace api
