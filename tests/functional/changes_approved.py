@@ -1,13 +1,13 @@
 """In a network with three admins, each with its own node, important changes need two of them.  One alone cannot
 change parameters, revoke a miner or set the key of another wallet."""
-import base64
 # Threat: malicious-admin
+import base64
 import http.server
 import json
-import threading
 import re
+import threading
 
-from harness import FOLDER, Node, student, fetch, wait_for_same_head
+from harness import FOLDER, Node, fetch, student, wait_for_same_head
 
 alice, bob, carol, dave = admins_and_miner = [Node(name) for name in ("alice", "bob", "carol", "dave")]
 wallets = []

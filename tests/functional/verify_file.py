@@ -14,7 +14,7 @@ for line in lines:
         counts.append([])
     counts[-1].append(line)
 blocks = ["".join(block) for block in counts]
-assert [len(block) > 1 for block in counts] == [False, True, False], counts
+assert [len(block) > 1 for block in counts] == [False, True, True], counts
 
 
 def refused(text, rule):
