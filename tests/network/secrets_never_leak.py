@@ -90,7 +90,7 @@ course = {"action": "add_course", "course": {"id": "C9", "name": PLANTED, "depar
 registered = json.loads(first.command("submit", "--json", "--final", f"[{student(9, CANARY)},{json.dumps(course)}]"))
 for reader in (first, second):
     wait_for("a reader to have the name", lambda: reader.shows_canary() and reader.stores_canary())
-wait_for("the third node to have the block", lambda: third.status()["height"] >= registered["height"])
+wait_for("the third node to have the block", lambda: third.get("/v1/chain")["final"]["height"] >= registered["height"])
 assert not third.shows_canary() and not third.stores_canary()
 
 first.command("submit", student(9, CANARY), fails=True)
