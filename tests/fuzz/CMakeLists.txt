@@ -15,8 +15,10 @@ jot_fuzz(assembler USES lang)
 jot_fuzz(base64url USES base)
 jot_fuzz(block     USES chain)
 jot_fuzz(compiler  USES workbench)
-# Uses two files and not their modules, because `node` depends on libtorrent and most other modules.
-jot_fuzz(http      USES base SOURCES ${PROJECT_SOURCE_DIR}/src/node/http_server.cpp ${PROJECT_SOURCE_DIR}/src/api/request.cpp)
+# Uses single files and not their modules, because `node` depends on libtorrent and most other modules.
+set(http_sources node/http_server.cpp node/http_tls.cpp node/addresses.cpp api/request.cpp)
+list(TRANSFORM http_sources PREPEND ${PROJECT_SOURCE_DIR}/src/)
+jot_fuzz(http      USES base store OpenSSL::SSL SOURCES ${http_sources})
 jot_fuzz(image     USES lang contract)
 jot_fuzz(json      USES base contract)
 jot_fuzz(magnet    USES wire)
