@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which private value a digest in a record stands for.
+// Finds the private value that belongs to a digest in a record.
 //
 // Digests are public, so anyone who may write a grade can submit the digest of a name as that
 // grade. If rights belonged to digests, readers of grades could then read the name.  So a private
