@@ -17,7 +17,8 @@ IMPURE = set(
     "pthread.h openssl/rand.h".split())
 EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
 # The only places that may include the headers of a foreign library.
-FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "openssl/": "base jose wallet node/http_tls swarm/tls",
+FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "sqlite3.h": "read_model/sqlite",
+           "openssl/": "base jose wallet node/http_tls swarm/tls",
            "CLI/": "programs/jotchain/command_line", "p11-kit/": "wallet/pkcs11"}
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100

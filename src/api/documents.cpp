@@ -49,8 +49,7 @@ std::optional<Json> payload_of(std::string_view token) {
 }
 
 std::set<std::string> known_collections(const ledger::State& state) {
-    const auto holding = state.collections();
-    std::set<std::string> names{holding.begin(), holding.end()};
+    std::set<std::string> names;
     for (const auto& record : state.collection("functions")) {
         const auto json = base::parse_json(record.text);
         const Json* declared = json ? json->find("collections") : nullptr;

@@ -38,6 +38,12 @@ struct TlsInfo {
     std::string problem;     // why its changed files cannot be used
 };
 
+struct ReadModelInfo {
+    bool is_on = false;
+    base::Height height{-1};  // of the newest block in its file
+    std::string problem;      // why the file cannot be written
+};
+
 /// A file that was downloaded completely.
 struct DownloadInfo {
     std::string name;
@@ -61,6 +67,7 @@ struct NodeInfo {
     std::int64_t swarm_port = 0;
     std::int64_t api_port = 0;
     TlsInfo tls;
+    ReadModelInfo read_model;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;      // bytes, on the disk of the data directory

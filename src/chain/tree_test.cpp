@@ -83,7 +83,6 @@ TEST(State, does_not_change_when_a_new_state_is_made) {
     EXPECT_EQ(before.get({"notes", "a"}), "1");
     EXPECT_EQ(after.get({"notes", "a"}), "2");
     EXPECT_EQ(after.collection("notes").size(), 2U);
-    EXPECT_EQ(after.collections(), std::vector<std::string>{"notes"});
 }
 
 TEST(MerkleList, has_the_root_of_rfc_6962_for_every_length) {

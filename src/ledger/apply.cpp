@@ -174,7 +174,11 @@ base::RuleResult<Receipt> apply_tx(const VerifiedTx& tx, const TxContext& block,
     const auto executed =
         execute_actions(*tx, *sender, actions, context, tx_changes, receipt, cache);
     if (!executed) return executed.error();
-    if (receipt.status == Status::applied) changes.apply(tx_changes.diff());
+    if (receipt.status == Status::applied) receipt.changes = std::move(tx_changes).take_diff();
+    changes.apply(receipt.changes);
+    receipt.sender = sender->id;
+    receipt.first_action = *tx->actions.front().find("action")->string();
+    receipt.actions = static_cast<int>(tx->actions.size());
     changes.put({"seqs", base::text(sender->id)},
                 Json::object({{"height", context.height.value}, {"seq", tx->seq}}));
     return receipt;

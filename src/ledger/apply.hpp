@@ -63,7 +63,13 @@ struct Receipt {
     std::string message;  // if the contract refused it
     std::string trap;     // if it trapped: an explanation, which is not part of the receipt's line
     std::vector<contract::Event> events;
-    std::vector<DigestChange> digests = {};  // not part of the receipt's line
+
+    // These are not part of the receipt's line.
+    std::vector<DigestChange> digests = {};
+    RecordDiff changes = {};  // that the actions have made
+    base::WalletId sender = {};
+    std::string first_action = {};
+    int actions = 0;  // how many the transaction has
 };
 
 /// Returns false for the receipt of a vote.  Only votes use no gas.

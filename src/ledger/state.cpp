@@ -2,7 +2,6 @@
 #include "ledger/state.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "base/assert.hpp"
 
@@ -87,11 +86,15 @@ std::vector<Record> State::collection(std::string_view name) const {
     return records;
 }
 
-std::vector<std::string> State::collections() const {
-    std::set<std::string> names;
-    contracts_.for_each(
-        [&](const base::Hash&, const Record& record) { names.insert(record.key.collection); });
-    return {names.begin(), names.end()};
+RecordDiff State::protocol_changes_since(const State& earlier) const {
+    RecordDiff diff;
+    protocol_.for_each_unshared(earlier.protocol_, [&](const base::Hash&, const Record& record) {
+        if (earlier.get(record.key) != record.text) diff[record.key] = record.text;
+    });
+    earlier.protocol_.for_each_unshared(protocol_, [&](const base::Hash&, const Record& record) {
+        if (!get(record.key)) diff[record.key] = std::nullopt;
+    });
+    return diff;
 }
 
 std::optional<std::string_view> Overlay::get(const RecordKey& key) const {

@@ -46,10 +46,12 @@ class State final : public contract::RecordView {
     [[nodiscard]] base::Hash ledger_root() const { return protocol_.root_hash(); }
     /// The path to the record in its tree, for proofs.
     [[nodiscard]] RecordTrie::Path path_to(const RecordKey& key) const;
-    /// All records of a collection, sorted by the bytes of their keys.
+    /// All records of a collection, sorted by the bytes of their keys.  It visits a whole tree, so
+    /// a node uses it only for the collections of the protocol.
     [[nodiscard]] std::vector<Record> collection(std::string_view name) const;
-    /// The names of all contract collections that contain records.
-    [[nodiscard]] std::vector<std::string> collections() const;
+    /// The records of the protocol that differ from those in `earlier`.  The time depends on the
+    /// number of changes if this state was made from `earlier`.
+    [[nodiscard]] RecordDiff protocol_changes_since(const State& earlier) const;
 
   private:
     [[nodiscard]] const RecordTrie& trie_of(std::string_view collection) const;
@@ -74,6 +76,7 @@ class Overlay final : public contract::RecordView {
     void erase(const RecordKey& key) { diff_[key] = std::nullopt; }
     void apply(const RecordDiff& diff);
     [[nodiscard]] const RecordDiff& diff() const { return diff_; }
+    [[nodiscard]] RecordDiff take_diff() && { return std::move(diff_); }
 
   private:
     const contract::RecordView* below_;

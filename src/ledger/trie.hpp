@@ -71,9 +71,12 @@ class Trie {
         return path;
     }
 
+    using Visitor = std::function<void(const base::Hash&, const Value&)>;
     /// Visits the leaves in the order of their keys.
-    void for_each(const std::function<void(const base::Hash&, const Value&)>& visit) const {
-        visit_all(root_, visit);
+    void for_each(const Visitor& visit) const { visit_all(root_.get(), nullptr, visit); }
+    /// Like for_each, but skips the subtrees that this trie shares with `other`.
+    void for_each_unshared(const Trie& other, const Visitor& visit) const {
+        visit_all(root_.get(), other.root_.get(), visit);
     }
 
   private:
@@ -128,12 +131,11 @@ class Trie {
         return right ? make_node(std::move(other), std::move(side))
                      : make_node(std::move(side), std::move(other));
     }
-    static void visit_all(const NodePtr& node,
-                          const std::function<void(const base::Hash&, const Value&)>& visit) {
-        if (node == nullptr) return;
+    static void visit_all(const Node* node, const Node* skipped, const Visitor& visit) {
+        if (node == nullptr || node == skipped) return;
         if (node->is_leaf()) return visit(node->leaf->first, node->leaf->second);
-        visit_all(node->left, visit);
-        visit_all(node->right, visit);
+        visit_all(node->left.get(), skipped ? skipped->left.get() : nullptr, visit);
+        visit_all(node->right.get(), skipped ? skipped->right.get() : nullptr, visit);
     }
 
     NodePtr root_;

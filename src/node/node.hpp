@@ -44,6 +44,7 @@ struct Options {
     bool vote = false;                  // vote if the wallet is a witness; `mine` includes this
     bool vote_without_history = false;  // vote at once, regardless of `votes.json`
     int mining_threads = 1;
+    bool read_model = true;  // keep `read_model.db`, which lists and histories need
     std::shared_ptr<const jose::DataKeys> data_keys;  // null: the node keeps no private values
     bool only_join = false;  // stop after the genesis file has been downloaded and validated
     std::string log_file;    // log to this file after the node is ready; empty: to the terminal

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the API can ask the read model.  The module `read_model` answers.
+#pragma once
+#include <cstdint>
+#include <expected>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/request.hpp"
+#include "engine/view.hpp"
+
+namespace api {
+
+struct CollectionInfo {
+    struct Member {
+        std::string name;
+        bool is_private = false;
+    };
+    std::string name;
+    std::int64_t count = 0;
+    std::vector<Member> members = {};  // that any record has or had
+};
+
+/// Selects records of one collection.  A record must meet all conditions.
+struct RecordQuery {
+    struct Filter {
+        std::string member;
+        std::string value;  // a text, or a number or Boolean as JSON writes it
+    };
+    std::string collection;
+    std::vector<std::string> keys = {};  // empty: any key
+    std::vector<Filter> filters = {};
+    std::string search = {};
+    std::string sort = {};  // a member; empty: the key
+    bool descending = false;
+    std::optional<base::Height> at = {};  // only with `filters`, `after` and `limit`
+    std::string after = {};               // `next` of the previous page
+    std::int64_t offset = 0;
+    std::int64_t limit = 50;
+    bool reads_private = false;  // the caller may read the private values of the collection
+};
+
+struct RecordPage {
+    struct Row {
+        std::string key;
+        std::string text;
+        base::Height height;  // of its last change
+    };
+    std::vector<Row> rows = {};
+    std::optional<std::int64_t> total = {};  // of all pages; not known for an earlier height
+    std::string next = {};                   // empty on the last page
+};
+
+struct TransactionRow {
+    std::int64_t position = 0;  // grows along the chain
+    std::string id;
+    base::Height height;
+    base::Time time;
+    std::string wallet;
+    std::string action;        // the name of its first action
+    std::int64_t actions = 0;  // how many it has
+    std::optional<std::string> refusal = {};
+    std::int64_t changes = 0;                     // how many records it has changed
+    std::vector<ledger::RecordKey> records = {};  // the first three of them
+    std::optional<std::string> event = {};        // the text of its first event
+};
+
+struct TransactionQuery {
+    std::optional<base::WalletId> wallet = {};
+    bool only_refused = false;
+    std::int64_t before = INT64_MAX;  // a position
+    std::int64_t limit = 50;
+};
+
+struct RecordVersion {
+    std::int64_t position = 0;
+    base::Height height;
+    base::Time time;
+    std::optional<std::string> text;  // nullopt: the record was deleted
+    /// These are empty if the protocol changed the record without a transaction.
+    std::string transaction, wallet, action;
+};
+
+/// One snapshot of the read model.  Its functions throw if they take too long or the file fails.
+/// The node then responds with an error.
+class Queries {
+  public:
+    virtual ~Queries() = default;
+
+    /// The newest block that the snapshot contains.
+    [[nodiscard]] virtual const chain::ValidBlock& block() const = 0;
+    /// All collections that have or had records, sorted by name.
+    virtual std::vector<CollectionInfo> list_collections() = 0;
+    /// The error is a sentence that says what is wrong with the query.
+    virtual std::expected<RecordPage, std::string> list_records(const RecordQuery& query) = 0;
+    /// Newest first, below the position `before`.
+    virtual std::vector<RecordVersion> list_versions(const ledger::RecordKey& key,
+                                                     std::int64_t before, std::int64_t limit) = 0;
+    /// Newest first.
+    virtual std::vector<TransactionRow> list_transactions(const TransactionQuery& query) = 0;
+};
+
+/// A request that needs the read model.  The node calls `answer` on a thread of the read model,
+/// possibly more than once.
+struct Query {
+    std::function<Response(Queries&, const engine::View&)> answer;
+    bool may_be_stale = false;  // it does not wait until the read model has the newest block
+};
+
+}  // namespace api
