@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/client.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <thread>
 
 #include "api/functions.hpp"
 #include "node/http_client.hpp"
@@ -62,6 +65,21 @@ Json read_reply(const node::HttpReply& reply) {
     throw RefusedError{message};
 }
 
+node::HttpReply get_with_retries(const std::string& url, std::string_view bearer) {
+    using std::chrono::steady_clock;
+    const auto deadline = steady_clock::now() + std::chrono::minutes{2};
+    for (int attempt = 1;; ++attempt) {
+        auto reply = node::http_request("GET", url, {{}, {}, bearer});
+        const std::chrono::seconds delay{std::max(reply.retry_after_seconds, 1)};
+        if ((reply.status != 503 && reply.status != 429) || reply.retry_after_seconds < 0 ||
+            steady_clock::now() + delay > deadline)
+            return reply;
+        if (attempt == 3)
+            print_error("note: The node is busy. This command tries again for two minutes.");
+        std::this_thread::sleep_for(delay);
+    }
+}
+
 std::string node_url(const CommonOptions& common) {
     if (!common.node_url.empty()) return common.node_url;
     if (const char* set = std::getenv("JOTCHAIN_NODE"); set != nullptr && *set != '\0') return set;
@@ -78,11 +96,11 @@ std::string node_url(const CommonOptions& common) {
 }
 
 Json get(const std::string& url, const std::string& path) {
-    return read_reply(node::http_request("GET", full_url(url, path)));
+    return read_reply(get_with_retries(full_url(url, path)));
 }
 
 std::optional<Json> find(const std::string& url, const std::string& path) {
-    const auto reply = node::http_request("GET", full_url(url, path));
+    const auto reply = get_with_retries(full_url(url, path));
     if (reply.status == 404) return std::nullopt;
     return read_reply(reply);
 }

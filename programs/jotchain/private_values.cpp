@@ -26,13 +26,29 @@ Json mark_digests(const Json& value, const std::string& reason) {
     return contract::reveal(value, [&reason](const std::string&) { return make_marker(reason); });
 }
 
+std::string try_private_request(const std::string& collection,
+                                const std::function<void()>& request) {
+    const auto heading = "The private values in " + collection + " are not shown. ";
+    try {
+        request();
+        return {};
+    } catch (const RefusedError& why) {
+        return heading + why.what();
+    } catch (const UsageError& why) {
+        return heading + "They need a wallet with the role reads_" + collection + ". " + why.what();
+    }
+}
+
 PrivateValues PrivateValues::request(const CommonOptions& common, const std::string& collection,
                                      const std::string& key, std::optional<std::int64_t> height,
                                      jose::Signer* wallet) {
     auto path = "/v1/private/" + api::percent_encode(collection);
     if (!key.empty()) path += '/' + api::percent_encode(key);
     if (height) path += "?at=" + std::to_string(*height);
-    const auto answer = get_signed_in(common, path, wallet);
+    return from_answer(get_signed_in(common, path, wallet));
+}
+
+PrivateValues PrivateValues::from_answer(const Json& answer) {
     PrivateValues values;
     for (const auto& [digest, item] : members_of(member_of(answer, "private"))) {
         if (item.find("missing") != nullptr) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -18,7 +19,16 @@ bool has_digests(const base::Json& value);
 /// can choose a value that looks like this.
 base::Json mark_digests(const base::Json& value, const std::string& reason);
 
-/// The private values of a record or a collection, as a node shows them to a reader.
+inline constexpr const char* kUndeliveredValuesNote =
+    "The node has not received some private values yet. It fetches them as soon as a member that "
+    "has them is connected.";
+
+/// Calls `request`.  If the user cannot sign in or the node refuses, returns a note that says why
+/// the private values are not shown.  Otherwise returns an empty text.
+std::string try_private_request(const std::string& collection,
+                                const std::function<void()>& request);
+
+/// The private values of a record or a page, as a node shows them to a reader.
 class PrivateValues {
   public:
     /// Requests the values of a record after a block, or of all current records if `key` is empty.
@@ -26,6 +36,8 @@ class PrivateValues {
     static PrivateValues request(const CommonOptions& common, const std::string& collection,
                                  const std::string& key, std::optional<std::int64_t> height = {},
                                  jose::Signer* wallet = nullptr);
+    /// Reads the member `private` of an answer.  Throws RefusedError if a value is forged.
+    static PrivateValues from_answer(const base::Json& answer);
 
     /// Returns null if the node has not sent a disclosure with this digest.
     [[nodiscard]] const contract::Disclosure* find(const std::string& digest) const;

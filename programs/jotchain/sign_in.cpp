@@ -40,7 +40,7 @@ bool is_still_accepted(const Credential& credential) {
 }  // namespace
 
 Json Credential::get(const std::string& path) const {
-    return read_signed_in_reply(node::http_request("GET", origin_ + path, {{}, {}, bearer_}));
+    return read_signed_in_reply(get_with_retries(origin_ + path, bearer_));
 }
 
 Json Credential::post(const std::string& path, const Json& body) const {

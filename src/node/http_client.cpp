@@ -183,6 +183,8 @@ HttpReply http_request(std::string_view method, const std::string& url, const Ht
         std::from_chars(in.data() + 9, in.data() + 12, reply.status).ec != std::errc{})
         throw closed_early();
     reply.type = header_value(std::string_view{in}.substr(0, end), "content-type");
+    const auto retry = header_value(std::string_view{in}.substr(0, end), "retry-after");
+    std::from_chars(retry.data(), retry.data() + retry.size(), reply.retry_after_seconds);
     reply.body = in.substr(end + 4);
     return reply;
 }

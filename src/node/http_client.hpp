@@ -16,6 +16,7 @@ struct HttpReply {
     int status = 0;
     std::string type;
     std::string body;
+    int retry_after_seconds = -1;  // negative without the header Retry-After
 };
 
 /// The body of a POST request, and the credential of any request.

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/argument_fields.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+#include <span>
+
+#include "base/nearest.hpp"
+#include "contract/contract.hpp"
+#include "contract/disclosure.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+// All schemas in this file have passed `Schema::parse`.
+
+const Json::Object& schema_properties(const Json& schema) {
+    static const Json::Object kNone;
+    const Json* properties = schema.find("properties");
+    return properties ? *properties->members() : kNone;
+}
+
+bool schema_requires(const Json& schema, const std::string& member) {
+    const Json* required = schema.find("required");
+    return required && std::ranges::count(*required->array(), Json{member}) > 0;
+}
+
+/// Like `plain_schema`, whose result comes from a description that no node has checked.
+std::optional<Json> checked_plain_schema(const Json& schema) {
+    auto plain = contract::plain_schema(schema);
+    if (plain && !contract::Schema::parse(*plain))
+        throw RefusedError{"The function has a private argument without a valid schema. Ask an "
+                           "admin to register its contract again."};
+    return plain;
+}
+
+std::string append_field_step(const std::string& path, const std::string& name) {
+    return path.empty() ? name : path + '.' + name;
+}
+
+std::int64_t schema_limit(const Json& schema, const char* name, std::int64_t preset) {
+    return schema.find(name) ? number_of(schema, name) : preset;
+}
+
+/// Returns, for example, " of 1 to 32 characters".
+std::string describe_size_limits(const Json& schema, const char* low_name, const char* high_name,
+                                 const std::string& unit) {
+    const auto low = schema_limit(schema, low_name, 0);
+    const auto high = schema_limit(schema, high_name, -1);
+    const auto count = [&unit](std::int64_t n) {
+        return std::to_string(n) + ' ' + unit + (n == 1 ? "" : "s");
+    };
+    if (high < 0) return low == 0 ? "" : " of at least " + count(low);
+    if (low == high) return " of " + count(high);
+    return (low == 0 ? " of at most " : " of " + std::to_string(low) + " to ") + count(high);
+}
+
+std::string describe_number_limits(const Json& schema) {
+    const auto low = schema_limit(schema, "minimum", -base::kJsonIntegerMax);
+    const auto high = schema_limit(schema, "maximum", base::kJsonIntegerMax);
+    const bool has_low = low > -base::kJsonIntegerMax;
+    if (high == base::kJsonIntegerMax) return has_low ? " of at least " + std::to_string(low) : "";
+    return (has_low ? " from " + std::to_string(low) + " to " : " of at most ") +
+           std::to_string(high);
+}
+
+std::string describe_schema(const Json& schema) {
+    if (const Json* constant = schema.find("const")) return base::write_json(*constant);
+    if (const Json* allowed = schema.find("enum")) {
+        std::string text;
+        for (const Json& value : *allowed->array())
+            text += (text.empty() ? "one of " : ", ") + base::write_json(value);
+        return text;
+    }
+    const auto type = text_of(schema, "type");
+    if (type == "boolean") return "true or false";
+    if (type == "integer") return "a whole number" + describe_number_limits(schema);
+    if (type == "object") return "a JSON object";
+    if (type == "array")
+        return "a JSON list" + describe_size_limits(schema, "minItems", "maxItems", "item");
+    return "text" + describe_size_limits(schema, "minLength", "maxLength", "character");
+}
+
+std::string describe_unknown_field(const std::string& path, const std::vector<std::string>& known) {
+    auto meant = base::closest_match(path, known);
+    for (const auto& other : known)
+        if (other.ends_with('.' + path)) meant = other;
+    return "There is no field " + path + '.' +
+           (meant.empty() ? "" : " Did you mean " + meant + '?');
+}
+
+std::optional<std::string> find_value_mistake(const Json& schema, const Json& value,
+                                              const std::string& path);
+
+/// Reports unknown members first, because a member that is mistyped is also missing.
+std::optional<std::string> find_member_mistake(const Json& schema, const Json& object,
+                                               const std::string& path) {
+    const auto& properties = schema_properties(schema);
+    for (const auto& member : *object.members()) {
+        if (std::ranges::count(properties, member.name, &base::JsonMember::name) > 0) continue;
+        std::vector<std::string> known;
+        for (const auto& other : properties) known.push_back(append_field_step(path, other.name));
+        return describe_unknown_field(append_field_step(path, member.name), known);
+    }
+    for (const auto& [name, property] : properties) {
+        const auto at = append_field_step(path, name);
+        if (const Json* member = object.find(name)) {
+            if (auto mistake = find_value_mistake(property, *member, at)) return mistake;
+        } else if (schema_requires(schema, name)) {
+            return at + " is missing.";
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string> find_value_mistake(const Json& schema, const Json& value,
+                                              const std::string& path) {
+    if (contract::plain_schema(schema) &&
+        (value.is_null() || contract::digest_in(value) || value == Json{Json::Array{}}))
+        return std::nullopt;
+    if (const auto plain = checked_plain_schema(schema))
+        return find_value_mistake(*plain, value, path);
+    const auto type = text_of(schema, "type");
+    if (type == "object" && value.members()) return find_member_mistake(schema, value, path);
+    if (type == "array" && value.array()) {
+        std::int64_t count = 0;
+        for (const Json& item : *value.array())
+            if (auto mistake = find_value_mistake(member_of(schema, "items"), item,
+                                                  path + '[' + std::to_string(count++) + ']'))
+                return mistake;
+        if (count >= schema_limit(schema, "minItems", 0) &&
+            count <= schema_limit(schema, "maxItems", count))
+            return std::nullopt;
+    } else if (contract::Schema::parse(schema)->check(value)) {
+        return std::nullopt;
+    }
+    return path + " must be " + describe_schema(schema) + '.';
+}
+
+/// Returns the text itself if it is not a value of this type.
+Json convert_field_text(std::string_view text, const std::string& type) {
+    if (type == "boolean") {  // spreadsheets write capital letters
+        if (text == "true" || text == "TRUE" || text == "True" || text == "yes") return true;
+        if (text == "false" || text == "FALSE" || text == "False" || text == "no") return false;
+    }
+    if (type != "integer") return text;
+    std::int64_t number = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+    const bool is_number = read.ec == std::errc{} && read.ptr == text.data() + text.size() &&
+                           number >= -base::kJsonIntegerMax && number <= base::kJsonIntegerMax;
+    return is_number ? Json{number} : Json{text};
+}
+
+void set_field_value(Json& object, std::span<const std::string> steps, Json value) {
+    if (steps.size() == 1) return object.set(steps.front(), std::move(value));
+    const Json* existing = object.find(steps.front());
+    auto inner = existing ? *existing : Json::object();
+    set_field_value(inner, steps.subspan(1), std::move(value));
+    object.set(steps.front(), std::move(inner));
+}
+
+/// Adds the objects that must exist although the user has given none of their fields.
+void add_required_objects(const Json& schema, Json& object) {
+    for (const auto& [name, property] : schema_properties(schema)) {
+        const auto plain = checked_plain_schema(property).value_or(property);
+        const Json* existing = object.find(name);
+        if (text_of(plain, "type") != "object" || !(existing || schema_requires(schema, name)))
+            continue;
+        auto inner = existing ? *existing : Json::object();
+        add_required_objects(plain, inner);
+        object.set(name, std::move(inner));
+    }
+}
+
+[[noreturn]] void refuse_unknown_action(const std::string& url, const std::string& name) {
+    const auto functions = get(url, "/v1/state/functions");
+    std::vector<std::string> known;
+    for (const auto& [key, function] : members_of(functions))
+        if (!key.contains('@') && !function.find("retired")) known.push_back(key);
+    const auto meant = base::closest_match(name, known);
+    const RefusedError error{base::Refusal{base::Fault::unknown_action, name}};
+    throw RefusedError{error.what() + (meant.empty() ? ". `jotchain actions` lists all actions."
+                                                     : ". Did you mean " + meant + '?')};
+}
+
+}  // namespace
+
+std::string ArgumentField::describe() const { return describe_schema(schema); }
+
+std::expected<Json, std::string> ArgumentField::parse(std::string_view text) const {
+    if (!base::is_utf8(text) || text.contains('\0'))
+        return std::unexpected{path + " is not valid text in UTF-8."};
+    const auto type = text_of(schema, "type");
+    auto value = convert_field_text(text, type);
+    try {
+        if (type == "array" && text.starts_with('[')) value = parse_user_json(text, path);
+    } catch (const RefusedError& why) {
+        return std::unexpected{std::string{why.what()} + '.'};
+    }
+    if (auto mistake = find_value_mistake(schema, value, path))
+        return std::unexpected{std::move(*mistake)};
+    return value;
+}
+
+ArgumentFields::ArgumentFields(std::string action, const Json& params)
+    : action_{std::move(action)} {
+    auto schema = contract::Schema::parse(params);
+    if (!schema) throw RefusedError{schema.error()};
+    schema_ = std::move(*schema);
+    add_fields({{}, {}, params, true, false});
+}
+
+ArgumentFields ArgumentFields::request(const std::string& url, const std::string& action) {
+    const auto path = "/v1/state/functions/" + action;
+    const auto current = contract::is_name(action) ? programs::find(url, path) : std::nullopt;
+    if (!current) refuse_unknown_action(url, action);
+    if (const Json* retired = current->find("retired"))
+        throw RefusedError{
+            base::Refusal{base::Fault::unknown_action,
+                          action + " was retired in block " + base::write_json(*retired)}};
+    const auto function = get(url, path + '@' + std::to_string(number_of(*current, "version")));
+    return {action, member_of(function, "params")};
+}
+
+void ArgumentFields::add_fields(const ArgumentField& parent) {
+    for (const auto& [name, property] : schema_properties(parent.schema)) {
+        const auto plain = checked_plain_schema(property);
+        ArgumentField field{append_field_step(parent.path, name), parent.steps,
+                            plain.value_or(property),
+                            parent.is_required && schema_requires(parent.schema, name),
+                            parent.is_private || plain.has_value()};
+        field.steps.push_back(name);
+        if (text_of(field.schema, "type") == "object")
+            add_fields(field);
+        else
+            fields_.push_back(std::move(field));
+    }
+}
+
+const ArgumentField* ArgumentFields::find(std::string_view path) const {
+    const auto found = std::ranges::find(fields_, path, &ArgumentField::path);
+    return found == fields_.end() ? nullptr : &*found;
+}
+
+std::expected<Json, std::string> ArgumentFields::make_action(const Texts& texts) const {
+    auto action = Json::object();
+    std::set<const ArgumentField*> given;
+    for (const auto& [path, text] : texts) {
+        const auto* field = find(path);
+        if (field == nullptr) {
+            std::vector<std::string> known;
+            for (const auto& other : fields_) known.push_back(other.path);
+            return std::unexpected{describe_unknown_field(path, known)};
+        }
+        if (!given.insert(field).second) return std::unexpected{path + " is given twice."};
+        auto value = field->parse(text);
+        if (!value) return value;
+        set_field_value(action, field->steps, std::move(*value));
+    }
+    add_required_objects(schema_.document(), action);
+    action.set("action", action_);
+    if (auto mistake = find_mistake(action)) return std::unexpected{std::move(*mistake)};
+    return action;
+}
+
+std::optional<std::string> ArgumentFields::find_mistake(Json action) const {
+    if (action.members() == nullptr) return "An action must be a JSON object.";
+    action.erase("action");
+    return find_member_mistake(schema_.document(), action, "");
+}
+
+}  // namespace programs

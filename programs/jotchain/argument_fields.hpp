@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// The arguments of a function as people write them: `course.id=C002`, or a column of a table.
+// All errors are sentences that name the field.  They never contain a value, which may be private.
+#pragma once
+#include <expected>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "contract/schema.hpp"
+
+namespace programs {
+
+/// An argument, or a member of one, that the user gives as one text.
+struct ArgumentField {
+    std::string path;                // course.id
+    std::vector<std::string> steps;  // course, id
+    base::Json schema;               // of the plain value
+    bool is_required = false;
+    bool is_private = false;
+
+    /// Returns, for example, "text of 1 to 32 characters".
+    [[nodiscard]] std::string describe() const;
+    /// Converts the text to the type of the field, and checks its limits.  A list is JSON.
+    [[nodiscard]] std::expected<base::Json, std::string> parse(std::string_view text) const;
+};
+
+/// All fields of one function.
+class ArgumentFields {
+  public:
+    using Texts = std::vector<std::pair<std::string, std::string>>;  // path and text
+
+    /// Throws RefusedError if `params` is not a valid schema.
+    ArgumentFields(std::string action, const base::Json& params);
+    /// Requests the current version.  Throws RefusedError if the function is unknown or retired.
+    static ArgumentFields request(const std::string& url, const std::string& action);
+
+    [[nodiscard]] const std::string& action() const { return action_; }
+    [[nodiscard]] const contract::Schema& schema() const { return schema_; }
+    [[nodiscard]] const std::vector<ArgumentField>& fields() const { return fields_; }
+    /// Returns null if there is no field with this path.
+    [[nodiscard]] const ArgumentField* find(std::string_view path) const;
+
+    /// Returns a checked action, with its member `action` and with private values in plain.
+    [[nodiscard]] std::expected<base::Json, std::string> make_action(const Texts& texts) const;
+    /// Describes the first mistake in an action.  Private values may be sealed or in plain.
+    [[nodiscard]] std::optional<std::string> find_mistake(base::Json action) const;
+
+  private:
+    void add_fields(const ArgumentField& parent);
+
+    std::string action_;
+    contract::Schema schema_;
+    std::vector<ArgumentField> fields_;
+};
+
+}  // namespace programs

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/records.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "api/request.hpp"
+#include "base/nearest.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/private_values.hpp"
+#include "programs/jotchain/sign_in.hpp"
+
+namespace programs {
+
+using api::percent_encode;
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kRecordsPerRequest = 1'000;
+constexpr std::size_t kKeysPerRequest = 200;
+constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
+
+std::string write_selection(const RecordSelection& selection) {
+    std::string query;
+    for (const auto& [member, value] : selection.where)
+        query += "&where." + percent_encode(member) + '=' + percent_encode(value);
+    if (!selection.search.empty()) query += "&q=" + percent_encode(selection.search);
+    if (!selection.sort.empty()) query += "&sort=" + percent_encode(selection.sort);
+    if (selection.at) query += "&at=" + std::to_string(*selection.at);
+    return query;
+}
+
+/// Returns the parameters `key` for each request.  Without keys, there is one request.
+std::vector<std::string> write_key_queries(const std::vector<std::string>& keys) {
+    std::vector<std::string> queries(1);
+    std::size_t count = 0;
+    for (const auto& key : std::set<std::string>{keys.begin(), keys.end()}) {
+        if (count == kKeysPerRequest || queries.back().size() > kKeyBytesPerRequest) {
+            queries.emplace_back();
+            count = 0;
+        }
+        queries.back() += "&key=" + percent_encode(key);
+        ++count;
+    }
+    return queries;
+}
+
+std::string suggest_listed_name(const std::string& typed, const std::vector<std::string>& known) {
+    if (const auto meant = base::closest_match(typed, known); !meant.empty())
+        return " Did you mean " + meant + '?';
+    std::string text;
+    for (const auto& name : known) text += (text.empty() ? " Use one of these: " : ", ") + name;
+    return text.empty() ? text : text + '.';
+}
+
+}  // namespace
+
+const ListedCollection::Member* ListedCollection::find(const std::string& member) const {
+    const auto found = std::ranges::find(members, member, &Member::name);
+    return found == members.end() ? nullptr : &*found;
+}
+
+bool ListedCollection::has_private() const {
+    return std::ranges::any_of(members, &Member::is_private);
+}
+
+Json ListedCollection::mark_erased(Json record) const {
+    for (const auto& member : members)
+        if (const Json* value = record.find(member.name);
+            member.is_private && value && value->array() && value->array()->empty())
+            record.set(member.name, Json::object({{"...", "erased"}}));
+    return record;
+}
+
+std::vector<ListedCollection> request_collections(const std::string& url) {
+    const auto answer = get(url, "/v1/collections");
+    std::vector<ListedCollection> all;
+    for (const Json& item : list_of(answer, "collections")) {
+        all.push_back({text_of(item, "name"), number_of(item, "count"), flag_of(item, "protocol")});
+        for (const Json& member : list_of(item, "members"))
+            all.back().members.push_back({text_of(member, "name"), flag_of(member, "private")});
+    }
+    return all;
+}
+
+ListedCollection request_collection(const std::string& url, const std::string& name) {
+    std::vector<std::string> known;
+    for (auto& collection : request_collections(url)) {
+        if (collection.name == name) return std::move(collection);
+        known.push_back(collection.name);
+    }
+    throw RefusedError{"There is no collection called " + name + '.' +
+                       suggest_listed_name(name, known)};
+}
+
+RecordSelection::Filters parse_where_options(const std::vector<std::string>& options) {
+    RecordSelection::Filters filters;
+    for (const auto& option : options) {
+        const auto equals = option.find('=');
+        if (equals == 0 || equals == std::string::npos)
+            throw UsageError{"--where needs MEMBER=VALUE, for example --where department=Physics."};
+        filters.emplace_back(option.substr(0, equals), option.substr(equals + 1));
+    }
+    return filters;
+}
+
+void for_each_page(const std::function<Json(const std::string&)>& request) {
+    for (std::string after;;) {
+        const auto page = request(after);
+        const Json* next = page.find("next");
+        if (next == nullptr) return;
+        auto following =
+            "&after=" + percent_encode(next->string() ? *next->string() : base::write_json(*next));
+        if (following == after) throw RefusedError{"The node has sent the same page twice."};
+        after = std::move(following);
+    }
+}
+
+struct RecordReader::Page {
+    Json answer;
+    PrivateValues values = {};
+};
+
+RecordReader::RecordReader(CommonOptions common, ListedCollection collection, jose::Signer* wallet)
+    : common_{std::move(common)}, collection_{std::move(collection)}, wallet_{wallet} {}
+
+bool RecordReader::can_read_private() {
+    if (skips_private_) return false;
+    if (!has_access_) {
+        // This request has no conditions, so that a mistake in them does not look like a refusal.
+        note_ = try_private_request(collection_.name, [this] {
+            get_signed_in(common_, "/v1/private/" + percent_encode(collection_.name) + "?limit=0",
+                          wallet_);
+        });
+        has_access_ = note_.empty();
+    }
+    return *has_access_;
+}
+
+RecordReader::Page RecordReader::request(const std::string& private_path,
+                                         const std::string& public_path) {
+    if (!collection_.has_private() || !can_read_private()) {
+        // A record without members can be a private value itself.
+        auto answer = get(node_url(common_), public_path);
+        if (!has_digests(answer) || !can_read_private()) return {std::move(answer)};
+    }
+    Page page{get_signed_in(common_, private_path, wallet_)};
+    page.values = PrivateValues::from_answer(page.answer);
+    if (page.values.has_undelivered()) note_ = kUndeliveredValuesNote;
+    return page;
+}
+
+void RecordReader::check_member(const std::string& name) {
+    const auto* member = collection_.find(name);
+    if (member && member->is_private && !can_read_private())
+        throw RefusedError{"The member " + name +
+                           " is private, so records cannot be selected or sorted by it without "
+                           "reading its values." +
+                           (note_.empty() ? "" : ' ' + note_)};
+    // The members are not known before the first record.
+    if (member || (collection_.count == 0 && collection_.members.empty())) return;
+    std::vector<std::string> known;
+    for (const auto& other : collection_.members) known.push_back(other.name);
+    throw UsageError{"No record in " + collection_.name + " has the member " + name + '.' +
+                     suggest_listed_name(name, known)};
+}
+
+void RecordReader::read(const RecordSelection& selection,
+                        const std::function<void(ListedRecord)>& visit) {
+    for (const auto& filter : selection.where) check_member(filter.first);
+    const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
+    if (!sort.empty()) check_member(sort);
+    auto remaining = selection.limit.value_or(INT64_MAX);
+    for (const auto& keys : write_key_queries(selection.keys))
+        if (remaining > 0)
+            remaining -= read_pages(write_selection(selection) + keys, remaining, visit);
+}
+
+std::int64_t RecordReader::read_pages(const std::string& query, std::int64_t limit,
+                                      const std::function<void(ListedRecord)>& visit) {
+    std::int64_t count = 0;
+    for_each_page([&](const std::string& after) {
+        const auto size = std::to_string(std::min(limit - count, kRecordsPerRequest));
+        const auto rest = percent_encode(collection_.name) + "?limit=" + size + query + after;
+        auto page = request("/v1/private/" + rest, "/v1/records/" + rest);
+        for (const Json& record : list_of(page.answer, "records")) {
+            const Json& stored = member_of(record, "value");
+            visit({text_of(record, "key"), stored,
+                   page.values.reveal(collection_.mark_erased(stored)),
+                   number_of(record, "height")});
+            if (++count == limit) return Json{};
+        }
+        return std::move(page.answer);
+    });
+    return count;
+}
+
+void RecordReader::read_history(const std::string& key, const std::function<void(Json)>& visit) {
+    const auto record = percent_encode(collection_.name) + '/' + percent_encode(key);
+    for_each_page([&](const std::string& after) {
+        const auto query = "?limit=50" + after;
+        auto page =
+            request("/v1/private/" + record + "/history" + query, "/v1/history/" + record + query);
+        for (Json version : list_of(page.answer, "versions")) {
+            if (const Json* value = version.find("value"); value && !skips_private_)
+                version.set("value", page.values.reveal(collection_.mark_erased(*value)));
+            visit(std::move(version));
+        }
+        return std::move(page.answer);
+    });
+}
+
+}  // namespace programs

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads lists of records from the read model of a node.  All requests throw as those of client.hpp.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/json.hpp"
+#include "jose/jws.hpp"
+#include "programs/jotchain/common_options.hpp"
+
+namespace programs {
+
+struct ListedCollection {
+    struct Member {
+        std::string name;
+        bool is_private = false;
+    };
+    std::string name;
+    std::int64_t count = 0;
+    bool is_protocol = false;
+    std::vector<Member> members = {};  // that any record has or had
+
+    /// Returns null if no record has had this member.
+    [[nodiscard]] const Member* find(const std::string& member) const;
+    [[nodiscard]] bool has_private() const;
+    /// Replaces each private member that is `[]` by `{"...":"erased"}`.
+    [[nodiscard]] base::Json mark_erased(base::Json record) const;
+};
+
+std::vector<ListedCollection> request_collections(const std::string& url);
+/// Throws RefusedError, with a similar name, if there is no such collection.
+ListedCollection request_collection(const std::string& url, const std::string& name);
+
+/// A record must meet all conditions.
+struct RecordSelection {
+    using Filters = std::vector<std::pair<std::string, std::string>>;  // member and value
+
+    std::vector<std::string> keys = {};  // any number, but not with `sort`; empty: all keys
+    Filters where = {};
+    std::string search = {};
+    std::string sort = {};                   // MEMBER, -MEMBER, or - for the keys in reverse
+    std::optional<std::int64_t> at = {};     // a height; not with `search` and `sort`
+    std::optional<std::int64_t> limit = {};  // for all pages together
+};
+
+/// Splits the values of `--where MEMBER=VALUE`.  Throws UsageError.
+RecordSelection::Filters parse_where_options(const std::vector<std::string>& options);
+
+struct ListedRecord {
+    std::string key;
+    base::Json stored;  // as in the ledger, with digests
+    /// With private values.  One that cannot be shown is `{"...":REASON}`, and the reason is
+    /// `private`, `erased`, `deleted` or `not delivered by NAME`.
+    base::Json value;
+    std::int64_t height = 0;  // of its last change
+};
+
+/// Reads one collection.  If it has private members, the reader signs in.  If the node refuses
+/// that, it continues without the private values.
+class RecordReader {
+  public:
+    /// Signs in with `wallet`, or opens the wallet of the options when it needs one.
+    RecordReader(CommonOptions common, ListedCollection collection, jose::Signer* wallet = nullptr);
+
+    /// The reader then does not sign in.
+    void skip_private_values() { skips_private_ = true; }
+    /// The first call signs in and asks the node.  If it returns false, `note` says why.
+    bool can_read_private();
+
+    /// Calls `visit` for each record, page by page.  Throws UsageError if the selection names an
+    /// unknown member, and RefusedError if it names a private one that the user cannot read.
+    void read(const RecordSelection& selection, const std::function<void(ListedRecord)>& visit);
+    /// Calls `visit` for each version as `/v1/history` describes it, newest first.  Its `value` is
+    /// like that of ListedRecord, or has the digests after `skip_private_values`.
+    void read_history(const std::string& key, const std::function<void(base::Json)>& visit);
+
+    [[nodiscard]] const ListedCollection& collection() const { return collection_; }
+    /// Says why private values were missing in what was read so far.  Empty if none were.
+    [[nodiscard]] const std::string& note() const { return note_; }
+
+  private:
+    struct Page;
+    /// Requests `private_path` if the reader can, and otherwise `public_path`.
+    Page request(const std::string& private_path, const std::string& public_path);
+    /// Returns how many records it has visited.
+    std::int64_t read_pages(const std::string& query, std::int64_t limit,
+                            const std::function<void(ListedRecord)>& visit);
+    void check_member(const std::string& name);
+
+    CommonOptions common_;
+    ListedCollection collection_;
+    jose::Signer* wallet_;
+    bool skips_private_ = false;
+    std::optional<bool> has_access_;  // to private values; nullopt until the node was asked
+    std::string note_;
+};
+
+/// Calls `request` with "" and then with "&after=NEXT", as long as it returns a page with `next`.
+void for_each_page(const std::function<base::Json(const std::string& after)>& request);
+
+}  // namespace programs
