@@ -32,6 +32,10 @@ target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 set(web ${PROJECT_SOURCE_DIR}/web)
 set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web}"
     OBJECT_DEPENDS "${web}/index.html;${web}/page.css;${web}/page.js")
+# The same holds for the parts of the OpenAPI document and for the explanations of errors.
+file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
+set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
+    OBJECT_DEPENDS "${openapi};${PROJECT_SOURCE_DIR}/docs/ERRORS.md" SKIP_PRECOMPILE_HEADERS ON)
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
     # tsan's calls between them, g++ 12 no longer sees the pair.

@@ -11,8 +11,11 @@
 #include <set>
 
 #include "api/documents.hpp"
+#include "api/error_pages.hpp"
 #include "api/functions.hpp"
+#include "api/openapi.hpp"
 #include "api/private_values.hpp"
+#include "api/problems.hpp"
 #include "api/respond.hpp"
 #include "api/status.hpp"
 #include "base/bencode.hpp"
@@ -154,22 +157,21 @@ Response refuse_large_proof() {
 }
 
 Response refuse_not_final(std::int64_t height, const chain::ValidBlock& tip) {
-    return problem(409, "Not final yet",
-                   "Block " + std::to_string(height) +
-                       " is not final yet. The last final block is " +
-                       std::to_string(tip.finality.final.value) +
-                       ". Send this request again when the block is final.");
+    return problem(kNotFinal, "Block " + std::to_string(height) +
+                                  " is not final yet. The last final block is " +
+                                  std::to_string(tip.finality.final.value) +
+                                  ". Send this request again when the block is final.");
 }
 
 /// Says why the votes in the chain do not lead from `start` to a later block.
 Response refuse_succession(const chain::ValidBlock& start, const chain::ValidBlock& tip) {
     const auto known = std::to_string(start.height().value);
     if (start.finality.restarts == tip.finality.restarts)
-        return problem(409, "Votes are missing",
+        return problem(kVotesMissing,
                        "The list of witnesses has just changed, and the chain does not contain all "
                        "votes yet that lead from block " +
                            known + " to this block. Send this request again in a minute.");
-    return problem(409, "The witnesses were replaced without votes",
+    return problem(kWitnessesReplaced,
                    "At some time after block " + known +
                        ", no block became final for a long time, and the list of witnesses was "
                        "replaced without votes. So no proof can begin with this block. " +
@@ -279,6 +281,10 @@ Outcome ask_logins(const NodeRequest&) {
 
 Outcome get_health(const NodeRequest&) { return Response{200, "text/plain", "ok\n", {}}; }
 
+Response get_openapi(const ChainRequest&) {
+    return {200, "application/json", openapi_text() + '\n', {}};
+}
+
 Outcome ask_tracker(const NodeRequest&) { return TrackerRequest{}; }
 
 Outcome get_network(const NodeRequest& request) {
@@ -373,6 +379,9 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/page.js", get_page<PageFile::js>, anyone,
              "Returns the script of the web page."},
     Endpoint{"GET", "/healthz", get_health, anyone, "Returns `ok` if the node answers requests."},
+    Endpoint{"GET", "/v1/openapi.json", get_openapi, anyone, "Describes this API in OpenAPI 3.1."},
+    Endpoint{"GET", "/v1/errors/{code}", get_error_page, anyone,
+             "Explains what an error means, and what to do."},
     Endpoint{"GET", "/announce", ask_tracker, anyone,
              "Answers BitTorrent clients, as the tracker for the torrents of this node."},
     Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,

@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "api/documents.hpp"
+#include "api/problems.hpp"
 #include "contract/disclosure.hpp"
 #include "private_data/snapshot.hpp"
 
@@ -25,7 +26,7 @@ std::optional<Response> refuse_unready(const engine::View& view) {
                        "This node has no private values, because it runs without a wallet. Start "
                        "it with --member.");
     if (view.private_values->is_current) return std::nullopt;
-    return problem(503, "Service Unavailable",
+    return problem(kPrivateValuesBehind,
                    "This node shows private values when it has caught up with another member, "
                    "because some may have been deleted while it was stopped. If there is no other "
                    "member any more, start it with --alone. After a restore, it can then show "

@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <charconv>
 
-#include "base/json.hpp"
-
 namespace api {
 
 namespace {
@@ -17,22 +15,7 @@ bool unreserved(char c) {
            std::string_view{"-._~"}.contains(c);
 }
 
-/// JSON must be valid UTF-8, but a client can send any bytes, for example in `Host`.
-std::string valid_utf8(std::string text) {
-    if (!base::is_utf8(text))
-        std::ranges::replace_if(
-            text, [](char c) { return static_cast<signed char>(c) < 0; }, '?');
-    return text;
-}
-
 }  // namespace
-
-Response problem(int status, std::string title, std::string detail) {
-    auto document = base::Json::object(
-        {{"status", status}, {"title", std::move(title)}, {"type", "about:blank"}});
-    if (!detail.empty()) document.set("detail", valid_utf8(std::move(detail)));
-    return {status, "application/problem+json", base::write_json(document) + '\n', {}};
-}
 
 base::Result<std::string> percent_decode(std::string_view text) {
     std::string out;

@@ -9,6 +9,7 @@
 #include "api/credentials.hpp"
 #include "api/documents.hpp"
 #include "api/functions.hpp"
+#include "api/problems.hpp"
 #include "api/same_origin.hpp"
 #include "base/assert.hpp"
 
@@ -120,13 +121,8 @@ std::string_view route_of(const Request& request) {
 
 Response refused(const base::Refusal& why) {
     const auto& rule = base::rule(why.fault);
-    return document(rule.http_status, "application/problem+json",
-                    Json::object({{"detail", sentence(why)},
-                                  {"name", rule.name},
-                                  {"rule", rule.number},
-                                  {"status", rule.http_status},
-                                  {"title", "Refused by a rule"},
-                                  {"type", "about:blank"}}));
+    return problem(problem_type_of(rule), sentence(why),
+                   Json::object({{"name", rule.name}, {"rule", rule.number}}));
 }
 
 namespace {
@@ -146,13 +142,9 @@ Response present_one(const engine::Acceptance& accepted) {
 Response present_one(const engine::ContractRefusal& refusal) {
     const auto failure = failure_document(*refusal.tip, refusal.token, refusal.receipt);
     JOT_ASSERT(failure.has_value());
-    return document(422, "application/problem+json",
-                    Json::object({{"detail", failure_reason(refusal.receipt)},
-                                  {"failure", *failure},
-                                  {"receipt", ledger::to_json(refusal.receipt)},
-                                  {"status", 422},
-                                  {"title", "The transaction would fail"},
-                                  {"type", "about:blank"}}));
+    return problem(
+        kTransactionFails, failure_reason(refusal.receipt),
+        Json::object({{"failure", *failure}, {"receipt", ledger::to_json(refusal.receipt)}}));
 }
 
 Response present_one(const engine::ExportResult& exported) {

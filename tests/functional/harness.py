@@ -1,6 +1,7 @@
 """Starts real nodes for functional tests, each with its own data directory and free ports."""
 import atexit
 import base64
+import functools
 import json
 import os
 import pathlib
@@ -16,6 +17,8 @@ import urllib.request
 
 JOTCHAIN = sys.argv[1]
 TESTS = pathlib.Path(__file__).resolve().parents[1]
+SCRIPT = pathlib.Path(sys.argv[0]).resolve()
+MEASURES_TIMES = not SCRIPT.is_relative_to(TESTS) or SCRIPT == TESTS / "pentest/main.py"
 sys.path.append(str(TESTS / "second_client"))  # some tests build tokens and chains with it
 FOLDER = pathlib.Path(tempfile.mkdtemp(prefix="jotchain_test_"))
 atexit.register(shutil.rmtree, FOLDER, ignore_errors=True)
@@ -45,16 +48,31 @@ def wait_for(what, condition, seconds=30):
         time.sleep(0.05)
 
 
+@functools.cache
+def api_description():
+    from openapi import ApiDescription  # benchmarks run without python3-jsonschema
+    return ApiDescription(json.loads(jotchain("openapi")))
+
+
+def check_answer(method, url, response, body):
+    """Fails unless the OpenAPI document allows this answer.  Scripts that measure times skip this."""
+    if not MEASURES_TIMES:
+        api_description().check_answer(method, url, response.status, response.headers["Content-Type"], body)
+
+
 def fetch(url, body=None, headers=None):
     """Returns status and body of the response, also for errors.  Sets the content type that a node requires."""
     if body is not None and not headers:
         headers = {"Content-Type": f"application/{'jwt' if url.endswith('/tokens') else 'json'}"}
+    request = urllib.request.Request(url, data=body, headers=headers or {})
     try:
-        request = urllib.request.Request(url, data=body, headers=headers or {})
-        with urllib.request.urlopen(request, timeout=40) as response:
-            return response.status, response.read()
+        response = urllib.request.urlopen(request, timeout=40)
     except urllib.error.HTTPError as error:
-        return error.code, error.read()
+        response = error
+    with response:
+        answer = response.read()
+    check_answer(request.get_method(), url, response, answer)
+    return response.status, answer
 
 
 def claims_of(token):

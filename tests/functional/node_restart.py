@@ -48,4 +48,4 @@ assert fetch(founder.api + "/v1/blocks/99999")[0] == 404
 assert fetch(founder.api + "/nowhere")[0] == 404
 assert fetch(founder.api + "/healthz") == (200, b"ok\n")
 problem = json.loads(fetch(founder.api + "/v1/tokens", b"a.b.c")[1])
-assert problem["rule"] and problem["type"] == "about:blank"
+assert problem["rule"] and problem["type"] == f"/v1/errors/{problem['code']}"

@@ -78,6 +78,7 @@ class Relay:
                 headers = {**self.headers, "Host": relay.host or self.headers["Host"]}
                 status, text = relay.answers.get(self.path) or fetch(node.api + self.path, body or None, headers)
                 self.send_response(status)
+                self.send_header("Content-Type", "application/json" if status < 400 else "application/problem+json")
                 self.send_header("Content-Length", str(len(text)))
                 self.end_headers()
                 self.wfile.write(text)

@@ -10,6 +10,8 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
+from harness import check_answer
+
 from harness import FOLDER
 
 
@@ -50,4 +52,5 @@ def request(connection, path, method="GET", body=None, **headers):
     connection.request(method, path, body, {name.replace("_", "-"): value for name, value in headers.items()})
     response = connection.getresponse()
     response.body = response.read()
+    check_answer(method, path, response, response.body)
     return response

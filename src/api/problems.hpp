@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Errors of the HTTP API as problem documents (RFC 9457).  Clients rely on their codes, so a code
+// is never renamed.  Each code has a section in docs/ERRORS.md.
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/request.hpp"
+#include "base/json.hpp"
+
+namespace api {
+
+struct ProblemType {
+    std::string_view code;
+    int status;
+    std::string_view title;
+};
+
+// These errors have their own code, because a client reacts to them differently than to others with
+// the same status.  For all others, `problem` in request.hpp takes the code from the status.
+inline constexpr ProblemType kNotFinal{"not_final", 409, "Not final yet"};
+inline constexpr ProblemType kVotesMissing{"votes_missing", 409, "Votes are missing"};
+inline constexpr ProblemType kWitnessesReplaced{"witnesses_replaced", 409,
+                                                "The witnesses were replaced without votes"};
+inline constexpr ProblemType kTransactionFails{"transaction_fails", 422,
+                                               "The transaction would fail"};
+inline constexpr ProblemType kPrivateValuesBehind{"private_values_behind", 503,
+                                                  "Service Unavailable"};
+
+/// The type of the error for a broken rule.  Its code is the name of the rule.
+ProblemType problem_type_of(const base::Rule& rule);
+
+/// All types of errors, including those for rules.
+std::vector<ProblemType> list_problem_types();
+
+/// `members` is an object with the members that only this type of error has.
+Response problem(const ProblemType& type, std::string detail,
+                 base::Json members = base::Json::object());
+
+}  // namespace api

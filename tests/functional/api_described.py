@@ -1,0 +1,92 @@
+"""Each endpoint answers as the OpenAPI document says, and needs the credential that it names.  Each error leads to its
+page.  `fetch` compares the answers with the document, and the last part shows that it notices differences."""
+# Threat: forged-error-link
+import json
+import re
+
+from harness import api_description, course, fetch, fetch_torrent, student, wait_for
+from signin import Wallet, call, create_network_with
+
+alice = Wallet("alice")
+node = create_network_with(alice).start("--api-rate", "0")
+description = api_description()
+assert node.get("/v1/openapi.json") == description.document
+
+
+def post(path, body, bearer=None):
+    """Also compares the request with the document."""
+    (content,) = description.operations["POST", path]["requestBody"]["content"].values()
+    description.check_value(content["schema"], body, f"The request to {path}")
+    status, answer = call(node, path, bearer, body)
+    assert status < 300, (path, answer)
+    return answer
+
+
+def sign(seq, action):
+    return alice.sign("transaction+jwt", {"aud": node.network, "seq": seq, "actions": [action]})
+
+
+def use_browser_session():
+    command = post("/v1/login", alice.login_token(node, scope="browser"))["access_token"]
+    session = post("/v1/browser/open", {}, command)
+    page = post("/v1/browser/enter", {"code": session["code"]})["access_token"]
+    page = post("/v1/browser/renew", {}, page)["access_token"]
+    post("/v1/browser/request", {"actions": [COURSE]}, page)
+    post("/v1/browser/poll", {"id": session["id"], "number": 1, "result": {"refusal": "No."}}, command)
+    call(node, "/v1/browser/request", page)
+    call(node, "/v1/sessions", command)
+    post("/v1/logout", {}, command)
+
+
+COURSE = json.loads(course(1))
+node.cli("submit", student(1))
+transaction = post("/v1/tokens", sign(1, COURSE))["id"]
+wait_for("the proof", lambda: call(node, f"/v1/proofs/{transaction}")[0] == 200, 60)
+use_browser_session()
+post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
+fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
+node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
+node.get("/v1/state/wallets")
+
+EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
+            "key": "S001", "transaction": transaction, "wallet": alice.id}
+# Only a lost transaction has disclosures.
+UNTESTED = {("GET", "/v1/disclosures/{transaction}")}
+for (method, path), operation in description.operations.items():
+    url = node.api + path.format(**EXAMPLES)
+    status, _ = fetch(url, b"" if method == "POST" else None, {"Content-Type": "text/plain"})
+    assert (status == 401) == bool(operation["security"]), (method, path, status)
+    if method == "GET":
+        wait_for(url, lambda: fetch(url, headers={"Authorization": f"Bearer {node.api_key()}"})[0] != 503)
+missing = description.operations.keys() - description.succeeded - UNTESTED
+assert not missing, f"Add a request that succeeds to this test: {missing}"
+
+# Errors have stable codes, and their pages are on the node, whatever `Host` says.
+for code, path, body in [("not_found", "/v1/errors/..%2Fapi.key", None), ("bad_request", "/v1/blocks?count=0", None),
+                         ("unauthorized", "/v1/sessions", None), ("method_not_allowed", "/v1/tokens", None),
+                         ("not_final", "/v1/succession?from=99999", None), ("token_parts", "/v1/tokens", "a"),
+                         ("transaction_fails", "/v1/tokens", sign(2, COURSE))]:
+    problem = call(node, path, body=body)[1]
+    assert problem["code"] == code, problem
+    page = fetch(node.api + problem["type"])[1].decode()
+    assert re.fullmatch(rf"{code}\n\nStatus {problem['status']}.*\n\nWhat to do: .*\n", page), page
+forged = json.loads(fetch(node.api + "/v1/status", headers={"Host": "attacker.example"})[1])
+assert forged["type"] == "/v1/errors/forbidden", forged
+
+
+def is_accepted(value, path="/v1/chain", status=200, content_type="application/json"):
+    try:
+        description.check_answer("GET", path, status, content_type, json.dumps(value, separators=(",", ":")).encode())
+    except AssertionError:
+        return False
+    return True
+
+
+chain = node.get("/v1/chain")
+assert is_accepted(chain)
+for final in ({**chain["final"], "new": 1}, {"height": 1}, {**chain["final"], "height": "1"}, {"height": 1, "id": "a"}):
+    assert not is_accepted({**chain, "final": final}), final
+assert not is_accepted(chain, path="/v1/other")
+assert not is_accepted(chain, status=201)
+assert not is_accepted(chain, content_type="text/plain")
+assert not is_accepted(forged, status=404, content_type="application/problem+json")

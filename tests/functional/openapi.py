@@ -1,0 +1,69 @@
+"""Compares the answers of nodes with the OpenAPI document."""
+import json
+import re
+import urllib.parse
+
+import jsonschema
+
+# A test that waits gets many answers that differ only in counters and times.  No schema of an answer tells numbers
+# from 10 on apart, so only the first of these answers is validated.
+LARGE_NUMBER = re.compile(rb'":[1-9][0-9]+')
+
+
+def resolve(part, document):
+    """Replaces each reference by its target.  The resolver of jsonschema is slow, and threads cannot share it."""
+    if isinstance(part, list):
+        return [resolve(item, document) for item in part]
+    if not isinstance(part, dict):
+        return part
+    if "$ref" not in part:
+        return {name: resolve(value, document) for name, value in part.items()}
+    _, _, kind, name = part["$ref"].split("/")
+    return resolve(document["components"][kind][name], document)
+
+
+class ApiDescription:
+    """The methods that check something fail with an AssertionError."""
+
+    def __init__(self, document):
+        self.document = document
+        self.operations = {(method.upper(), path): operation for path, methods in document["paths"].items()
+                           for method, operation in methods.items()}
+        self.patterns = {path: re.compile(re.sub(r"\{\w+\}", "[^/]*", path.replace(".", r"\.")))
+                         for path in document["paths"]}
+        self.valid = set()  # hashes of the answers that have passed
+        self.succeeded = set()  # the keys of the operations that have answered without an error
+
+    def find(self, method, url):
+        """Returns the key of the operation, or None."""
+        path = urllib.parse.urlsplit(url).path
+        return next((key for key in self.operations if key[0] == method and self.patterns[key[1]].fullmatch(path)), None)
+
+    def check_value(self, schema, value, what):
+        validator = jsonschema.Draft202012Validator(resolve(schema, self.document))
+        error = jsonschema.exceptions.best_match(validator.iter_errors(value))
+        assert error is None, f"{what} does not match src/api/openapi/schemas.json at {error.json_path}: " \
+                              f"{error.message:.1000}\n{json.dumps(value):.4000}"
+
+    def find_response(self, key, status, what):
+        responses = self.operations[key]["responses"] if key else {}
+        assert str(status) in responses or status >= 400, f"{what} is missing in src/api/openapi/operations.json."
+        return resolve(responses.get(str(status), {"$ref": "#/components/responses/Problem"}), self.document)
+
+    def check_answer(self, method, url, status, content_type, body):
+        key = self.find("GET" if method == "HEAD" else method, url)
+        digest = hash((method, key, status, content_type, LARGE_NUMBER.sub(b'":10', body)))
+        if digest in self.valid:
+            return
+        what = f"The answer {status} to {method} {url:.200}"
+        content = self.find_response(key, status, what).get("content")
+        media_type = (content_type or "").partition(";")[0]
+        assert media_type in content if content else not body, f"{what} has the wrong content: {media_type}"
+        if content and media_type.endswith("json") and method != "HEAD":
+            value = json.loads(body)
+            self.check_value(content[media_type]["schema"], value, what)
+            if status >= 400:
+                assert (value["status"], value["type"]) == (status, f"/v1/errors/{value['code']}"), (what, value)
+        self.valid.add(digest)
+        if status < 400:
+            self.succeeded.add(key)
