@@ -43,6 +43,10 @@ node.cli("submit", student(1))
 transaction = post("/v1/tokens", sign(1, COURSE))["id"]
 wait_for("the proof", lambda: call(node, f"/v1/proofs/{transaction}")[0] == 200, 60)
 use_browser_session()
+post("/v1/dry-run", {"wallet": alice.id, "each": True, "actions": [json.loads(course(2)), COURSE, {"action": "none"}]})
+join_code = post("/v1/join-requests", Wallet("bob").wallet_token(aud=node.network))["code"]
+node.get(f"/v1/attention?wallet={alice.id}")
+post("/v1/join-requests/decline", {"codes": [join_code]}, node.api_key())
 post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
@@ -50,9 +54,12 @@ node.get("/v1/state/wallets")
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "key": "S001", "transaction": transaction, "wallet": alice.id}
-# Only a lost transaction has disclosures.
-UNTESTED = {("GET", "/v1/disclosures/{transaction}")}
+# Only a lost transaction has disclosures.  The stream of events does not end, and listeners.py checks it.
+EVENTS = ("GET", "/v1/events")
+UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS}
 for (method, path), operation in description.operations.items():
+    if (method, path) == EVENTS:
+        continue
     url = node.api + path.format(**EXAMPLES)
     status, _ = fetch(url, b"" if method == "POST" else None, {"Content-Type": "text/plain"})
     assert (status == 401) == bool(operation["security"]), (method, path, status)
