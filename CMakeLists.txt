@@ -39,6 +39,7 @@ find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 find_package(fmt REQUIRED)
 pkg_check_modules(libtorrent REQUIRED IMPORTED_TARGET libtorrent-rasterbar)
+pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(p11kit REQUIRED p11-kit-1)  # only for its PKCS#11 header
 if(JOT_TESTS)
     find_package(GTest REQUIRED)

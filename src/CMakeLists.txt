@@ -17,10 +17,12 @@ jot_module(api       PURE     USES base contract ledger chain private_data engin
                          TESTS_USE testnet)
 jot_module(sim       PURE     USES base jose ledger chain testnet wire engine)
 jot_module(store              USES base)
+jot_module(read_model         USES base contract ledger chain private_data engine api
+                         TESTS_USE testnet lang LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
-jot_module(node               USES base jose ledger chain wire private_data engine api store swarm miner wallet
+jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 
 set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")

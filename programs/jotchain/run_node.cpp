@@ -140,6 +140,9 @@ void add_node_options(Command& command, NodeOptions& options) {
         "--api-rate NUMBER", node.api_rate, {0, 1'000'000},
         "maximum number of API requests per second from one address or wallet; a submitted "
         "transaction counts as 4 requests; 0: no limit");
+    command.add_choice("--read-model on|off", node.read_model, {{"on", true}, {"off", false}},
+                       "keep read_model.db, which lists, search and histories need; turn it off "
+                       "on a node that only mines or votes");
     command.add_choice("--log-level LEVEL", node.level,
                        {{"error", node::Level::error},
                         {"warning", node::Level::warning},

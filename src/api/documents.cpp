@@ -185,28 +185,6 @@ Json chain_document(const engine::View& view) {
                          {"conflict", view.has_conflict}});
 }
 
-Json history_document(const chain::ValidBlock& tip, const ledger::RecordKey& key,
-                      base::Height from) {
-    constexpr std::int64_t kBlocksMax = 10'000;
-    constexpr std::size_t kVersionsMax = 100;
-    Json::Array versions;
-    const auto* block = tip.ancestor({std::clamp(from.value, std::int64_t{0}, tip.height().value)});
-    const auto lowest = block->height().value - kBlocksMax;
-    for (; block != nullptr; block = block->parent.get()) {
-        if (block->height().value <= lowest || versions.size() == kVersionsMax) break;
-        const auto here = block->state.get(key);
-        const auto before = block->parent == nullptr ? std::nullopt : block->parent->state.get(key);
-        if (here == before) continue;
-        auto version =
-            Json::object({{"height", block->height().value}, {"iat", block->header().iat.seconds}});
-        if (here) version.set("value", *base::parse_json(*here));
-        versions.push_back(std::move(version));
-    }
-    auto document = Json::object({{"versions", std::move(versions)}});
-    if (block != nullptr) document.set("next", block->height().value);
-    return document;
-}
-
 Json collection_document(const ledger::State& state, std::string_view name) {
     auto records = Json::object();
     for (const auto& record : state.collection(name)) {

@@ -24,11 +24,7 @@ base::Json blocks_document(const chain::ValidBlock& tip, base::Height from, std:
 base::Json transaction_document(const engine::View& view, const base::EntryId& id);
 /// The best chain, and up to 100 other branches that contain the last final block, newest first.
 base::Json chain_document(const engine::View& view);
-/// The versions of a record in the blocks at and below `from`, newest first.  Stops after 100
-/// versions or 10,000 blocks; then `next` is the height at which to continue.
-base::Json history_document(const chain::ValidBlock& tip, const ledger::RecordKey& key,
-                            base::Height from);
-/// The collections that contain records, and those that a registered function declares.
+/// The collections that any version of a registered function declares.
 std::set<std::string> known_collections(const ledger::State& state);
 /// The records of a collection, by key.
 base::Json collection_document(const ledger::State& state, std::string_view name);

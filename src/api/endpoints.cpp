@@ -14,12 +14,12 @@
 #include "api/error_pages.hpp"
 #include "api/functions.hpp"
 #include "api/openapi.hpp"
+#include "api/lists.hpp"
 #include "api/private_values.hpp"
 #include "api/problems.hpp"
 #include "api/respond.hpp"
 #include "api/status.hpp"
 #include "base/bencode.hpp"
-#include "base/nearest.hpp"
 #include "base/torrent.hpp"
 #include "chain/proof_token.hpp"
 #include "ledger/limits.hpp"
@@ -51,19 +51,6 @@ std::optional<std::int64_t> parse_number(std::string_view text) {
 std::optional<std::int64_t> from_height(const ChainRequest& request) {
     const auto from = query_value(request.query, "from");
     return from ? parse_number(*from) : request.tip.height().value;
-}
-
-/// 404 if neither the state nor a function knows the collection, so that a mistyped name does not
-/// look like an empty collection.
-std::optional<Response> refuse_unknown_collection(const std::string& name,
-                                                  const ledger::State& state) {
-    if (contract::is_protocol_collection(name)) return std::nullopt;
-    if (!contract::is_name(name)) return not_found("There is no such collection.");
-    const auto known = known_collections(state);
-    if (known.contains(name)) return std::nullopt;
-    const auto meant = base::closest_match(name, {known.begin(), known.end()});
-    return not_found("There is no collection called " + name + '.' +
-                     (meant.empty() ? "" : " Did you mean " + meant + '?'));
 }
 
 // ---- blocks and records ----
@@ -110,14 +97,6 @@ Response get_record(const ChainRequest& request) {
             return {200, "application/json", std::string{*record} + '\n', {}};
     if (auto refusal = refuse_unknown_collection(collection, state)) return std::move(*refusal);
     return not_found("There is no such record in " + collection + '.');
-}
-
-Response get_history(const ChainRequest& request) {
-    const auto& collection = request.path.at("collection");
-    const auto height = from_height(request);
-    if (!height) return bad_request("`from` must be a height.");
-    if (!contract::is_name(collection)) return not_found("There is no such collection.");
-    return document(history_document(request.tip, {collection, request.path.at("key")}, {*height}));
 }
 
 Response get_function(const ChainRequest& request) {
@@ -425,13 +404,21 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/state/{collection}", get_collection, anyone,
              "Returns the records of a collection."},
     Endpoint{"GET", "/v1/state/{collection}/{key}", get_record, anyone, "Returns a record."},
-    Endpoint{"GET", "/v1/private/{collection}", get_private_collection, reader,
-             "Returns the records of a collection with their private values."},
+    Endpoint{"GET", "/v1/private/{collection}", list_private_records, reader,
+             "Lists, sorts and searches records with their private values."},
+    Endpoint{"GET", "/v1/private/{collection}/{key}/history", list_private_versions, reader,
+             "Lists the versions of a record with their private values."},
     Endpoint{"GET", "/v1/private/{collection}/{key}", get_private_record, reader,
              "Returns a record with its private values."},
     Endpoint{"GET", "/v1/disclosures/{transaction}", get_disclosures, reader,
              "Returns the private values of a lost transaction to its sender."},
-    Endpoint{"GET", "/v1/history/{collection}/{key}", get_history, anyone,
+    Endpoint{"GET", "/v1/collections", list_collections, anyone,
+             "Lists the collections, and counts their records."},
+    Endpoint{"GET", "/v1/records/{collection}", list_records, anyone,
+             "Lists, sorts and searches the records of a collection."},
+    Endpoint{"GET", "/v1/transactions", list_transactions, anyone,
+             "Lists the transactions in blocks, newest first."},
+    Endpoint{"GET", "/v1/history/{collection}/{key}", list_versions, anyone,
              "Lists the versions of a record, newest first."},
     Endpoint{
         "GET", "/v1/proofs", get_proof, anyone,

@@ -52,97 +52,89 @@ std::vector<const private_data::StoredValue*> values_of_token(const engine::View
     return values;
 }
 
-/// Collects the private values of records for one caller.
-class PrivateReader {
-  public:
-    explicit PrivateReader(const NodeRequest& request)
-        : view_{request.view}, collection_{request.path.at("collection")} {
-        const auto& state = view_.tip->state;
-        const auto& caller = request.http.caller;
-        if (view_.private_values)
-            node_ = ledger::find_wallet_by_key(state, view_.private_values->key);
-        if (caller.has_api_key) caller_ = node_;
-        if (caller.wallet) caller_ = ledger::find_wallet(state, *caller.wallet);
-    }
-
-    [[nodiscard]] std::optional<Response> refuse() const {
-        if (!contract::is_name(collection_))
-            return problem(404, "Not Found", "There is no such collection.");
-        if (auto refusal = refuse_unready(view_)) return refusal;
-        const auto forbid = [&](const std::string& who) {
-            return problem(403, "Forbidden",
-                           who + " may not read the private values of " + collection_ +
-                               ". The admins can give it the role reads_" + collection_ +
-                               " with `jotchain roles`.");
-        };
-        if (!node_ || !may_read(*node_, collection_)) return forbid("The wallet of this node");
-        if (!caller_ || !may_read(*caller_, collection_)) return forbid("Your wallet");
-        return std::nullopt;
-    }
-
-    /// Requires: `refuse` has returned nullopt.
-    void add(const ledger::Record& record, const chain::ValidBlock& block) {
-        for (const auto digest : contract::find_digests(record.text)) {
-            if (!base::base64url_decode(digest)) continue;
-            const auto item = describe(block.digests.find_id(record.key, digest));
-            // Another record of the collection may have a copy of the digest.
-            const auto [known, is_new] = items_.emplace(digest, item);
-            if (item.find("value")) known->second = item;
-        }
-    }
-
-    [[nodiscard]] Response respond(Json value) const {
-        Json::Object items;
-        for (const auto& [digest, item] : items_) items.push_back({digest, item});
-        return private_response(Json::object(
-            {{"private", *Json::object_of(std::move(items))}, {"value", std::move(value)}}));
-    }
-
-  private:
-    Json describe(const ledger::ValueId* id) {
-        const auto* value = id ? view_.tip->digests.find(*id) : nullptr;
-        if (value == nullptr)
-            return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
-        // The value may have moved to a collection that the caller may not read.
-        const bool is_allowed = may_read(*node_, *value) && may_read(*caller_, *value);
-        if (const auto* stored = is_allowed ? find_stored(view_, *id) : nullptr)
-            return Json::object({{"disclosure", stored->disclosure},
-                                 {"value", contract::parse_disclosure(stored->disclosure)->value}});
-        if (value->removed || !is_allowed) return Json::object({{"missing", "deleted"}});
-        return Json::object({{"by", sender_of(value->transaction)}, {"missing", "not_delivered"}});
-    }
-
-    const std::string& sender_of(const base::EntryId& transaction) {
-        auto& name = senders_[transaction];
-        if (!name.empty()) return name;
-        const auto& entry = *view_.tip->find_entry(transaction);
-        const auto& block = *view_.tip->ancestor(entry.height);
-        const auto jws =
-            jose::parse_jws(block.content.entries.at(static_cast<std::size_t>(entry.index)));
-        return name = ledger::find_wallet_by_key(block.parent->state, jws->kid)->name;
-    }
-
-    const engine::View& view_;
-    std::string collection_;
-    std::optional<ledger::Wallet> node_;
-    std::optional<ledger::Wallet> caller_;
-    std::map<std::string, Json> items_;
-    std::map<base::EntryId, std::string> senders_;
-};
-
 }  // namespace
 
-Outcome get_private_collection(const NodeRequest& request) {
-    PrivateReader reader{request};
-    if (auto refusal = reader.refuse()) return std::move(*refusal);
-    const auto& tip = *request.view.tip;
-    const auto& name = request.path.at("collection");
-    for (const auto& record : tip.state.collection(name)) reader.add(record, tip);
-    return reader.respond(collection_document(tip.state, name));
+PrivateReader::PrivateReader(const engine::View& view, const Caller& caller, std::string collection)
+    : view_{view}, collection_{std::move(collection)} {
+    const auto& state = view_.tip->state;
+    if (view_.private_values) node_ = ledger::find_wallet_by_key(state, view_.private_values->key);
+    if (caller.has_api_key) caller_ = node_;
+    if (caller.wallet) caller_ = ledger::find_wallet(state, *caller.wallet);
+}
+
+std::optional<Response> PrivateReader::refuse() const {
+    if (!contract::is_name(collection_))
+        return problem(404, "Not Found", "There is no such collection.");
+    if (auto refusal = refuse_unready(view_)) return refusal;
+    const auto forbid = [&](const std::string& who) {
+        return problem(403, "Forbidden",
+                       who + " may not read the private values of " + collection_ +
+                           ". The admins can give it the role reads_" + collection_ +
+                           " with `jotchain roles`.");
+    };
+    if (!node_ || !may_read(*node_, collection_)) return forbid("The wallet of this node");
+    if (!caller_ || !may_read(*caller_, collection_)) return forbid("Your wallet");
+    return std::nullopt;
+}
+
+void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& block) {
+    for (const auto digest : contract::find_digests(record.text))
+        add_item(digest, block.digests.find_id(record.key, digest));
+}
+
+void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersion& version,
+                                const chain::ValidBlock& block) {
+    const auto transaction = base::id_from_hex<base::EntryId>(version.transaction);
+    if (!transaction) return;
+    for (const auto digest : contract::find_digests(*version.text)) {
+        // A later transaction in the same block may have replaced the value.
+        const auto written = ledger::value_id(*transaction, digest);
+        const auto* id = block.digests.find_id(key, digest);
+        if (id == nullptr) id = block.parent->digests.find_id(key, digest);
+        add_item(digest, id ? id : &written);
+    }
+}
+
+void PrivateReader::add_item(std::string_view digest, const ledger::ValueId* id) {
+    if (!base::base64url_decode(digest)) return;
+    const auto item = describe(id);
+    // Another record of the collection may have a copy of the digest.
+    const auto [known, is_new] = items_.emplace(digest, item);
+    if (item.find("value")) known->second = item;
+}
+
+Json PrivateReader::items() const {
+    Json::Object items;
+    for (const auto& [digest, item] : items_) items.push_back({digest, item});
+    return *Json::object_of(std::move(items));
+}
+
+Json PrivateReader::reveal(const Json& record) const {
+    return contract::reveal(record, [&](const std::string& digest) {
+        const auto* value = items_.contains(digest) ? items_.at(digest).find("value") : nullptr;
+        return value ? std::optional{*value} : std::nullopt;
+    });
+}
+
+Json PrivateReader::describe(const ledger::ValueId* id) const {
+    const auto* value = id ? view_.tip->digests.find(*id) : nullptr;
+    if (value == nullptr)
+        return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
+    // The value may have moved to a collection that the caller may not read.
+    const bool is_allowed = may_read(*node_, *value) && may_read(*caller_, *value);
+    if (const auto* stored = is_allowed ? find_stored(view_, *id) : nullptr)
+        return Json::object({{"disclosure", stored->disclosure},
+                             {"value", contract::parse_disclosure(stored->disclosure)->value}});
+    if (value->removed || !is_allowed) return Json::object({{"missing", "deleted"}});
+    const auto& entry = *view_.tip->find_entry(value->transaction);
+    const auto& block = *view_.tip->ancestor(entry.height);
+    const auto& sender = block.receipts.at(static_cast<std::size_t>(entry.index)).sender;
+    return Json::object(
+        {{"by", ledger::find_wallet(block.state, sender)->name}, {"missing", "not_delivered"}});
 }
 
 Outcome get_private_record(const NodeRequest& request) {
-    PrivateReader reader{request};
+    PrivateReader reader{request.view, request.http.caller, request.path.at("collection")};
     if (auto refusal = reader.refuse()) return std::move(*refusal);
     const auto* block = request.view.tip.get();
     if (const auto at = query_value(request.http.query, "at")) {
@@ -158,7 +150,8 @@ Outcome get_private_record(const NodeRequest& request) {
     if (!text)
         return problem(404, "Not Found", "There is no such record in " + key.collection + '.');
     reader.add({key, std::string{*text}}, *block);
-    return reader.respond(*base::parse_json(*text));
+    return private_response(
+        Json::object({{"private", reader.items()}, {"value", *base::parse_json(*text)}}));
 }
 
 Outcome get_disclosures(const NodeRequest& request) {

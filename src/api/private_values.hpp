@@ -8,8 +8,36 @@
 
 namespace api {
 
+/// Collects the private values of records of one collection, for one caller.
+class PrivateReader {
+  public:
+    PrivateReader(const engine::View& view, const Caller& caller, std::string collection);
+
+    /// Returns an error unless both the node and the caller may read the values.  Only then may the
+    /// other functions be used.
+    [[nodiscard]] std::optional<Response> refuse() const;
+    /// Adds the values of a record as it is after this block.
+    void add(const ledger::Record& record, const chain::ValidBlock& block);
+    /// Adds the values of a version in this block.  Requires: it is not a deletion.
+    void add_version(const ledger::RecordKey& key, const RecordVersion& version,
+                     const chain::ValidBlock& block);
+    /// The member `private` of a response.
+    [[nodiscard]] base::Json items() const;
+    /// Replaces the digests of a record by the values that were added.
+    [[nodiscard]] base::Json reveal(const base::Json& record) const;
+
+  private:
+    void add_item(std::string_view digest, const ledger::ValueId* id);
+    [[nodiscard]] base::Json describe(const ledger::ValueId* id) const;
+
+    const engine::View& view_;
+    std::string collection_;
+    std::optional<ledger::Wallet> node_;
+    std::optional<ledger::Wallet> caller_;
+    std::map<std::string, base::Json> items_;  // by digest
+};
+
 // Handlers of endpoints with Access::reader.  They check the roles.
-Outcome get_private_collection(const NodeRequest& request);
 Outcome get_private_record(const NodeRequest& request);
 Outcome get_disclosures(const NodeRequest& request);
 

@@ -303,6 +303,9 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.hsm_fails)
         add("This node cannot sign, because its HSM fails. It serves reads, but does not mine or "
             "vote. The log of the node says why and what to do.");
+    if (!info.read_model.problem.empty())
+        add("This node cannot write read_model.db, so it cannot list or search records. The log "
+            "of the node says why.");
     if (info.has_locked_values)
         add("This node has run with a wallet before, and may have private values. Without the "
             "wallet, it can neither serve nor delete them. Restart it with --member, --vote or "
@@ -407,6 +410,8 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
                                           {"web_seeds", info.tls.web_seeds}}));
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.private_values) document.set("private", private_status(view));
+    if (info.read_model.is_on)
+        document.set("read_model", Json::object({{"height", info.read_model.height.value}}));
     if (view.last_refusal) {
         auto last = rule_document(view.last_refusal->why);
         last.set("age", view.now.seconds - view.last_refusal->when.seconds);

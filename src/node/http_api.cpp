@@ -71,6 +71,10 @@ struct HttpApi::Impl {
         local_port = server.local_port();
     }
 
+    ~Impl() {
+        if (options.lists != nullptr) options.lists->stop_answering();
+    }
+
     void handle(api::Request request, const Respond& respond) {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names))
@@ -84,33 +88,50 @@ struct HttpApi::Impl {
         if (shared)
             if (auto same = responses.find(now->tip, target)) return respond(std::move(same));
         auto outcome = api::respond(request, *now, *info.get());
-        const auto log_access = [&](const api::Response& response) {
-            if (const auto line = api::describe_access(request, response, now->tip->state))
-                log.write("access", *line);
-        };
         std::visit(
-            Overloaded{[&](api::Response& response) {
-                           log_access(response);
-                           auto sent = shared ? responses.add(now->tip, target, std::move(response))
-                                              : responses.admit(std::move(response));
-                           respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
-                       },
-                       [&](api::Command& command) {
-                           if (!queue.push(ApiCommand{std::move(command), answer_with(respond)}))
-                               respond(busy());
-                       },
-                       [&](api::LoginRequest what) {
-                           auto response = logins.respond(what, login_call(request, *now->tip));
-                           log_access(response);
-                           respond(std::move(response));
-                       },
-                       [&](api::SeededFile& file) {
-                           respond(reply_with_file(seeded_file_path(options.home, file.name),
-                                                   request.range));
-                       },
-                       [&](api::PageFile file) { respond(page(file, request.if_none_match)); },
-                       [&](api::TrackerRequest) { respond(announce(request)); }},
+            Overloaded{
+                [&](api::Response& response) {
+                    log_access(request, response);
+                    auto sent = shared ? responses.add(now->tip, target, std::move(response))
+                                       : responses.admit(std::move(response));
+                    respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+                },
+                [&](api::Command& command) {
+                    if (!queue.push(ApiCommand{std::move(command), answer_with(respond)}))
+                        respond(busy());
+                },
+                [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
+                [&](api::LoginRequest what) {
+                    auto response = logins.respond(what, login_call(request, *now->tip));
+                    log_access(request, response);
+                    respond(std::move(response));
+                },
+                [&](api::SeededFile& file) {
+                    respond(
+                        reply_with_file(seeded_file_path(options.home, file.name), request.range));
+                },
+                [&](api::PageFile file) { respond(page(file, request.if_none_match)); },
+                [&](api::TrackerRequest) { respond(announce(request)); }},
             outcome);
+    }
+
+    void log_access(const api::Request& request, const api::Response& response) const {
+        if (const auto line = api::describe_access(request, response, view.get()->tip->state))
+            log.write("access", *line);
+    }
+
+    void ask_read_model(const api::Request& request, api::Query query, const Respond& respond) {
+        if (options.lists == nullptr)
+            return respond(
+                api::problem(501, "Not Implemented",
+                             "This node has no lists and histories, because it runs with "
+                             "--read-model off. Ask another node."));
+        options.lists->ask(request, std::move(query),
+                           [this, request, respond](api::Response response) {
+                               log_access(request, response);
+                               auto sent = responses.admit(std::move(response));
+                               respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+                           });
     }
 
     /// The response may explain why a contract failed.  For this, the source of the contract is

@@ -10,6 +10,7 @@
 #include "node/event_queue.hpp"
 #include "node/latest.hpp"
 #include "node/logger.hpp"
+#include "read_model/read_model.hpp"
 
 namespace node {
 
@@ -25,6 +26,7 @@ struct HttpApiOptions {
     std::string api_key = {};
     std::vector<std::string> origins = {};          // see OwnOrigins
     const Latest<TlsIdentity>* identity = nullptr;  // null: no TLS
+    read_model::ReadModel* lists = nullptr;         // null: the node has no read model
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the

@@ -91,6 +91,7 @@ struct Node::Impl final : engine::Host {
     std::unique_ptr<swarm::TorrentSwarm> torrents;
     std::unique_ptr<TorrentFiles> files;
     std::unique_ptr<miner::Miner> miner;
+    std::unique_ptr<read_model::ReadModel> lists;
     std::unique_ptr<HttpApi> http;
     std::unique_ptr<engine::Driver> driver;
 
@@ -169,7 +170,10 @@ struct Node::Impl final : engine::Host {
     void perform(engine::StorePrivate what) override {
         private_file->write(std::move(what.writes));
     }
-    void perform(engine::PublishView what) override { view.set(std::move(what.view)); }
+    void perform(engine::PublishView what) override {
+        if (lists != nullptr) lists->follow(what.view);
+        view.set(std::move(what.view));
+    }
     void perform(const engine::LogLine& line) override { log.write("log", line.text); }
     std::string sign(const engine::SignVote& vote) override {
         auto& key = voting_keys.at(vote.key);
@@ -309,6 +313,7 @@ struct Node::Impl final : engine::Host {
         now->task = options.mine ? Task::mine : options.vote ? Task::vote : Task::member;
         now->has_locked_values = private_file == nullptr && fs::exists(path("private.log"));
         now->hsm_fails = key_devices.is_failing();
+        if (lists != nullptr) now->read_model = lists->info();
         now->alone = options.alone;
         resources.measure(*now, miner ? static_cast<std::int64_t>(miner->hashes_done()) : 0);
         now->started = started;
@@ -493,16 +498,22 @@ struct Node::Impl final : engine::Host {
         save_pending(dir, *view.get());
         api_key.remove_file();
         http.reset();
+        lists.reset();
         miner.reset();
         files.reset();
         torrents.reset();
     }
 
     void open_api() {
+        if (options.read_model)
+            lists = std::make_unique<read_model::ReadModel>(
+                path("read_model.db"), view.get(), [this](const std::string& text) {
+                    log.write("read_model", text, Json::object(), Level::warning);
+                });
         http = std::make_unique<HttpApi>(
             HttpApiOptions{options.api_address, options.api_port, torrents->port(),
                            options.api_rate, options.api_names, options.home, api_key.text(),
-                           options.api_origins, certificate.identity()},
+                           options.api_origins, certificate.identity(), lists.get()},
             queue, view, info, log);
         refresh_info();
         dir.write_file("api.url", http->local_url() + '\n', 0644);

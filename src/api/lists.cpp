@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/lists.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "api/documents.hpp"
+#include "api/list_parameters.hpp"
+#include "api/private_values.hpp"
+#include "base/nearest.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kPageRows = 50;
+constexpr std::int64_t kPageRecordsMax = 1'000;
+constexpr std::int64_t kPageVersionsMax = 100;
+constexpr std::int64_t kPageTransactionsMax = 200;
+constexpr std::size_t kListKeysMax = 200;
+constexpr std::size_t kListFiltersMax = 8;
+
+/// Adds the heights that every list has.
+Response list_response(Json list, base::Height height, const engine::View& view) {
+    list.set("final", view.final->height().value);
+    list.set("height", height.value);
+    return {
+        200, "application/json", base::write_json(list) + '\n', {{"Cache-Control", "no-store"}}};
+}
+
+Outcome make_query(ListParameters& parameters, decltype(Query::answer) answer) {
+    const bool may_be_stale = parameters.take_flag("stale");
+    if (auto refusal = parameters.refuse()) return std::move(*refusal);
+    return Query{std::move(answer), may_be_stale};
+}
+
+void set_sender(Json& item, const std::string& wallet, const ledger::State& state) {
+    item.set("wallet", wallet);
+    const auto record = state.get({"wallets", wallet});
+    item.set("name", record ? *base::parse_json(*record)->find("name") : Json{""});
+}
+
+/// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
+Outcome query_collection(
+    const NodeRequest& request, ListParameters& parameters, bool is_private,
+    std::function<Response(Queries&, const engine::View&, PrivateReader*)> read) {
+    const auto& name = request.path.at("collection");
+    if (!is_in_read_model(name))
+        return problem(404, "Not Found",
+                       "This collection has no list. Read /v1/state/" + name + '.');
+    // Rights are checked against the view of the answer, which can be newer than that of the
+    // request.
+    return make_query(
+        parameters, [=, caller = request.http.caller](Queries& queries, const engine::View& view) {
+            if (auto refusal = refuse_unknown_collection(name, view.tip->state)) return *refusal;
+            if (!is_private) return read(queries, view, nullptr);
+            PrivateReader reader{view, caller, name};
+            if (auto refusal = reader.refuse()) return *refusal;
+            return read(queries, view, &reader);
+        });
+}
+
+RecordQuery parse_record_query(ListParameters& parameters, std::string collection) {
+    RecordQuery query{std::move(collection)};
+    query.search = parameters.take("q").value_or("");
+    for (auto& [member, value] : parameters.take_prefixed("where.", kListFiltersMax))
+        query.filters.push_back({std::move(member), std::move(value)});
+    query.keys = parameters.take_all("key", kListKeysMax);
+    const auto sort = parameters.take("sort").value_or("");
+    query.descending = sort.starts_with('-');
+    query.sort = sort.substr(query.descending ? 1 : 0);
+    query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
+    query.after = parameters.take("after").value_or("");
+    query.offset = parameters.take_number("offset", 0, base::kJsonIntegerMax).value_or(0);
+    if (const auto at = parameters.take_number("at", 0, base::kJsonIntegerMax))
+        query.at = base::Height{*at};
+    if (query.at && (!sort.empty() || !query.search.empty() || query.offset > 0))
+        parameters.report("`at` cannot be combined with `q`, `sort` or `offset`.");
+    return query;
+}
+
+Response answer_records(const RecordQuery& query, Queries& queries, const engine::View& view,
+                        PrivateReader* reader) {
+    const auto page = queries.list_records(query);
+    if (!page) return problem(400, "Bad Request", page.error());
+    const auto& block = query.at ? *queries.block().ancestor(*query.at) : queries.block();
+    Json::Array records;
+    for (const auto& [key, text, height] : page->rows) {
+        records.push_back(Json::object({{"height", height.value}, {"key", key}}));
+        records.back().set("value", *base::parse_json(text));
+        if (reader) reader->add({{query.collection, key}, text}, block);
+    }
+    auto list = Json::object();
+    list.set("records", std::move(records));
+    if (page->total) list.set("total", *page->total);
+    if (!page->next.empty()) list.set("next", page->next);
+    if (reader) list.set("private", reader->items());
+    return list_response(std::move(list), block.height(), view);
+}
+
+Outcome query_records(const NodeRequest& request, bool is_private) {
+    ListParameters parameters{request.http.query};
+    auto query = parse_record_query(parameters, request.path.at("collection"));
+    query.reads_private = is_private;
+    return query_collection(request, parameters, is_private,
+                            std::bind_front(answer_records, query));
+}
+
+/// A private value gets a new digest whenever it is written.  Only its readers can tell whether it
+/// has changed.
+Json::Array changed_members(const RecordVersion* older, const RecordVersion& newer,
+                            const PrivateReader* reader) {
+    const auto value_of = [&](const RecordVersion* version) {
+        const auto value = version && version->text ? *base::parse_json(*version->text) : Json{};
+        return reader ? reader->reveal(value) : value;
+    };
+    const auto before = value_of(older);
+    const auto after = value_of(&newer);
+    std::set<std::string> names;
+    for (const auto& [one, other] : {std::pair{&before, &after}, std::pair{&after, &before}})
+        if (const auto* members = one->members())
+            for (const auto& [name, value] : *members)
+                if (!other->find(name) || *other->find(name) != value) names.insert(name);
+    return {names.begin(), names.end()};
+}
+
+Json version_document(const RecordVersion& version, const ledger::State& state) {
+    auto item = Json::object({{"height", version.height.value}, {"iat", version.time.seconds}});
+    if (version.text) item.set("value", *base::parse_json(*version.text));
+    if (version.transaction.empty()) return item;
+    item.set("action", version.action);
+    item.set("transaction", version.transaction);
+    set_sender(item, version.wallet, state);
+    return item;
+}
+
+Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std::int64_t limit,
+                         Queries& queries, const engine::View& view, PrivateReader* reader) {
+    const auto& block = queries.block();
+    const auto versions = queries.list_versions(key, before, limit + 1);
+    for (const auto& version : versions)
+        if (reader && version.text)
+            reader->add_version(key, version, *block.ancestor(version.height));
+    Json::Array items;
+    for (std::size_t i = 0; i < versions.size() && std::ssize(items) < limit; ++i) {
+        const auto* older = i + 1 < versions.size() ? &versions[i + 1] : nullptr;
+        items.push_back(version_document(versions[i], block.state));
+        items.back().set("changed", changed_members(older, versions[i], reader));
+    }
+    auto list = Json::object({{"versions", items}});
+    if (versions.size() > items.size())
+        list.set("next", std::to_string(versions[items.size() - 1].position));
+    if (reader) list.set("private", reader->items());
+    return list_response(std::move(list), block.height(), view);
+}
+
+Outcome query_versions(const NodeRequest& request, bool is_private) {
+    ListParameters parameters{request.http.query};
+    const ledger::RecordKey key{request.path.at("collection"), request.path.at("key")};
+    const auto limit = parameters.take_number("limit", 1, kPageVersionsMax).value_or(kPageRows);
+    const auto before = parameters.take_number("after", 0, INT64_MAX).value_or(INT64_MAX);
+    return query_collection(request, parameters, is_private,
+                            std::bind_front(answer_versions, key, before, limit));
+}
+
+Json transaction_row_document(const TransactionRow& row, const ledger::State& state) {
+    Json::Array records;
+    for (const auto& [collection, key] : row.records)
+        records.push_back(Json::object({{"collection", collection}, {"key", key}}));
+    auto item = Json::object({{"action", row.action},
+                              {"actions", row.actions},
+                              {"changes", row.changes},
+                              {"height", row.height.value},
+                              {"iat", row.time.seconds},
+                              {"id", row.id},
+                              {"records", records}});
+    set_sender(item, row.wallet, state);
+    if (row.event) item.set("event", *row.event);
+    if (row.refusal) item.set("refusal", *row.refusal);
+    return item;
+}
+
+Response answer_transactions(TransactionQuery query, Queries& queries, const engine::View& view) {
+    ++query.limit;  // to learn whether there is a next page
+    auto rows = queries.list_transactions(query);
+    auto list = Json::object();
+    if (std::ssize(rows) == query.limit) {
+        rows.pop_back();
+        list.set("next", std::to_string(rows.back().position));
+    }
+    Json::Array items;
+    for (const auto& row : rows)
+        items.push_back(transaction_row_document(row, queries.block().state));
+    list.set("transactions", std::move(items));
+    return list_response(std::move(list), queries.block().height(), view);
+}
+
+Response answer_collections(Queries& queries, const engine::View& view) {
+    std::map<std::string, CollectionInfo> collections;
+    for (const auto& name : known_collections(queries.block().state)) collections[name] = {name};
+    for (const auto& found : queries.list_collections())
+        if (found.count > 0 || collections.contains(found.name)) collections[found.name] = found;
+    Json::Array items;
+    for (const auto& [name, collection] : collections) {
+        Json::Array members;
+        for (const auto& member : collection.members)
+            members.push_back(
+                Json::object({{"name", member.name}, {"private", member.is_private}}));
+        items.push_back(Json::object({{"count", collection.count},
+                                      {"members", members},
+                                      {"name", name},
+                                      {"protocol", contract::is_protocol_collection(name)}}));
+    }
+    return list_response(Json::object({{"collections", items}}), queries.block().height(), view);
+}
+
+}  // namespace
+
+bool is_in_read_model(std::string_view collection) {
+    return collection != "seqs" && collection != "finality";
+}
+
+std::optional<Response> refuse_unknown_collection(const std::string& name,
+                                                  const ledger::State& state) {
+    if (contract::is_protocol_collection(name)) return std::nullopt;
+    if (!contract::is_name(name)) return problem(404, "Not Found", "There is no such collection.");
+    const auto known = known_collections(state);
+    if (known.contains(name)) return std::nullopt;
+    const auto meant = base::closest_match(name, {known.begin(), known.end()});
+    return problem(404, "Not Found",
+                   "There is no collection called " + name + '.' +
+                       (meant.empty() ? "" : " Did you mean " + meant + '?'));
+}
+
+Outcome list_collections(const NodeRequest& request) {
+    ListParameters parameters{request.http.query};
+    return make_query(parameters, answer_collections);
+}
+
+Outcome list_records(const NodeRequest& request) { return query_records(request, false); }
+Outcome list_private_records(const NodeRequest& request) { return query_records(request, true); }
+Outcome list_versions(const NodeRequest& request) { return query_versions(request, false); }
+Outcome list_private_versions(const NodeRequest& request) { return query_versions(request, true); }
+
+Outcome list_transactions(const NodeRequest& request) {
+    ListParameters parameters{request.http.query};
+    TransactionQuery query;
+    if (const auto wallet = parameters.take("wallet")) {
+        if (const auto id = base::id_from_text<base::WalletId>(*wallet))
+            query.wallet = *id;
+        else
+            parameters.report("`wallet` must be the id of a wallet.");
+    }
+    query.only_refused = parameters.take_flag("refused");
+    query.limit = parameters.take_number("limit", 1, kPageTransactionsMax).value_or(kPageRows);
+    query.before = parameters.take_number("after", 0, INT64_MAX).value_or(INT64_MAX);
+    return make_query(parameters, std::bind_front(answer_transactions, query));
+}
+
+}  // namespace api

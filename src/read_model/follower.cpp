@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/follower.hpp"
+
+#include <filesystem>
+#include <utility>
+
+namespace read_model {
+
+Follower::Follower(std::string path, ViewPtr view, Warn warn)
+    : path_{std::move(path)},
+      warn_{std::move(warn)},
+      view_{std::move(view)},
+      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+
+void Follower::add_task() {
+    ++last_ticket_;
+    changed_.notify_all();
+}
+
+void Follower::follow(ViewPtr view) {
+    const std::scoped_lock lock{mutex_};
+    if (view->tip != view_->tip) add_task();
+    view_.swap(view);
+}
+
+void Follower::add_sorting(SortKeysMissing member) {
+    const std::scoped_lock lock{mutex_};
+    sortings_.insert(std::move(member));
+    add_task();
+}
+
+void Follower::report_damage(std::string reason) {
+    const std::scoped_lock lock{mutex_};
+    damage_ = std::move(reason);
+    info_.height = {-1};
+    add_task();
+}
+
+Follower::Ticket Follower::last_ticket() const {
+    const std::scoped_lock lock{mutex_};
+    return last_ticket_;
+}
+
+bool Follower::wait(Ticket ticket, std::chrono::steady_clock::time_point deadline,
+                    const std::stop_token& stop) const {
+    std::unique_lock lock{mutex_};
+    return changed_.wait_until(lock, stop, deadline, [&] { return done_ >= ticket; });
+}
+
+Follower::OpenFile Follower::open() const {
+    std::shared_lock lock{file_mutex_};
+    if (info().height.value < 0) throw std::runtime_error{"the file is being made"};
+    return {std::move(lock), generation_, Database{path_, Database::Mode::read}};
+}
+
+Follower::ViewPtr Follower::view() const {
+    const std::scoped_lock lock{mutex_};
+    return view_;
+}
+
+api::ReadModelInfo Follower::info() const {
+    const std::scoped_lock lock{mutex_};
+    return info_;
+}
+
+void Follower::run(const std::stop_token& stop) {
+    constexpr std::chrono::seconds kPause{1};
+    while (!stop.stop_requested()) {
+        std::string problem;
+        try {
+            work(stop);
+        } catch (const DamagedFile& error) {
+            writer_.reset();
+            report_damage(error.what());
+        } catch (const std::exception& error) {
+            writer_.reset();
+            problem = error.what();
+            if (problem != info().problem) warn_("read_model.db cannot be written: " + problem);
+        }
+        std::unique_lock lock{mutex_};
+        info_.problem = problem;
+        changed_.wait_for(lock, stop, kPause, [&] { return writer_ && done_ < last_ticket_; });
+    }
+}
+
+void Follower::work(const std::stop_token& stop) {
+    if (writer_ && writer_->was_deleted()) report_damage("it was deleted or replaced");
+    std::unique_lock lock{mutex_};
+    if (done_ == last_ticket_) return;
+    const auto ticket = last_ticket_;
+    const auto tip = view_->tip;
+    const auto sortings = std::exchange(sortings_, {});
+    const bool must_open = !writer_ || !damage_.empty();
+    lock.unlock();
+
+    if (must_open) open_writer();
+    for (base::Height height{-1}; height < tip->height();) {
+        if (stop.stop_requested()) return;
+        height = writer_->advance(*tip);
+        const std::scoped_lock progress{mutex_};
+        if (!damage_.empty()) return;
+        info_.height = height;
+    }
+    for (const auto& [collection, member] : sortings) writer_->add_sorting(collection, member);
+
+    lock.lock();
+    done_ = ticket;
+    changed_.notify_all();
+}
+
+void Follower::open_writer() {
+    const std::scoped_lock no_readers{file_mutex_};
+    writer_.reset();
+    ++generation_;
+    std::unique_lock lock{mutex_};
+    const auto damage = std::exchange(damage_, {});
+    lock.unlock();
+    if (!damage.empty()) warn_("read_model.db is made again from the blocks: " + damage);
+    if (!damage.empty() || !std::filesystem::exists(path_))
+        for (const char* suffix : {"", "-wal", "-shm"}) std::filesystem::remove(path_ + suffix);
+    writer_.emplace(path_);
+}
+
+}  // namespace read_model

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <chrono>
+#include <condition_variable>
+#include <functional>
+#include <mutex>
+#include <set>
+#include <shared_mutex>
+#include <thread>
+
+#include "api/node_info.hpp"
+#include "read_model/selection.hpp"
+#include "read_model/writer.hpp"
+
+namespace read_model {
+
+/// The thread that writes the file.  It makes the file again if it is deleted or damaged, and tries
+/// again after any other failure.  Any thread may call the functions.
+class Follower {
+  public:
+    /// Numbers the tasks of the thread.
+    using Ticket = std::uint64_t;
+    using ViewPtr = std::shared_ptr<const engine::View>;
+    using Warn = std::function<void(const std::string&)>;
+
+    Follower(std::string path, ViewPtr view, Warn warn);
+
+    void follow(ViewPtr view);
+    void add_sorting(SortKeysMissing member);
+    /// Requires: the caller has an OpenFile.
+    void report_damage(std::string reason);
+
+    [[nodiscard]] Ticket last_ticket() const;
+    /// Returns true when this task and all earlier ones are done, and false at the deadline.
+    bool wait(Ticket ticket, std::chrono::steady_clock::time_point deadline,
+              const std::stop_token& stop) const;
+
+    /// While it exists, the thread does not replace the file.
+    struct OpenFile {
+        std::shared_lock<std::shared_mutex> lock;
+        std::int64_t generation = 0;  // changes when the file is replaced
+        Database database;
+    };
+    /// Throws std::runtime_error if there is no usable file now.
+    [[nodiscard]] OpenFile open() const;
+    [[nodiscard]] ViewPtr view() const;
+    [[nodiscard]] api::ReadModelInfo info() const;
+
+  private:
+    void run(const std::stop_token& stop);
+    void work(const std::stop_token& stop);
+    void open_writer();
+    void add_task();
+
+    const std::string path_;
+    const Warn warn_;
+    std::optional<Writer> writer_;  // of the thread
+
+    mutable std::shared_mutex file_mutex_;
+    std::int64_t generation_ = 0;  // guarded by file_mutex_
+
+    mutable std::mutex mutex_;  // guards the rest
+    mutable std::condition_variable_any changed_;
+    ViewPtr view_;
+    std::set<SortKeysMissing> sortings_;
+    std::string damage_;
+    Ticket last_ticket_ = 1;
+    Ticket done_ = 0;
+    api::ReadModelInfo info_{true, {-1}, {}};
+
+    std::jthread thread_;
+};
+
+}  // namespace read_model

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/private_index.hpp"
+
+#include "contract/disclosure.hpp"
+#include "private_data/snapshot.hpp"
+#include "read_model/record_index.hpp"
+#include "read_model/schema.hpp"
+#include "read_model/terms.hpp"
+
+namespace read_model {
+
+namespace {
+
+/// Reads the terms of the records of one collection.
+struct PrivateLoader {
+    Database& database;
+    const chain::ValidBlock& block;
+    const engine::View& view;
+    std::int64_t collection;
+    std::string name;
+    PrivateCollection& records;
+    Members members = read_members(database, collection);
+    std::int64_t first = collection * kRecordsPerCollection;
+
+    void load_new_records() {
+        auto row = database.query("SELECT id FROM records WHERE id >= ? AND id < ? ORDER BY id",
+                                  {first + std::ssize(records), first + kRecordsPerCollection});
+        while (row.next()) records.push_back(read(row.integer(0)));
+    }
+
+    /// Loads the records again that either branch has changed, and those that lacked a value.
+    void reload_above(base::Height fork) {
+        for (auto record = first; auto& terms : records) {
+            if (terms.height > fork || terms.lacks_values) terms = read(record);
+            ++record;
+        }
+        auto row = database.query(
+            "SELECT record FROM versions NOT INDEXED WHERE record >= ? AND record < ? AND id >= "
+            "(SELECT first_version FROM blocks WHERE height = ?)",
+            {first, first + std::ssize(records), fork.next().value});
+        while (row.next())
+            records[static_cast<std::size_t>(row.integer(0) - first)] = read(row.integer(0));
+    }
+
+    PrivateTerms read(std::int64_t record) {
+        PrivateTerms terms;
+        auto row =
+            database.query("SELECT key, value, height FROM latest WHERE record = ?", {record});
+        if (!row.next()) return terms;
+        terms.height = {row.integer(2)};
+        terms.exists = !row.view(1).empty();
+        if (!terms.exists) return terms;
+        const ledger::RecordKey key{name, row.text(0)};
+        const auto revealed =
+            contract::reveal(parse_members(row.view(1)), [&](const std::string& digest) {
+                return std::optional{open(key, digest, terms)};
+            });
+        terms.words += ' ';
+        for (const auto& [member, properties] : members)
+            if (const auto* value = revealed.find(member); value && properties.is_private)
+                terms.sort_keys.emplace_back(member, sort_key_of(value));
+        return terms;
+    }
+
+    /// Returns null if the node does not have the value.
+    base::Json open(const ledger::RecordKey& key, const std::string& digest, PrivateTerms& terms) {
+        const auto* id = block.digests.find_id(key, digest);
+        if (id == nullptr) return {};
+        const auto* stored = view.private_values->values.find(id->hash);
+        terms.lacks_values |= stored == nullptr;
+        if (stored == nullptr) return {};
+        auto value = contract::parse_disclosure(stored->disclosure)->value;
+        append_words(value, terms.words);
+        return value;
+    }
+};
+
+}  // namespace
+
+std::string_view PrivateTerms::sort_key(std::string_view member) const {
+    static const auto kMissing = sort_key_of(nullptr);
+    for (const auto& [name, key] : sort_keys)
+        if (name == member) return key;
+    return kMissing;
+}
+
+void PrivateIndex::update(Database& database, const chain::ValidBlockPtr& block,
+                          const engine::View& view) {
+    const auto* values = view.private_values.get();
+    if (values == nullptr || !values->is_current) {
+        *this = {};
+        return;
+    }
+    const std::pair counts{values->count, values->missing};
+    if (block == block_ && counts == values_) return;
+    const auto wallet = ledger::find_wallet_by_key(view.tip->state, values->key);
+    for (auto row = database.query("SELECT id, name FROM collections"); row.next();) {
+        const auto id = row.integer(0);
+        if (!wallet || !may_read(*wallet, row.view(1))) {
+            collections_.erase(id);
+            continue;
+        }
+        PrivateLoader loader{database, *block, view, id, row.text(1), collections_[id]};
+        if (block_) loader.reload_above(common_ancestor(*block_, *block).height());
+        loader.load_new_records();
+    }
+    block_ = block;
+    values_ = counts;
+}
+
+const PrivateCollection* PrivateIndex::find(std::int64_t collection) const {
+    const auto found = collections_.find(collection);
+    return found == collections_.end() ? nullptr : &found->second;
+}
+
+}  // namespace read_model

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Search and sorting for private values.  They never enter the file, because SQLite keeps deleted
+// words in its full-text index and its write-ahead log.  Queries scan them in memory instead.
+#pragma once
+#include <map>
+#include <vector>
+
+#include "engine/view.hpp"
+#include "read_model/sqlite.hpp"
+
+namespace read_model {
+
+/// What the private values of one record contribute.
+struct PrivateTerms {
+    base::Height height{-1};  // of its last change
+    bool exists = false;
+    bool lacks_values = false;
+    std::string words;                                           // each between spaces
+    std::vector<std::pair<std::string, std::string>> sort_keys;  // with the name of the member
+
+    [[nodiscard]] std::string_view sort_key(std::string_view member) const;
+};
+/// By the number of the record within its collection.
+using PrivateCollection = std::vector<PrivateTerms>;
+
+/// The terms of all current records whose private values this node may show.  Only one thread may
+/// use it.  After an exception, or for a new file, it must be replaced by an empty one.
+class PrivateIndex {
+  public:
+    /// Reads what has changed.  Requires: `block` is the newest block in `database`.
+    void update(Database& database, const chain::ValidBlockPtr& block, const engine::View& view);
+    /// Returns null if the node may not read the collection.
+    [[nodiscard]] const PrivateCollection* find(std::int64_t collection) const;
+
+  private:
+    std::map<std::int64_t, PrivateCollection> collections_;
+    chain::ValidBlockPtr block_;
+    std::pair<std::int64_t, std::int64_t> values_;  // how many the node had, and how many it lacked
+};
+
+}  // namespace read_model

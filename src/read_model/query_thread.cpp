@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/query_thread.hpp"
+
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <utility>
+
+#include "read_model/reader.hpp"
+
+namespace read_model {
+
+using std::chrono::seconds;
+using std::chrono::steady_clock;
+
+namespace {
+
+constexpr std::size_t kClientsMax = 128;
+constexpr std::size_t kJobsPerClientMax = 32;
+constexpr seconds kWaitForWriter{5};
+constexpr seconds kAnonymousTime{1};  // of the processor, for one query
+constexpr seconds kSignedInTime{5};
+
+api::Response try_later(const std::string& reason) {
+    auto response = api::problem(503, "Service Unavailable", reason + " Try again.");
+    response.headers.emplace_back("Retry-After", "1");
+    return response;
+}
+
+api::Response report_delay(const api::ReadModelInfo& info, base::Height tip) {
+    if (!info.problem.empty())
+        return try_later("The node cannot write its read model. Its log says why.");
+    if (info.height >= tip) return try_later("The read model is not ready for this request yet.");
+    return try_later("The read model has " + std::to_string(info.height.value + 1) + " of " +
+                     std::to_string(tip.value + 1) + " blocks so far.");
+}
+
+}  // namespace
+
+QueryThread::QueryThread(Follower& follower, Clients clients)
+    : follower_{follower}, clients_{clients}, thread_{[this](const std::stop_token& stop) {
+          run(stop);
+      }} {}
+
+void QueryThread::push(const std::string& client, api::Query query, Respond respond) {
+    const auto height = query.may_be_stale ? base::Height{0} : follower_.view()->tip->height();
+    const auto ticket = query.may_be_stale ? 0 : follower_.last_ticket();
+    std::unique_lock lock{mutex_};
+    const auto own = jobs_.find(client);
+    if (own == jobs_.end() ? jobs_.size() == kClientsMax
+                           : own->second.size() == kJobsPerClientMax) {
+        lock.unlock();
+        return respond(try_later("Too many requests for lists are waiting."));
+    }
+    jobs_[client].push_back({std::move(query), std::move(respond), ticket, height,
+                             steady_clock::now() + kWaitForWriter});
+    has_jobs_.notify_one();
+}
+
+void QueryThread::run(const std::stop_token& stop) {
+    // Validation and members come first if the processor is busy.
+    if (clients_ == Clients::anonymous) setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), 5);
+    while (!stop.stop_requested()) {
+        if (auto job = pop(stop))
+            job->respond(answer(*job, stop));
+        else if (clients_ == Clients::signed_in && follower_.view()->private_values)
+            // Fills the private index after the start, and removes erased values from it.
+            try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }}, {0});
+    }
+}
+
+std::optional<QueryThread::Job> QueryThread::pop(const std::stop_token& stop) {
+    std::unique_lock lock{mutex_};
+    if (!has_jobs_.wait_for(lock, stop, seconds{2}, [&] { return !jobs_.empty(); }))
+        return std::nullopt;
+    auto next = jobs_.upper_bound(last_client_);
+    if (next == jobs_.end()) next = jobs_.begin();
+    last_client_ = next->first;
+    auto job = std::move(next->second.front());
+    next->second.pop_front();
+    if (next->second.empty()) jobs_.erase(next);
+    return job;
+}
+
+api::Response QueryThread::answer(Job& job, const std::stop_token& stop) {
+    while (follower_.wait(job.ticket, job.deadline, stop)) {
+        if (auto response = try_query(job.query, job.height)) return std::move(*response);
+        const auto newest = follower_.last_ticket();
+        if (std::exchange(job.ticket, newest) == newest) break;
+    }
+    return report_delay(follower_.info(), follower_.view()->tip->height());
+}
+
+std::optional<api::Response> QueryThread::try_query(const api::Query& query, base::Height height) {
+    try {
+        auto file = follower_.open();
+        try {
+            return read(file, query, height);
+        } catch (const DamagedFile& error) {
+            follower_.report_damage(error.what());
+        }
+    } catch (const SortKeysMissing& member) {
+        follower_.add_sorting(member);
+    } catch (const TimeExceeded&) {
+        return api::problem(400, "Bad Request",
+                            "This request needs too much time. Search for longer words, or use "
+                            "`after` instead of a large `offset`.");
+    } catch (const std::exception&) {
+        private_index_ = {};  // its update may be incomplete
+    }
+    return std::nullopt;
+}
+
+std::optional<api::Response> QueryThread::read(Follower::OpenFile& file, const api::Query& query,
+                                               base::Height height) {
+    const auto id = begin_reading(file.database);
+    const auto view = follower_.view();  // afterwards, so that it knows the block
+    const auto* block = id ? view->blocks.find(id->hash) : nullptr;
+    if (block == nullptr || (*block)->height() < height) return std::nullopt;
+    if (std::exchange(generation_, file.generation) != file.generation) private_index_ = {};
+    if (clients_ == Clients::signed_in) private_index_.update(file.database, *block, *view);
+    file.database.limit_time(clients_ == Clients::signed_in ? kSignedInTime : kAnonymousTime);
+    Reader reader{file.database, **block, private_index_};
+    return query.answer(reader, *view);
+}
+
+}  // namespace read_model

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <deque>
+#include <map>
+
+#include "read_model/follower.hpp"
+
+namespace read_model {
+
+/// A thread that answers queries.  Its clients take turns, and each query has limited time.
+class QueryThread {
+  public:
+    enum class Clients { anonymous, signed_in };
+    using Respond = std::function<void(api::Response)>;
+
+    QueryThread(Follower& follower, Clients clients);
+    /// Any thread may call this.  `client` is an address or a wallet.
+    void push(const std::string& client, api::Query query, Respond respond);
+    /// Ends the thread after its current query.
+    void join() { thread_ = {}; }
+
+  private:
+    struct Job {
+        api::Query query;
+        Respond respond;
+        Follower::Ticket ticket;
+        base::Height height;                             // of the tip when it arrived
+        std::chrono::steady_clock::time_point deadline;  // for waiting for the writer
+    };
+    void run(const std::stop_token& stop);
+    std::optional<Job> pop(const std::stop_token& stop);
+    api::Response answer(Job& job, const std::stop_token& stop);
+    /// Returns nullopt if the file has no block at this height, or the writer has more to do first.
+    std::optional<api::Response> try_query(const api::Query& query, base::Height height);
+    std::optional<api::Response> read(Follower::OpenFile& file, const api::Query& query,
+                                      base::Height height);
+
+    Follower& follower_;
+    const Clients clients_;
+    PrivateIndex private_index_;   // empty for anonymous clients
+    std::int64_t generation_ = 0;  // of the file to which the index belongs
+
+    std::mutex mutex_;  // guards the jobs
+    std::condition_variable_any has_jobs_;
+    std::map<std::string, std::deque<Job>> jobs_;  // by client
+    std::string last_client_;
+
+    std::jthread thread_;
+};
+
+}  // namespace read_model

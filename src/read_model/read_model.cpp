@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/read_model.hpp"
+
+#include "read_model/query_thread.hpp"
+
+namespace read_model {
+
+struct ReadModel::Impl {
+    Follower follower;
+    QueryThread anonymous{follower, QueryThread::Clients::anonymous};
+    QueryThread signed_in{follower, QueryThread::Clients::signed_in};
+};
+
+ReadModel::ReadModel(std::string path, std::shared_ptr<const engine::View> view,
+                     std::function<void(const std::string&)> warn)
+    : impl_{new Impl{{std::move(path), std::move(view), std::move(warn)}}} {}
+
+ReadModel::~ReadModel() = default;
+
+void ReadModel::follow(std::shared_ptr<const engine::View> view) {
+    impl_->follower.follow(std::move(view));
+}
+
+void ReadModel::ask(const api::Request& request, api::Query query,
+                    std::function<void(api::Response)> respond) {
+    const auto& caller = request.caller;
+    auto& thread = caller.wallet || caller.has_api_key ? impl_->signed_in : impl_->anonymous;
+    thread.push(caller.wallet ? base::text(*caller.wallet) : request.client, std::move(query),
+                std::move(respond));
+}
+
+void ReadModel::stop_answering() {
+    impl_->anonymous.join();
+    impl_->signed_in.join();
+}
+
+api::ReadModelInfo ReadModel::info() const { return impl_->follower.info(); }
+
+}  // namespace read_model

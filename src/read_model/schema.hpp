@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// The tables of `read_model.db`.  They use no function, collation or trigger of ours, so any
+// program with SQLite can read them.  docs/READ_MODEL.md describes the views.
+#pragma once
+#include <cstddef>
+#include <cstdint>
+
+namespace read_model {
+
+/// A file with another version is made again.  Raise it when the schema or terms.cpp changes.
+inline constexpr std::int64_t kSchemaVersion = 1;
+inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
+inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
+/// Rows of `members` for one collection: its key, and the first 32 names that its records use.
+inline constexpr std::size_t kMembersMax = 33;
+
+inline constexpr const char* kSchema = R"(
+CREATE TABLE blocks (                -- the newest row says how far the file is
+    height        INTEGER PRIMARY KEY,
+    id            TEXT NOT NULL,
+    time          INTEGER NOT NULL,  -- seconds since 1970
+    first_version INTEGER NOT NULL
+);
+
+CREATE TABLE transactions (
+    position      INTEGER PRIMARY KEY,  -- height * 1,000,000 + index in the block
+    id            TEXT NOT NULL,
+    wallet        TEXT NOT NULL,
+    action        TEXT NOT NULL,     -- the name of its first action
+    actions       INTEGER NOT NULL,  -- how many it has
+    refusal       TEXT,              -- null: it was applied
+    first_version INTEGER NOT NULL,
+    changes       INTEGER NOT NULL,  -- how many versions it has written
+    events        TEXT NOT NULL,     -- JSON: [{"action":…,"data":…,"text":…},…]
+    height        INTEGER AS (position / 1000000)
+);
+CREATE INDEX transactions_by_wallet ON transactions (wallet);
+CREATE INDEX refused_transactions ON transactions (position, wallet) WHERE refusal IS NOT NULL;
+
+CREATE TABLE collections (
+    id    INTEGER PRIMARY KEY,
+    name  TEXT NOT NULL UNIQUE,
+    count INTEGER NOT NULL DEFAULT 0
+);
+
+CREATE TABLE records (               -- a row remains when its record is deleted or undone
+    id         INTEGER PRIMARY KEY,  -- collection * 2^40 + number, so a collection is a range
+    collection INTEGER NOT NULL,
+    key        TEXT NOT NULL,
+    UNIQUE (collection, key)
+);
+
+CREATE TABLE versions (              -- the newest version of a record is the current one
+    id       INTEGER PRIMARY KEY,
+    record   INTEGER NOT NULL,
+    position INTEGER NOT NULL,       -- of its transaction; index 999,999: there is none
+    value    TEXT                    -- JSON; null: the record was deleted
+);
+CREATE INDEX versions_by_record ON versions (record, position);
+
+CREATE TABLE members (
+    id         INTEGER PRIMARY KEY,
+    collection INTEGER NOT NULL,
+    name       TEXT NOT NULL,        -- the empty name stands for the key
+    is_private INTEGER NOT NULL DEFAULT 0,
+    is_sorted  INTEGER NOT NULL,     -- it has rows in sort_keys
+    UNIQUE (collection, name)
+);
+
+CREATE TABLE sort_keys (             -- of the current records
+    member   INTEGER NOT NULL,
+    sort_key TEXT NOT NULL,
+    record   INTEGER NOT NULL,
+    PRIMARY KEY (member, sort_key, record)
+) WITHOUT ROWID;
+
+CREATE VIRTUAL TABLE search USING fts5 (
+    words, content = '', columnsize = 0, detail = none, prefix = '1 2', tokenize = 'ascii'
+);
+
+CREATE VIEW latest AS                -- like `current`, by number and with deleted records
+    SELECT records.id AS record, collection, key, value, position / 1000000 AS height
+    FROM records CROSS JOIN versions ON versions.id =
+        (SELECT id FROM versions WHERE record = records.id ORDER BY position DESC LIMIT 1);
+
+CREATE VIEW current AS
+    SELECT collections.name AS collection, key, value, height
+    FROM collections JOIN latest ON latest.collection = collections.id
+    WHERE value IS NOT NULL;
+
+CREATE VIEW history AS
+    SELECT collections.name AS collection, key, value, blocks.height, time, versions.position,
+           transactions.id AS transaction_id, wallet, action
+    FROM collections
+    JOIN records ON records.collection = collections.id
+    JOIN versions ON versions.record = records.id
+    JOIN blocks ON blocks.height = versions.position / 1000000
+    LEFT JOIN transactions ON transactions.position = versions.position;
+
+CREATE VIEW events AS
+    SELECT height, transactions.id AS transaction_id, wallet,
+           json_extract(event.value, '$.text') AS text, json_extract(event.value, '$.data') AS data
+    FROM transactions JOIN json_each(events) AS event;
+)";
+
+}  // namespace read_model

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the records that meet the conditions of a query.
+#pragma once
+#include "api/queries.hpp"
+#include "read_model/private_index.hpp"
+#include "read_model/record_index.hpp"
+
+namespace read_model {
+
+/// A query has needed sort keys that the file does not have yet.
+struct SortKeysMissing {
+    std::int64_t collection = 0;
+    std::string member;
+    auto operator<=>(const SortKeysMissing&) const = default;
+};
+
+/// A collection in one snapshot of the file.
+struct Collection {
+    Database& database;
+    std::int64_t id = 0;
+    const PrivateCollection* private_terms = nullptr;  // null unless the caller may read them
+    Members members = read_members(database, id);
+
+    [[nodiscard]] std::int64_t first_record() const;
+    [[nodiscard]] bool is_private(const std::string& member) const;
+    /// Returns the id of an existing member.  Throws SortKeysMissing.
+    [[nodiscard]] std::int64_t sorted_member(const std::string& member) const;
+};
+
+/// Numbers of records in ascending order.
+using RecordIds = std::vector<std::int64_t>;
+
+/// Applies `keys`, `filters` and `search`.  Returns nullopt, which means all records, if the query
+/// has none of them.  Requires: the collection has `private_terms` if a filter needs them.
+std::optional<RecordIds> select_records(const Collection& collection,
+                                        const api::RecordQuery& query);
+
+}  // namespace read_model

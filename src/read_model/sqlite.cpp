@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/sqlite.hpp"
+
+#include <sqlite3.h>
+
+#include <array>
+#include <ctime>
+
+namespace read_model {
+
+namespace {
+
+void check(int code, sqlite3* handle) {
+    switch (code) {
+        case SQLITE_OK:
+        case SQLITE_ROW:
+        case SQLITE_DONE: return;
+        case SQLITE_ERROR:       // a table is missing
+        case SQLITE_CONSTRAINT:  // there are rows that the writer has not written
+        case SQLITE_CORRUPT:
+        case SQLITE_NOTADB: throw DamagedFile{sqlite3_errmsg(handle)};
+        case SQLITE_INTERRUPT: throw TimeExceeded{sqlite3_errmsg(handle)};
+        default: throw std::runtime_error{sqlite3_errmsg(handle)};
+    }
+}
+
+std::chrono::nanoseconds thread_time() {
+    timespec time{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return std::chrono::seconds{time.tv_sec} + std::chrono::nanoseconds{time.tv_nsec};
+}
+
+/// The tokenizer `unicode61` of the full-text search.  With it, we need no library for Unicode.
+class Tokenizer {
+  public:
+    Tokenizer() {
+        fts5_api* api = nullptr;
+        sqlite3_stmt* statement = nullptr;
+        sqlite3_prepare_v2(database_.handle(), "SELECT fts5(?)", -1, &statement, nullptr);
+        sqlite3_bind_pointer(statement, 1, static_cast<void*>(&api), "fts5_api_ptr", nullptr);
+        sqlite3_step(statement);
+        sqlite3_finalize(statement);
+        void* context = nullptr;
+        std::array options{"remove_diacritics", "2"};
+        if (api == nullptr ||
+            api->xFindTokenizer(api, "unicode61", &context, &functions_) != SQLITE_OK ||
+            functions_.xCreate(context, options.data(), options.size(), &state_) != SQLITE_OK)
+            throw std::runtime_error{"SQLite was built without full-text search (FTS5)"};
+    }
+    ~Tokenizer() { functions_.xDelete(state_); }
+
+    std::string run(std::string_view text) {
+        const auto append = [](void* output, int, const char* word, int size, int, int) {
+            auto& so_far = *static_cast<std::string*>(output);
+            if (!so_far.empty() && size > 0) so_far += ' ';
+            so_far.append(word, static_cast<std::size_t>(size));
+            return SQLITE_OK;
+        };
+        std::string words;
+        functions_.xTokenize(state_, &words, FTS5_TOKENIZE_DOCUMENT, text.data(),
+                             static_cast<int>(text.size()), append);
+        return words;
+    }
+
+  private:
+    Database database_{":memory:", Database::Mode::write};
+    fts5_tokenizer functions_{};
+    Fts5Tokenizer* state_ = nullptr;
+};
+
+}  // namespace
+
+// A statement that is not reset keeps its snapshot, and the write-ahead log would grow.
+Rows::~Rows() { sqlite3_reset(statement_); }
+
+bool Rows::next() {
+    const int code = sqlite3_step(statement_);
+    check(code, sqlite3_db_handle(statement_));
+    return code == SQLITE_ROW;
+}
+
+std::int64_t Rows::integer(int column) const { return sqlite3_column_int64(statement_, column); }
+
+std::string_view Rows::view(int column) const {
+    const auto* bytes = static_cast<const char*>(sqlite3_column_blob(statement_, column));
+    return {bytes, static_cast<std::size_t>(sqlite3_column_bytes(statement_, column))};
+}
+
+std::optional<std::string> Rows::optional_text(int column) const {
+    if (sqlite3_column_type(statement_, column) == SQLITE_NULL) return std::nullopt;
+    return text(column);
+}
+
+void Database::Close::operator()(sqlite3* database) const { sqlite3_close_v2(database); }
+void Database::Close::operator()(sqlite3_stmt* statement) const { sqlite3_finalize(statement); }
+
+Database::Database(const std::string& path, Mode mode) {
+    // These statistics would make all threads share one lock for each allocation.
+    [[maybe_unused]] static const int kConfigured = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+    const int flags =
+        mode == Mode::read ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
+    sqlite3* opened = nullptr;
+    const int code = sqlite3_open_v2(path.c_str(), &opened, flags | SQLITE_OPEN_NOMUTEX, nullptr);
+    handle_.reset(opened);
+    check(code, opened);
+    sqlite3_busy_timeout(opened, 2'000);
+}
+
+void Database::execute(const char* sql) {
+    check(sqlite3_exec(handle(), sql, nullptr, nullptr, nullptr), handle());
+}
+
+Rows Database::query(const char* sql, std::initializer_list<SqlValue> values) {
+    auto& prepared = statements_[sql];
+    auto* statement = prepared.get();
+    if (statement == nullptr) {
+        check(sqlite3_prepare_v2(handle(), sql, -1, &statement, nullptr), handle());
+        prepared.reset(statement);
+    }
+    for (int index = 1; const auto& value : values) {
+        if (const auto* number = std::get_if<std::int64_t>(&value))
+            sqlite3_bind_int64(statement, index, *number);
+        else if (const auto* text = std::get_if<std::string_view>(&value))
+            sqlite3_bind_text(statement, index, text->empty() ? "" : text->data(),
+                              static_cast<int>(text->size()), SQLITE_TRANSIENT);
+        else
+            sqlite3_bind_null(statement, index);
+        ++index;
+    }
+    return Rows{statement};
+}
+
+void Database::run(const char* sql, std::initializer_list<SqlValue> values) {
+    query(sql, values).next();
+}
+
+std::optional<std::int64_t> Database::find_integer(const char* sql,
+                                                   std::initializer_list<SqlValue> values) {
+    auto row = query(sql, values);
+    return row.next() ? std::optional{row.integer(0)} : std::nullopt;
+}
+
+void Database::limit_time(std::chrono::milliseconds time) {
+    constexpr int kInstructionsBetweenChecks = 10'000;
+    deadline_ = thread_time() + time;
+    const auto is_late = [](void* self) {
+        return thread_time() > static_cast<Database*>(self)->deadline_ ? 1 : 0;
+    };
+    sqlite3_progress_handler(handle(), kInstructionsBetweenChecks, is_late, this);
+}
+
+bool Database::has_moved() const {
+    int moved = 0;
+    sqlite3_file_control(handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
+    return moved != 0;
+}
+
+std::string tokenize(std::string_view text) {
+    thread_local Tokenizer tokenizer;
+    return tokenizer.run(text);
+}
+
+}  // namespace read_model

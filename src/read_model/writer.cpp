@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/writer.hpp"
+
+#include "api/functions.hpp"
+#include "api/lists.hpp"
+#include "ledger/limits.hpp"
+#include "read_model/schema.hpp"
+
+namespace read_model {
+
+static_assert(ledger::kBlockEntriesCeiling < kPositionsPerBlock);
+
+namespace {
+
+SqlValue text_or_null(const std::optional<std::string>& text) {
+    return text ? SqlValue{*text} : SqlValue{};
+}
+
+/// Roughly the memory that the changes of a block need until they are committed.
+std::size_t bytes_of_changes(const chain::ValidBlock& block) {
+    constexpr std::size_t kRowBytes = 500;
+    std::size_t bytes = kRowBytes;
+    for (const auto& receipt : block.receipts)
+        for (const auto& [key, text] : receipt.changes)
+            bytes += kRowBytes + (text ? text->size() : 0);
+    return bytes;
+}
+
+}  // namespace
+
+Writer::Writer(const std::string& path) : database_{path, Database::Mode::write} {
+    database_.execute(
+        "PRAGMA journal_mode = WAL;"
+        "PRAGMA synchronous = NORMAL;"       // a power cut loses the newest commits, not the file
+        "PRAGMA secure_delete = OFF;"        // the file has no private values
+        "PRAGMA cache_size = -32768;"        // KiB
+        "PRAGMA wal_autocheckpoint = 8192;"  // pages
+        "PRAGMA journal_size_limit = 33554432;");
+    const auto version = database_.find_integer("PRAGMA user_version");
+    if (version == kSchemaVersion) return;
+    if (version != 0) throw DamagedFile{"another version of jotchain has written it"};
+    const auto sql =
+        "BEGIN; PRAGMA user_version = " + std::to_string(kSchemaVersion) + ';' + kSchema + "COMMIT";
+    database_.execute(sql.c_str());
+}
+
+base::Height Writer::advance(const chain::ValidBlock& tip) {
+    constexpr std::size_t kCommitBytes = 16 << 20;
+    database_.run("BEGIN IMMEDIATE");
+    auto height = find_fork(tip);
+    undo_above(height);
+    next_version_ = *database_.find_integer("SELECT max(id) FROM versions") + 1;
+    for (std::size_t bytes = 0; height < tip.height() && bytes < kCommitBytes;) {
+        height = height.next();
+        const auto& block = *tip.ancestor(height);
+        add_block(block);
+        bytes += bytes_of_changes(block);
+    }
+    index_.write();
+    database_.run("COMMIT");
+    return height;
+}
+
+void Writer::add_sorting(std::int64_t collection, const std::string& member) {
+    database_.run("BEGIN IMMEDIATE");
+    index_.add_sorting(collection, member);
+    database_.run("COMMIT");
+}
+
+base::Height Writer::find_fork(const chain::ValidBlock& tip) {
+    for (auto row = database_.query("SELECT height, id FROM blocks ORDER BY height DESC");
+         row.next();)
+        if (const auto* block = tip.ancestor({row.integer(0)});
+            block != nullptr && block->id().hex() == row.view(1))
+            return block->height();
+    return {-1};
+}
+
+/// Without its newest versions, a record is what it was before.
+void Writer::undo_above(base::Height height) {
+    const auto first = database_.find_integer(
+        "SELECT first_version FROM blocks WHERE height > ? ORDER BY height", {height.value});
+    if (!first) return;
+    std::vector<std::int64_t> records;
+    for (auto row = database_.query("SELECT record, key, value FROM latest WHERE record IN "
+                                    "(SELECT record FROM versions WHERE id >= ?)",
+                                    {*first});
+         row.next();) {
+        records.push_back(row.integer(0));
+        index_.update(row.integer(0), row.text(1), row.optional_text(2), std::nullopt);
+    }
+    database_.run("DELETE FROM versions WHERE id >= ?", {*first});
+    for (const auto record : records)
+        if (auto row = database_.query("SELECT key, value FROM latest WHERE record = ?", {record});
+            row.next())
+            index_.update(record, row.text(0), std::nullopt, row.optional_text(1));
+    database_.run("DELETE FROM transactions WHERE position >= ?",
+                  {height.next().value * kPositionsPerBlock});
+    database_.run("DELETE FROM blocks WHERE height > ?", {height.value});
+}
+
+void Writer::add_block(const chain::ValidBlock& block) {
+    database_.run(
+        "INSERT INTO blocks VALUES (?, ?, ?, ?)",
+        {block.height().value, block.id().hex(), block.header().iat.seconds, next_version_});
+    // The protocol also changes records without a transaction, and can revert the change of one.
+    auto rest =
+        block.state.protocol_changes_since(block.parent ? block.parent->state : ledger::State{});
+    const auto first = block.height().value * kPositionsPerBlock;
+    for (auto position = first; const auto& receipt : block.receipts) {
+        if (is_transaction(receipt)) add_transaction(position, receipt);
+        for (const auto& [key, text] : receipt.changes)
+            if (contract::is_protocol_collection(key.collection)) rest[key] = block.state.get(key);
+        ++position;
+    }
+    add_changes(first + kPositionsPerBlock - 1, rest);
+}
+
+void Writer::add_transaction(std::int64_t position, const ledger::Receipt& receipt) {
+    const auto first_version = next_version_;
+    add_changes(position, receipt.changes);
+    std::optional<std::string> refusal;
+    if (receipt.status != contract::Status::applied)
+        refusal = receipt.message.empty() ? api::failure_reason(receipt) : receipt.message;
+    database_.run("INSERT INTO transactions VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                  {position, receipt.id.hex(), base::text(receipt.sender), receipt.first_action,
+                   receipt.actions, text_or_null(refusal), first_version,
+                   next_version_ - first_version,
+                   base::write_json(*ledger::to_json(receipt).find("events"))});
+}
+
+void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& changes) {
+    for (const auto& [key, text] : changes) {
+        if (!api::is_in_read_model(key.collection)) continue;
+        const auto record = find_or_add_record(key);
+        auto before = current_text(record);
+        if (before == text) continue;
+        index_.update(record, key.key, std::move(before), text);
+        database_.run("INSERT INTO versions VALUES (?, ?, ?, ?)",
+                      {next_version_++, record, position, text_or_null(text)});
+    }
+}
+
+std::int64_t Writer::find_or_add_collection(const std::string& name) {
+    auto& id = collections_[name];
+    if (id != 0) return id;
+    database_.run("INSERT OR IGNORE INTO collections (name) VALUES (?)", {name});
+    return id = database_.find_integer("SELECT id FROM collections WHERE name = ?", {name}).value();
+}
+
+std::int64_t Writer::find_or_add_record(const ledger::RecordKey& key) {
+    const auto collection = find_or_add_collection(key.collection);
+    if (const auto id = database_.find_integer(
+            "SELECT id FROM records WHERE collection = ? AND key = ?", {collection, key.key}))
+        return *id;
+    const auto first = collection * kRecordsPerCollection;
+    const auto next = database_.find_integer(
+        "SELECT id + 1 FROM records WHERE id >= ? AND id < ? ORDER BY id DESC",
+        {first, first + kRecordsPerCollection});
+    database_.run("INSERT INTO records VALUES (?, ?, ?)",
+                  {next.value_or(first), collection, key.key});
+    return next.value_or(first);
+}
+
+std::optional<std::string> Writer::current_text(std::int64_t record) {
+    auto row = database_.query("SELECT value FROM versions WHERE record = ? ORDER BY position DESC",
+                               {record});
+    return row.next() ? row.optional_text(0) : std::nullopt;
+}
+
+}  // namespace read_model

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include "chain/valid_block.hpp"
+#include "read_model/record_index.hpp"
+
+namespace read_model {
+
+/// Makes the file equal to a chain.  There is no queue: it compares the newest block in the file
+/// with the chain, undoes what differs, and adds what is missing.  So it continues correctly after
+/// a reorganisation, a crash or a pause.
+///
+/// After an exception, the object must be destroyed.  The file then has its last commit.
+class Writer {
+  public:
+    /// Creates the file if there is none.  Throws DamagedFile, also if it has another schema.
+    explicit Writer(const std::string& path);
+
+    /// Writes one commit of limited size.  Returns the height of the newest block in the file.
+    base::Height advance(const chain::ValidBlock& tip);
+    void add_sorting(std::int64_t collection, const std::string& member);
+    [[nodiscard]] bool was_deleted() const { return database_.has_moved(); }
+
+  private:
+    /// Returns the height of the newest block that the file and the chain share, or -1.
+    base::Height find_fork(const chain::ValidBlock& tip);
+    void undo_above(base::Height height);
+    void add_block(const chain::ValidBlock& block);
+    void add_transaction(std::int64_t position, const ledger::Receipt& receipt);
+    void add_changes(std::int64_t position, const ledger::RecordDiff& changes);
+    std::int64_t find_or_add_collection(const std::string& name);
+    std::int64_t find_or_add_record(const ledger::RecordKey& key);
+    std::optional<std::string> current_text(std::int64_t record);
+
+    Database database_;
+    RecordIndex index_{database_};
+    std::map<std::string, std::int64_t> collections_;
+    std::int64_t next_version_ = 1;
+};
+
+}  // namespace read_model
