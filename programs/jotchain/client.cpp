@@ -106,7 +106,8 @@ std::optional<Json> find(const std::string& url, const std::string& path) {
 }
 
 Json post(const std::string& url, const std::string& path, std::string_view body) {
-    const char* type = path == "/v1/tokens" ? "application/jwt" : "application/json";
+    const bool is_token = path == "/v1/tokens" || path == "/v1/join-requests";
+    const char* type = is_token ? "application/jwt" : "application/json";
     return read_reply(node::http_request("POST", full_url(url, path), {type, body}));
 }
 

@@ -256,7 +256,8 @@ ApprovalCount OpenChanges::count_approvals(const Change& change) const {
     const auto approved = std::ranges::count_if(admins_, [&](const std::string& admin) {
         return std::ranges::find(change.approvals, admin) != change.approvals.end();
     });
-    return {static_cast<std::size_t>(approved), admins_.size() / 2 + 1, admins_.size()};
+    return {static_cast<std::size_t>(approved), ledger::approvals_needed(admins_.size()),
+            admins_.size()};
 }
 
 std::string OpenChanges::describe_approvals(const Change& change) const {

@@ -168,7 +168,7 @@ TEST(Respond, shares_only_responses_that_depend_on_nothing_but_the_state) {
         return depends_only_on_state({method, path, "", "", "127.0.0.1", "h", true});
     };
     for (const char* path : {"/v1/state", "/v1/state/notes/k", "/v1/blocks", "/v1/blocks/1",
-                             "/v1/history/notes/k", "/v1/functions/note", "/.well-known/jwks.json"})
+                             "/v1/history/notes/k", "/.well-known/jwks.json"})
         EXPECT_TRUE(shared("GET", path) && shared("HEAD", path)) << path;
     for (const char* path : {"/", "/v1/status", "/v1/network", "/v1/wallets/x", "/v1/none", "%"})
         EXPECT_FALSE(shared("GET", path)) << path;

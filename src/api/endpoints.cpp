@@ -13,8 +13,8 @@
 #include "api/documents.hpp"
 #include "api/error_pages.hpp"
 #include "api/functions.hpp"
-#include "api/openapi.hpp"
 #include "api/lists.hpp"
+#include "api/openapi.hpp"
 #include "api/private_values.hpp"
 #include "api/problems.hpp"
 #include "api/respond.hpp"
@@ -99,7 +99,9 @@ Response get_record(const ChainRequest& request) {
     return not_found("There is no such record in " + collection + '.');
 }
 
-Response get_function(const ChainRequest& request) {
+Outcome list_functions(const NodeRequest&) { return FunctionRequest{}; }
+
+Outcome get_function(const NodeRequest& request) {
     const auto& wanted = request.path.at("function");
     const auto at = wanted.find('@');
     std::int64_t version = 0;
@@ -107,8 +109,7 @@ Response get_function(const ChainRequest& request) {
         version = parse_number(std::string_view{wanted}.substr(at + 1)).value_or(0);
         if (version == 0) return bad_request("The path must end with NAME or NAME@VERSION.");
     }
-    const auto found = function_document(request.tip, wanted.substr(0, at), version);
-    return found ? document(*found) : not_found("There is no such function.");
+    return FunctionRequest{wanted.substr(0, at), version};
 }
 
 /// JOSE libraries use this to find the key that `kid` names.
@@ -258,6 +259,11 @@ Outcome ask_logins(const NodeRequest&) {
     return request;
 }
 
+template <WorkerRequest request>
+Outcome ask_worker(const NodeRequest&) {
+    return request;
+}
+
 Outcome get_health(const NodeRequest&) { return Response{200, "text/plain", "ok\n", {}}; }
 
 Response get_openapi(const ChainRequest&) {
@@ -397,6 +403,19 @@ constexpr std::array kEndpoints{
              "Returns the block with this height or id."},
     Endpoint{"GET", "/v1/transactions/{transaction}", get_transaction, anyone,
              "Returns a transaction and its status."},
+    Endpoint{"POST", "/v1/dry-run", ask_worker<WorkerRequest::dry_run>, anyone,
+             "Says what a transaction would change.", "application/json"},
+    Endpoint{"GET", "/v1/attention", ask_worker<WorkerRequest::attention>, anyone,
+             "Lists waiting and refused transactions, open changes and requests to join."},
+    Endpoint{"GET", "/v1/join-requests", ask_worker<WorkerRequest::list_join_requests>, anyone,
+             "Lists the requests to join that wait on this node."},
+    Endpoint{"POST", "/v1/join-requests", ask_worker<WorkerRequest::add_join_request>, anyone,
+             "Keeps a wallet token until an admin answers.", "application/jwt"},
+    Endpoint{"POST", "/v1/join-requests/decline", ask_worker<WorkerRequest::decline_join_requests>,
+             signed_in, "Removes requests to join, for an admin or the operator.",
+             "application/json"},
+    Endpoint{"GET", "/v1/functions", list_functions, anyone,
+             "Lists the functions with their schemas, roles and examples."},
     Endpoint{"GET", "/v1/functions/{function}", get_function, anyone,
              "Returns the current version of a function, or the version in NAME@VERSION."},
     Endpoint{"GET", "/v1/wallets/{wallet}", get_wallet, anyone, "Returns a registered wallet."},

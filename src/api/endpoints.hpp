@@ -11,6 +11,7 @@
 #include "api/node_info.hpp"
 #include "api/queries.hpp"
 #include "api/request.hpp"
+#include "api/service_requests.hpp"
 #include "contract/disclosure.hpp"
 #include "engine/view.hpp"
 
@@ -47,8 +48,8 @@ enum class PageFile : std::uint8_t { html, css, js };
 struct TrackerRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome =
-    std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, LoginRequest>;
+using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
+                             FunctionRequest, WorkerRequest, LoginRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

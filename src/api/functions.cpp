@@ -18,7 +18,41 @@ std::optional<Json> record(const ledger::State& state, const std::string& key) {
     return std::move(*json);
 }
 
-/// The message of the contract, or why its program was stopped.
+/// Finds the function token with this id in a transaction or a proposal in `block`.
+std::optional<std::string> token_in_actions(const chain::ValidBlock& block, const Json& owner,
+                                            const std::string& id) {
+    const Json* actions = owner.find("actions");
+    if (actions == nullptr) return std::nullopt;  // a vote
+    for (const Json& action : *actions->array()) {
+        const auto& name = *action.find("action")->string();
+        if (name == "register_function") {
+            const auto& token = *action.find("token")->string();
+            if (base::hex(base::sha256(token)) == id) return token;
+        }
+        // Each of these two is the only action of its transaction.
+        if (name == "propose_change") return token_in_actions(block, action, id);
+        if (name == "approve_change") {
+            const auto change =
+                block.parent->state.get({"changes", *action.find("change")->string()});
+            if (change) return token_in_actions(block, *base::parse_json(*change), id);
+        }
+    }
+    return std::nullopt;
+}
+
+/// The token with this id, which the block has registered.
+std::optional<std::string> token_in(const chain::ValidBlock& block, const std::string& id) {
+    for (std::size_t i = 0; i < block.receipts.size(); ++i) {
+        // In a transaction that has failed, the ledger has not validated all arguments.
+        if (block.receipts[i].status != contract::Status::applied) continue;
+        if (const auto payload = payload_of(block.content.entries.at(i)))
+            if (auto token = token_in_actions(block, *payload, id)) return token;
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
 std::string failure_message(const ledger::Receipt& receipt) {
     switch (receipt.status) {
         case contract::Status::applied: break;
@@ -29,37 +63,19 @@ std::string failure_message(const ledger::Receipt& receipt) {
     return {};
 }
 
-/// The token with this id, from the actions in a block.
-std::optional<std::string> token_in(const chain::ValidBlock& block, const std::string& id) {
-    for (const auto& entry : block.content.entries) {
-        const auto payload = payload_of(entry);
-        const Json* actions = payload ? payload->find("actions") : nullptr;
-        if (actions == nullptr) continue;  // a vote
-        for (const Json& action : *actions->array()) {
-            const Json* token = action.find("token");
-            if (token != nullptr && token->string() != nullptr &&
-                base::hex(base::sha256(*token->string())) == id)
-                return *token->string();
-        }
-    }
-    return std::nullopt;
-}
-
-}  // namespace
-
 std::string failure_reason(const ledger::Receipt& receipt) {
     if (receipt.status != contract::Status::refused) return failure_message(receipt);
     return "refused by the contract" + (receipt.message.empty() ? "" : ": " + receipt.message);
 }
 
+std::int64_t find_current_version(const ledger::State& state, std::string_view name) {
+    const auto current = record(state, std::string{name});
+    return !current || current->find("retired") ? 0 : *current->find("version")->integer();
+}
+
 std::optional<Json> function_document(const chain::ValidBlock& tip, std::string_view name,
                                       std::int64_t version) {
-    if (version == 0) {
-        const auto current = record(tip.state, std::string{name});
-        const Json* number = current ? current->find("version") : nullptr;
-        if (number == nullptr || current->find("retired") != nullptr) return std::nullopt;
-        version = *number->integer();
-    }
+    if (version == 0) version = find_current_version(tip.state, name);
     auto document = record(tip.state, std::string{name} + '@' + std::to_string(version));
     if (!document) return std::nullopt;
     const auto* block = tip.ancestor({*document->find("height")->integer()});
@@ -81,7 +97,11 @@ std::optional<Json> failure_document(const chain::ValidBlock& before, std::strin
     const auto* actions = list != nullptr ? list->array() : nullptr;
     const auto index = static_cast<std::size_t>(receipt.action);
     if (actions == nullptr || index >= actions->size()) return std::nullopt;
-    const auto& name = *(*actions)[index].find("action")->string();
+    return describe_failed_call(before, *(*actions)[index].find("action")->string(), receipt);
+}
+
+Json describe_failed_call(const chain::ValidBlock& before, const std::string& name,
+                          const ledger::Receipt& receipt) {
     auto failure = Json::object(
         {{"action", receipt.action}, {"function", name}, {"message", failure_message(receipt)}});
     const auto function = function_document(before, name, 0);

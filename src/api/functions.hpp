@@ -10,6 +10,9 @@
 
 namespace api {
 
+/// Returns 0 if there is no such function, or if it is retired.
+std::int64_t find_current_version(const ledger::State& state, std::string_view name);
+
 /// The record of a function in the tip's state, with the token that registered it.  `version` 0
 /// means the current version.  Returns nullopt if there is none.
 std::optional<base::Json> function_document(const chain::ValidBlock& tip, std::string_view name,
@@ -20,7 +23,12 @@ std::optional<base::Json> function_document(const chain::ValidBlock& tip, std::s
 /// `line` and `source` show where the program stopped.  Returns nullopt if no action failed.
 std::optional<base::Json> failure_document(const chain::ValidBlock& before, std::string_view token,
                                            const ledger::Receipt& receipt);
+/// The same for a failed call of the function with this name.
+base::Json describe_failed_call(const chain::ValidBlock& before, const std::string& name,
+                                const ledger::Receipt& receipt);
 
+/// The message of the contract, or why its program was stopped.
+std::string failure_message(const ledger::Receipt& receipt);
 /// Why a transaction failed: for example "refused by the contract: there is no such book", or
 /// "out of gas".  Requires: it did fail.
 std::string failure_reason(const ledger::Receipt& receipt);

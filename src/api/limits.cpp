@@ -3,28 +3,13 @@
 
 #include <algorithm>
 
+#include "api/address_key.hpp"
+
 namespace api {
-
-namespace {
-
-/// The first four groups of an IPv6 address, or the whole IPv4 address.  If `::` stands for some of
-/// the four groups, the key is the text before it.
-std::string key_of(const std::string& client) {
-    std::size_t end = 0;
-    for (int groups = 0; groups < 4; ++groups) {
-        end = client.find(':', end);
-        if (end == std::string::npos) return client;
-        if (client.compare(end, 2, "::") == 0) return client.substr(0, end);
-        ++end;
-    }
-    return client.substr(0, end - 1);
-}
-
-}  // namespace
 
 std::optional<std::int64_t> Limits::charge(const Request& request, std::int64_t now_ms) {
     if (per_second_ == 0) return std::nullopt;
-    const auto key = key_of(request.client);
+    const auto key = address_key(request.client);
     auto at = buckets_.find(key);
     if (at == buckets_.end()) {
         if (buckets_.size() >= kAddressesMax) remove_full_buckets(now_ms);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "chain/next_block.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
 
@@ -35,12 +36,7 @@ Pool::Pool(chain::ValidBlockPtr tip, std::size_t transactions_max)
       transactions_max_{transactions_max} {}
 
 ledger::TxContext Pool::next_block_context(base::Time now) const {
-    // The time of a block is later than that of its parent, even if our clock is behind.
-    const base::Time next{std::max(now.seconds, tip_->header().iat.seconds + 1)};
-    const auto& params = tip_->params();
-    return {tip_->network, tip_->height().next(),
-            next,          params,
-            tip_->state,   chain::next_difficulty(chain::header_parent(*tip_), params)};
+    return chain::next_block_context(*tip_, now);
 }
 
 Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::ValidationCache& cache,

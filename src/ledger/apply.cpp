@@ -13,6 +13,7 @@
 #include "ledger/approvals.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/unsigned_tx.hpp"
 
 namespace ledger {
 
@@ -151,19 +152,24 @@ base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const State& befo
 
 base::RuleResult<Receipt> apply_tx(const VerifiedTx& tx, const TxContext& block, Overlay& changes,
                                    ValidationCache& cache) {
-    const auto sender = cache.wallets.find_by_key(block.before, tx->jws.kid);
+    return apply_unsigned_tx(*tx, block, changes, cache);
+}
+
+base::RuleResult<Receipt> apply_unsigned_tx(const Transaction& tx, const TxContext& block,
+                                            Overlay& changes, ValidationCache& cache) {
+    const auto sender = cache.wallets.find_by_key(block.before, tx.jws.kid);
     if (sender == nullptr || sender->revoked) return Fault::unknown_wallet;
     TxContext context{block};
-    context.transaction = tx->id;
+    context.transaction = tx.id;
     context.sender = sender->id;
-    context.is_only_action = tx->actions.size() == 1;
-    if (tx->network != context.network) return Fault::wrong_network;
-    if (const auto valid = check_time_and_seq(*tx, *sender, context, changes); !valid)
+    context.is_only_action = tx.actions.size() == 1;
+    if (tx.network != context.network) return Fault::wrong_network;
+    if (const auto valid = check_time_and_seq(tx, *sender, context, changes); !valid)
         return valid.error();
-    const auto bytes = static_cast<std::int64_t>(tx->bytes);
-    Receipt receipt{tx->id, Status::applied, kTxGas + kTokenByteGas * bytes, 0, 0, {}, {}, {}};
+    const auto bytes = static_cast<std::int64_t>(tx.bytes);
+    Receipt receipt{tx.id, Status::applied, kTxGas + kTokenByteGas * bytes, 0, 0, {}, {}, {}};
     std::vector<CheckedAction> actions;
-    for (const Json& action : tx->actions) {
+    for (const Json& action : tx.actions) {
         auto checked = check_action(action, *sender, context, cache);
         if (!checked) return checked.error();
         if (checked->protocol != nullptr) receipt.gas += gas_of(*checked->protocol, action);
@@ -172,15 +178,15 @@ base::RuleResult<Receipt> apply_tx(const VerifiedTx& tx, const TxContext& block,
     if (receipt.gas > context.params.tx_gas_max) return Fault::fixed_gas;
     Overlay tx_changes{&changes};
     const auto executed =
-        execute_actions(*tx, *sender, actions, context, tx_changes, receipt, cache);
+        execute_actions(tx, *sender, actions, context, tx_changes, receipt, cache);
     if (!executed) return executed.error();
     if (receipt.status == Status::applied) receipt.changes = std::move(tx_changes).take_diff();
     changes.apply(receipt.changes);
     receipt.sender = sender->id;
-    receipt.first_action = *tx->actions.front().find("action")->string();
-    receipt.actions = static_cast<int>(tx->actions.size());
+    receipt.first_action = *tx.actions.front().find("action")->string();
+    receipt.actions = static_cast<int>(tx.actions.size());
     changes.put({"seqs", base::text(sender->id)},
-                Json::object({{"height", context.height.value}, {"seq", tx->seq}}));
+                Json::object({{"height", context.height.value}, {"seq", tx.seq}}));
     return receipt;
 }
 

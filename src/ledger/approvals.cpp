@@ -142,7 +142,7 @@ bool is_approved(const Change& change, const std::vector<WalletId>& admins) {
     const auto count = std::ranges::count_if(change.approvals, [&](const WalletId& id) {
         return std::ranges::binary_search(admins, id);
     });
-    return 2 * static_cast<std::size_t>(count) > admins.size();
+    return static_cast<std::size_t>(count) >= approvals_needed(admins.size());
 }
 
 /// Returns true if the change is old, and no admin but its proposer has sent a transaction since.
@@ -164,12 +164,19 @@ base::RuleResult<std::pair<std::string, Change>> open_change(const Json& argumen
         return Refusal{Fault::bad_arguments, "/change"};
     const auto& id = *arguments.find("change")->string();
     if (!base::hash_from_hex(id)) return Refusal{Fault::bad_arguments, "/change"};
-    auto change = find_change(state, id);
-    if (!change || has_ended(*change, context.time)) return Refusal{Fault::no_such_change, id};
+    auto change = find_open_change(state, id, context.time);
+    if (!change) return Refusal{Fault::no_such_change, id};
     return std::pair{id, std::move(*change)};
 }
 
 }  // namespace
+
+std::optional<Change> find_open_change(const contract::RecordView& state, const std::string& id,
+                                       base::Time time) {
+    auto change = find_change(state, id);
+    if (change && has_ended(*change, time)) return std::nullopt;
+    return change;
+}
 
 std::vector<Change> find_open_changes(const contract::RecordView& state, base::Time time) {
     std::vector<Change> open;

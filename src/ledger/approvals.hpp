@@ -27,6 +27,12 @@ struct Change {
     base::WalletId proposer;
 };
 
+/// The number of approvals that a change needs.
+constexpr std::size_t approvals_needed(std::size_t admins) { return admins / 2 + 1; }
+
+/// Returns nullopt if there is no change with this id, or if it has ended at this time.
+std::optional<Change> find_open_change(const contract::RecordView& state, const std::string& id,
+                                       base::Time time);
 /// Returns the changes of the present admins that have not ended at this time.
 std::vector<Change> find_open_changes(const contract::RecordView& state, base::Time time);
 

@@ -14,6 +14,7 @@
 #include "api/tracker.hpp"
 #include "base/torrent.hpp"
 #include "node/addresses.hpp"
+#include "node/api_services.hpp"
 #include "node/file_reply.hpp"
 #include "node/http_server.hpp"
 #include "node/logins.hpp"
@@ -44,6 +45,7 @@ struct HttpApi::Impl {
     api::Tracker tracker;  // guarded by mutex
     api::Limits limits;    // guarded by mutex
     SharedResponses responses;
+    ApiServices services{options.home, options.rate, view, log};
     OwnOrigins origins{options.address, options.names, options.origins};
     Logins logins{options.home, options.api_key, options.rate};
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
@@ -106,6 +108,8 @@ struct HttpApi::Impl {
                     log_access(request, response);
                     respond(std::move(response));
                 },
+                [&](api::FunctionRequest& what) { respond(services.describe(what)); },
+                [&](api::WorkerRequest what) { ask_worker(what, request, respond); },
                 [&](api::SeededFile& file) {
                     respond(
                         reply_with_file(seeded_file_path(options.home, file.name), request.range));
@@ -141,6 +145,13 @@ struct HttpApi::Impl {
             respond(Reply{std::function<api::Response()>{
                 [answer = std::move(answer)] { return api::to_response(answer); }}});
         };
+    }
+
+    void ask_worker(api::WorkerRequest what, const api::Request& request, const Respond& respond) {
+        services.submit(what, request, [this, respond](api::Response response) {
+            auto sent = responses.admit(std::move(response));
+            respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+        });
     }
 
     static api::Response busy() {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "api/join_code.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -13,11 +14,30 @@ struct WalletTokenOptions {
     std::string name;
     std::string network;
     std::string new_key_of;
+    bool send = false;
 };
+
+/// Computes the code itself, because a malicious node could answer with the code of its own key.
+void send_join_request(const WalletTokenOptions& options, const std::string& name) {
+    const auto url = node_url(options.common);
+    const auto network = parse_network_id(
+        options.network.empty() ? text_of(get(url, "/v1/network"), "id") : options.network);
+    const auto token = sign_wallet_token(*open_wallet(options.common), name, &network);
+    post(url, "/v1/join-requests", token);
+    const auto applicant = api::read_applicant(token).value();
+    if (options.common.json)
+        return print_json(base::Json::object(
+            {{"code", applicant.code}, {"name", name}, {"wallet", base::text(applicant.key)}}));
+    print("Your request to join waits on the node at " + url + ". Its code is " + applicant.code +
+          '.');
+    print("Tell the code to an admin who knows you. The admin runs `jotchain admit CODE` with the "
+          "same node.");
+}
 
 void print_wallet_token(const WalletTokenOptions& options) {
     const auto name = options.name.empty() ? wallet_name(options.common) : options.name;
     if (name.empty()) throw UsageError{"This wallet has no name yet. Pass one with --name."};
+    if (options.send) return send_join_request(options, name);
     std::optional<base::NetworkId> network;
     if (!options.network.empty()) network = parse_network_id(options.network);
     std::optional<base::WalletId> wallet;
@@ -41,12 +61,16 @@ void add_wallet_token(CommandLine& line) {
     command.add_text("--name NAME", options.name,
                      "name under which the network shows the wallet (default: the name from "
                      "`jotchain wallet new`)");
+    const auto send = command.add_flag("--send", options.send,
+                                       "send the token to the node as a request to join its "
+                                       "network, and print the code for the admin");
     command
         .add_text("--new-key-of ID", options.new_key_of,
                   "make a token for `jotchain wallet set-key` instead, which replaces the key of "
                   "the wallet with this id; needs --network")
-        .needs(network);
-    add_common_options(command, options.common, {.wallet = true});
+        .needs(network)
+        .excludes(send);
+    add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { print_wallet_token(options); });
 }
 

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string_view>
+
+#include "api/request.hpp"
+#include "engine/view.hpp"
+
+namespace api {
+
+/// Answers GET /v1/attention.  It does not need the read model.
+Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
+                          base::Json::Array join_requests, ledger::ValidationCache& cache);
+
+}  // namespace api

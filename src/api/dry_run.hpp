@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// A dry run says what a transaction would do in the next block.  It builds the real token with a
+// signature of zeros and gives it to the ledger, so rules and gas are those of a real transaction.
+//
+// Anyone may name any wallet.  This reveals nothing, because contracts see only public records.
+#pragma once
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "api/request.hpp"
+#include "ledger/apply.hpp"
+
+namespace chain {
+struct ValidBlock;
+}
+
+namespace api {
+
+/// Finds a wallet by its id, or by the thumbprint of its current key.
+base::RuleResult<ledger::Wallet> find_named_wallet(const ledger::State& state,
+                                                   std::string_view text);
+
+/// Executes the actions as the next transaction of the wallet, and applies it to `changes`.
+base::RuleResult<ledger::Receipt> try_actions(const ledger::Wallet& wallet,
+                                              base::Json::Array actions,
+                                              const ledger::TxContext& context,
+                                              ledger::Overlay& changes,
+                                              ledger::ValidationCache& cache);
+
+using RandomBytes = std::function<std::string(std::size_t)>;
+
+/// Answers POST /v1/dry-run.  `random_bytes` makes the salts for private values.
+Response answer_dry_run(std::string_view body, const chain::ValidBlock& tip, base::Time now,
+                        const RandomBytes& random_bytes, ledger::ValidationCache& cache);
+
+}  // namespace api

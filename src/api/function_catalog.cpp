@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/function_catalog.hpp"
+
+#include <algorithm>
+
+#include "api/examples.hpp"
+#include "api/functions.hpp"
+#include "api/json_response.hpp"
+#include "lang/documentation.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+/// Adds `contract`, `description` and `examples` to a `function_document`.
+void add_documentation(Json& function) {
+    lang::Documentation found;
+    if (const Json* source = function.find("source")) {
+        found = lang::read_documentation(*source->string(), *function.find("name")->string());
+        auto contract = Json::object({{"id", base::hex(base::sha256(*source->string()))}});
+        if (!found.contract.empty()) contract.set("description", found.contract);
+        function.set("contract", std::move(contract));
+    }
+    const Json params = *function.find("params");
+    if (!found.action.empty())
+        function.set("description", found.action);
+    else if (const Json* description = params.find("description"))
+        function.set("description", *description);
+    function.set("examples", choose_examples(params, found.calls));
+}
+
+}  // namespace
+
+std::shared_ptr<const Response> FunctionCatalog::respond(const FunctionRequest& request,
+                                                         const chain::ValidBlock& tip) {
+    if (!request.name) {
+        update_list(tip);
+        return list_;
+    }
+    if (const auto* entry = find(tip, *request.name, request.version)) return entry->response;
+    return std::make_shared<const Response>(
+        problem(404, "Not Found", "There is no such function."));
+}
+
+const FunctionCatalog::Entry* FunctionCatalog::find(const chain::ValidBlock& tip,
+                                                    const std::string& name, std::int64_t version) {
+    if (!contract::is_name(name)) return nullptr;
+    if (version == 0) version = find_current_version(tip.state, name);
+    const auto key = name + '@' + std::to_string(version);
+    const auto record = tip.state.get({"functions", key});
+    if (!record) return nullptr;
+    auto& entry = entries_[key];
+    if (entry.record == *record) return &entry;
+    auto function = function_document(tip, name, version);
+    if (!function) return nullptr;
+    add_documentation(*function);
+    auto response = std::make_shared<const Response>(json_response(*function));
+    for (const char* member : {"cells", "image", "source", "token"}) function->erase(member);
+    entry = {std::string{*record}, std::move(*function), std::move(response)};
+    return &entry;
+}
+
+void FunctionCatalog::update_list(const chain::ValidBlock& tip) {
+    const auto is_function = [](const auto& each) { return each.first.collection == "functions"; };
+    if (!list_ ||
+        std::ranges::any_of(tip.state.protocol_changes_since(listed_state_), is_function)) {
+        Json::Array functions;
+        for (const auto& record : tip.state.collection("functions"))
+            if (const auto* entry = find(tip, record.key.key, 0))
+                functions.push_back(entry->summary);
+        list_ = std::make_shared<const Response>(
+            json_response(Json::object({{"functions", std::move(functions)}})));
+    }
+    listed_state_ = tip.state;
+}
+
+}  // namespace api

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// The code of a request to join.  Anyone can send a request under any name, so the person tells the
+// code to an admin, for example by telephone.
+//
+// The code is a hash of the key and the name.  Both ends compute it from the token, so they need
+// not trust the node.  It has 80 bits, because an attacker can try billions of RSA keys per second
+// by multiplying primes from a list.
+#pragma once
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/id.hpp"
+
+namespace api {
+
+/// What a wallet token says about its owner.
+struct Applicant {
+    std::string code;  // for example 7K3M-Q9TD-0XWB-52HC
+    std::string name;
+    base::KeyId key;
+    base::Time exp;
+};
+
+/// Returns nullopt if the text is not a wallet token.  Does not verify the signature.
+std::optional<Applicant> read_applicant(std::string_view token);
+
+/// Returns a typed code in the form of Applicant::code, or nullopt if the text is not a whole code.
+/// Ignores case, spaces and hyphens, and reads O as 0, and I and L as 1.
+std::optional<std::string> parse_join_code(std::string_view text);
+
+}  // namespace api

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/join_requests.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "api/address_key.hpp"
+#include "api/credentials.hpp"
+#include "api/json_response.hpp"
+#include "api/respond.hpp"
+#include "ledger/members.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+bool may_decline(const Caller& caller, const ledger::State& state) {
+    if (caller.has_api_key) return true;
+    return caller.wallet &&
+           std::ranges::binary_search(ledger::wallets_with_role(state, "admin"), *caller.wallet);
+}
+
+/// Returns no codes unless the body is {"codes":[CODE,…]}.
+std::set<std::string> read_join_codes(std::string_view body) {
+    const auto json = base::parse_json(body).value_or(Json{});
+    if (!base::has_members(json, {"codes"}) || !json.find("codes")->array()) return {};
+    std::set<std::string> codes;
+    for (const Json& text : *json.find("codes")->array()) {
+        const auto code = text.string() ? parse_join_code(*text.string()) : std::nullopt;
+        if (!code) return {};
+        codes.insert(*code);
+    }
+    return codes;
+}
+
+/// This is not 429 or 503, because a client that waits and tries again would not succeed.
+Response refuse_join_request(const std::string& why) {
+    return problem(409, "Conflict",
+                   why + " Ask an admin to admit or decline them, or give the admin your wallet "
+                         "token as a file.");
+}
+
+}  // namespace
+
+base::Time JoinRequests::Entry::expires() const {
+    return {std::min(applicant.exp.seconds, received.seconds + kKeepSeconds)};
+}
+
+bool JoinRequests::Entry::is_open(const ledger::State& state, base::Time now) const {
+    return now <= expires() && !state.get({"keys", base::text(applicant.key)});
+}
+
+Json JoinRequests::Entry::describe() const {
+    return Json::object({{"code", applicant.code},
+                         {"expires", expires().seconds},
+                         {"name", applicant.name},
+                         {"received", received.seconds},
+                         {"token", token},
+                         {"wallet", base::text(applicant.key)}});
+}
+
+JoinRequests::JoinRequests(std::string_view saved, Save save) : save_{std::move(save)} {
+    while (saved.contains('\n') && entries_.size() < kRequestsMax) {
+        const auto line = saved.substr(0, saved.find('\n'));
+        load_line(line);
+        saved.remove_prefix(line.size() + 1);
+    }
+}
+
+void JoinRequests::load_line(std::string_view line) {
+    const auto json = base::parse_json(line).value_or(Json{});
+    if (!base::has_members(json, {"address", "received", "token"})) return;
+    const auto* address = json.find("address")->string();
+    const auto* received = json.find("received")->integer();
+    const auto* token = json.find("token")->string();
+    if (!address || !received || !token) return;
+    if (const auto applicant = read_applicant(*token))
+        entries_.push_back({*applicant, *token, *address, {*received}});
+}
+
+Response JoinRequests::add(const Request& request, const ledger::TxContext& context,
+                           ledger::ValidationCache& cache) {
+    auto token = request.body;
+    if (token.ends_with('\n')) token.pop_back();
+    if (token.size() > kTokenBytesMax)
+        return refused({base::Fault::token_too_large, "a request to join has at most 4,096 bytes"});
+    ledger::Overlay discarded{&context.before};
+    const auto action = ledger::register_wallet_action(token, {});
+    if (const auto valid = ledger::register_wallet(action, context, discarded, cache); !valid)
+        return refused(valid.error());
+    const auto applicant = read_applicant(token).value();
+    for (const auto& entry : entries_)
+        if (entry.applicant.code == applicant.code) return json_response(entry.describe(), 202);
+    return insert({applicant, token, address_key(request.client), context.time});
+}
+
+Response JoinRequests::insert(const Entry& entry) {
+    std::map<std::string, std::size_t> counts;  // by address
+    for (const auto& each : entries_) ++counts[each.address];
+    const auto count_of = [&](const Entry& each) { return counts[each.address]; };
+    if (count_of(entry) >= kRequestsPerAddressMax)
+        return refuse_join_request("Too many requests to join from this address are waiting.");
+    auto entries = entries_;
+    if (entries.size() >= kRequestsMax) {
+        const auto replaced =
+            std::ranges::max_element(entries.rbegin(), entries.rend(), {}, count_of);
+        if (count_of(*replaced) <= count_of(entry) + 1)
+            return refuse_join_request("Too many requests to join are waiting on this node.");
+        entries.erase(std::next(replaced).base());
+    }
+    entries.push_back(entry);
+    replace(std::move(entries));
+    return json_response(entry.describe(), 202);
+}
+
+Response JoinRequests::decline(const Request& request, const ledger::State& state) {
+    if (!may_decline(request.caller, state))
+        return refuse_caller(request.caller,
+                             "Only an admin or the operator of the node can decline a request.");
+    const auto codes = read_join_codes(request.body);
+    if (codes.empty())
+        return problem(400, "Bad Request", R"(The body must be {"codes":[CODE,…]}.)");
+    const auto count =
+        remove_if([&](const Entry& entry) { return codes.contains(entry.applicant.code); });
+    if (count == 0) return problem(404, "Not Found", "No request to join has such a code.");
+    return json_response(Json::object({{"declined", static_cast<std::int64_t>(count)}}));
+}
+
+void JoinRequests::remove_finished(const ledger::State& final_state, base::Time now) {
+    remove_if([&](const Entry& entry) { return !entry.is_open(final_state, now); });
+}
+
+Json::Array JoinRequests::list(const ledger::State& state, base::Time now) const {
+    Json::Array open;
+    for (const auto& entry : entries_)
+        if (entry.is_open(state, now)) open.push_back(entry.describe());
+    return open;
+}
+
+std::size_t JoinRequests::remove_if(const std::function<bool(const Entry&)>& condition) {
+    auto entries = entries_;
+    const auto count = std::erase_if(entries, condition);
+    if (count > 0) replace(std::move(entries));
+    return count;
+}
+
+void JoinRequests::replace(std::vector<Entry> entries) {
+    std::string text;
+    for (const auto& entry : entries) {
+        const auto line = Json::object({{"address", entry.address},
+                                        {"received", entry.received.seconds},
+                                        {"token", entry.token}});
+        text += base::write_json(line) + '\n';
+    }
+    save_(text);
+    entries_ = std::move(entries);
+}
+
+}  // namespace api

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "api/join_code.hpp"
+#include "api/request.hpp"
+#include "ledger/apply.hpp"
+
+namespace api {
+
+/// The wallet tokens that wait for an admin.  Not thread-safe.
+///
+/// Anyone can send one, so the list has limits.  When it is full, a new request replaces the newest
+/// one of the address that has the most.  The only request of an address is never replaced.  A
+/// repeated request changes nothing, so the limits also bound the writes to the disk.
+class JoinRequests {
+  public:
+    static constexpr std::size_t kRequestsMax = 256;
+    static constexpr std::size_t kRequestsPerAddressMax = 16;
+    static constexpr std::size_t kTokenBytesMax = 4'096;
+    static constexpr std::size_t kSavedBytesMax = kRequestsMax * (kTokenBytesMax + 256);
+    static constexpr std::int64_t kKeepSeconds = 30 * 24 * 60 * 60;
+
+    /// Stores the list.  If it throws, the list does not change.
+    using Save = std::function<void(const std::string&)>;
+    /// `saved` is the last text that `save` received.  Damaged lines are ignored.
+    JoinRequests(std::string_view saved, Save save);
+
+    /// Answers POST /v1/join-requests.  `context` is that of the next block.
+    Response add(const Request& request, const ledger::TxContext& context,
+                 ledger::ValidationCache& cache);
+    /// Answers POST /v1/join-requests/decline.
+    Response decline(const Request& request, const ledger::State& state);
+    /// Removes expired requests, and those whose key is registered in the last final block.  Until
+    /// then, a reorganisation could undo the registration.
+    void remove_finished(const ledger::State& final_state, base::Time now);
+    /// The requests whose key is not registered in this state, oldest first.
+    [[nodiscard]] base::Json::Array list(const ledger::State& state, base::Time now) const;
+
+  private:
+    struct Entry {
+        Applicant applicant;
+        std::string token;
+        std::string address;
+        base::Time received;
+
+        [[nodiscard]] base::Time expires() const;
+        [[nodiscard]] bool is_open(const ledger::State& state, base::Time now) const;
+        [[nodiscard]] base::Json describe() const;
+    };
+
+    void load_line(std::string_view line);
+    Response insert(const Entry& entry);
+    /// Returns the number of removed requests.
+    std::size_t remove_if(const std::function<bool(const Entry&)>& condition);
+    void replace(std::vector<Entry> entries);
+
+    Save save_;
+    std::vector<Entry> entries_;  // oldest first
+};
+
+}  // namespace api

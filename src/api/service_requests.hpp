@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Requests that need state besides the chain.  The module `node` keeps this state.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace api {
+
+/// A request to the FunctionCatalog.
+struct FunctionRequest {
+    std::optional<std::string> name = {};  // nullopt: the list of all functions
+    std::int64_t version = 0;              // 0: the current one
+};
+
+/// A request that executes actions or waits for the disk, so an HTTP thread must not handle it.
+enum class WorkerRequest : std::uint8_t {
+    dry_run,
+    attention,
+    list_join_requests,
+    add_join_request,
+    decline_join_requests,
+};
+
+}  // namespace api

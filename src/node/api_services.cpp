@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/api_services.hpp"
+
+#include <ctime>
+#include <system_error>
+#include <utility>
+
+#include "api/attention.hpp"
+#include "api/dry_run.hpp"
+#include "api/json_response.hpp"
+#include "chain/next_block.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/random.hpp"
+
+namespace node {
+
+ApiServices::ApiServices(const std::string& home, std::int64_t rate,
+                         const Latest<engine::View>& view, const Logger& log)
+    : path_{home + "/join_requests.txt"},
+      view_{view},
+      log_{log},
+      join_requests_{load_join_requests(),
+                     [this](const std::string& text) { save_join_requests(text); }},
+      worker_{rate} {}
+
+std::string ApiServices::load_join_requests() const {
+    try {
+        return store::read_file(path_, api::JoinRequests::kSavedBytesMax).value_or("");
+    } catch (const std::system_error& error) {
+        warn("The requests to join are lost", error);
+        return {};
+    }
+}
+
+void ApiServices::save_join_requests(const std::string& text) {
+    store::write_file(path_, text, 0600);
+    ++join_revision_;
+}
+
+void ApiServices::warn(const std::string& what, const std::exception& error) const {
+    log_.write("api", what + ": " + error.what(), base::Json::object(), Level::warning);
+}
+
+std::shared_ptr<const api::Response> ApiServices::describe(const api::FunctionRequest& request) {
+    const std::scoped_lock lock{catalog_mutex_};
+    return catalog_.respond(request, *view_.get()->tip);
+}
+
+void ApiServices::submit(api::WorkerRequest what, const api::Request& request,
+                         ApiWorker::Done done) {
+    auto task = [this, what, request] {
+        try {
+            return answer(what, request);
+        } catch (const std::exception& error) {
+            warn("A request to the API has failed", error);
+            return api::problem(500, "Internal Server Error",
+                                "The log of the node has the reason.");
+        }
+    };
+    worker_.submit(request, std::move(task), std::move(done));
+}
+
+api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& request) {
+    using enum api::WorkerRequest;
+    const auto view = view_.get();
+    const auto& tip = *view->tip;
+    const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
+    if (what != dry_run) join_requests_.remove_finished(view->final->state, now);
+    const auto list = [&] { return join_requests_.list(tip.state, now); };
+    switch (what) {
+        case dry_run:
+            return api::answer_dry_run(request.body, tip, now, wallet::random_bytes, cache_);
+        case attention: return api::answer_attention(request.query, *view, now, list(), cache_);
+        case list_join_requests:
+            return api::json_response(base::Json::object({{"join_requests", list()}}));
+        case add_join_request:
+            return join_requests_.add(request, chain::next_block_context(tip, now), cache_);
+        case decline_join_requests: return join_requests_.decline(request, tip.state);
+    }
+    std::unreachable();
+}
+
+}  // namespace node

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <atomic>
+#include <mutex>
+
+#include "api/function_catalog.hpp"
+#include "api/join_requests.hpp"
+#include "engine/view.hpp"
+#include "node/api_worker.hpp"
+#include "node/latest.hpp"
+#include "node/logger.hpp"
+
+namespace node {
+
+/// Answers the requests of api/service_requests.hpp, and keeps the file `join_requests.txt`.  Any
+/// thread may call it.
+class ApiServices {
+  public:
+    /// See ApiWorker for `rate`.
+    ApiServices(const std::string& home, std::int64_t rate, const Latest<engine::View>& view,
+                const Logger& log);
+
+    std::shared_ptr<const api::Response> describe(const api::FunctionRequest& request);
+    /// Returns at once.  Requires: the table of endpoints allows the request.
+    void submit(api::WorkerRequest what, const api::Request& request, ApiWorker::Done done);
+    /// A number that changes with the requests to join.
+    [[nodiscard]] std::uint64_t join_revision() const { return join_revision_; }
+
+  private:
+    [[nodiscard]] std::string load_join_requests() const;
+    void save_join_requests(const std::string& text);
+    void warn(const std::string& what, const std::exception& error) const;
+    api::Response answer(api::WorkerRequest what, const api::Request& request);
+
+    const std::string path_;
+    const Latest<engine::View>& view_;
+    const Logger& log_;
+    std::atomic<std::uint64_t> join_revision_ = 0;
+    std::mutex catalog_mutex_;
+    api::FunctionCatalog catalog_;
+    // Only the thread of the worker uses the next two members.
+    ledger::ValidationCache cache_;
+    api::JoinRequests join_requests_;
+    ApiWorker worker_;
+};
+
+}  // namespace node
