@@ -27,7 +27,7 @@ struct JoinRequestsTest : testing::Test {
 
     int send(const std::string& name, const std::string& address) {
         const auto& tip = *net.chain->tip();
-        const auto token = testnet::sign_wallet(net.signer("heidi"), name, &tip.network, net.now,
+        const auto token = testnet::sign_wallet(net.signer("carol"), name, &tip.network, net.now,
                                                 {net.now.seconds + 600});
         const Request request{"POST", "", "", token, address, ""};
         return requests.add(request, chain::next_block_context(tip, net.now), cache).status;
@@ -55,7 +55,7 @@ TEST_F(JoinRequestsTest, a_flood_neither_displaces_nor_excludes_other_addresses)
 }
 
 TEST_F(JoinRequestsTest, an_expired_request_leaves_the_disk) {
-    ASSERT_EQ(send("Heidi", "192.0.2.1"), 202);
+    ASSERT_EQ(send("Carol", "192.0.2.1"), 202);
     requests.remove_finished(net.chain->tip()->state, {net.now.seconds + 600});
     EXPECT_NE(saved, "");
     requests.remove_finished(net.chain->tip()->state, {net.now.seconds + 601});
@@ -63,9 +63,9 @@ TEST_F(JoinRequestsTest, an_expired_request_leaves_the_disk) {
 }
 
 TEST_F(JoinRequestsTest, only_a_new_request_needs_the_disk) {
-    ASSERT_EQ(send("Heidi", "192.0.2.1"), 202);
+    ASSERT_EQ(send("Carol", "192.0.2.1"), 202);
     is_disk_full = true;
-    EXPECT_EQ(send("Heidi", "192.0.2.2"), 202);
+    EXPECT_EQ(send("Carol", "192.0.2.2"), 202);
     EXPECT_THROW(send("Other", "192.0.2.1"), std::runtime_error);
     EXPECT_EQ(list().size(), 1U);
 }
