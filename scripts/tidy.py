@@ -97,8 +97,8 @@ def check(root):
         name = str(path.relative_to(root))
         module = name.split("/")[1] if name.startswith("src/") else "programs"
         test = path.stem.endswith(("_test", "_fixture")) or path.stem == "test_network"
-        # The name of an internal header ends with _lt if it contains types of libtorrent.
-        header = path.suffix == ".hpp" and not path.stem.endswith("_lt")
+        # The name of an internal header ends with _lt or _boost if it contains types of libtorrent or Boost.
+        header = path.suffix == ".hpp" and not path.stem.endswith(("_lt", "_boost"))
         if module != "programs" and module not in modules:
             out.append(f"{name}: src/CMakeLists.txt has no jot_module({module})")
             continue

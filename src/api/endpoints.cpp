@@ -282,6 +282,12 @@ Outcome get_status(const NodeRequest& request) {
 
 Outcome get_chain(const NodeRequest& request) { return document(chain_document(request.view)); }
 
+Outcome get_events(const NodeRequest& request) {
+    auto wanted = parse_event_request(request.http.query);
+    if (!wanted) return bad_request(wanted.error());
+    return std::move(*wanted);
+}
+
 Outcome get_transaction(const NodeRequest& request) {
     const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
     if (!id) return refused({Fault::bad_hex, "expected the id of a transaction"});
@@ -398,6 +404,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/status", get_status, anyone,
              "Returns the status of this node, and what its operator should do."},
     Endpoint{"GET", "/v1/chain", get_chain, anyone, "Returns the best chain and its branches."},
+    Endpoint{"GET", "/v1/events", get_events, anyone,
+             "Sends changes of blocks, records and transactions as server-sent events."},
     Endpoint{"GET", "/v1/blocks", list_blocks, anyone, "Lists blocks, newest first."},
     Endpoint{"GET", "/v1/blocks/{block}", get_block, anyone,
              "Returns the block with this height or id."},

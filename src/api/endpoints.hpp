@@ -7,6 +7,7 @@
 #include <string_view>
 #include <variant>
 
+#include "api/event_request.hpp"
 #include "api/login_request.hpp"
 #include "api/node_info.hpp"
 #include "api/queries.hpp"
@@ -49,7 +50,7 @@ struct TrackerRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
 using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
-                             FunctionRequest, WorkerRequest, LoginRequest>;
+                             FunctionRequest, WorkerRequest, LoginRequest, EventRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

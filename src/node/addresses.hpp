@@ -21,6 +21,12 @@ struct IpAddress {
 /// Describes the host of HOST:PORT.  Returns nullopt if the host is a name.
 std::optional<IpAddress> parse_ip_address(const std::string& host_port);
 
+/// Returns a key that all addresses of an IPv6 /64 share.  `ip` has neither brackets nor a port.
+inline std::string address_group(const std::string& ip) {
+    const auto address = parse_ip_address('[' + ip + "]:1");
+    return address ? address->group : ip;
+}
+
 /// Returns whether a host without brackets and port is `localhost` or a loopback address.
 bool is_loopback_host(const std::string& host);
 

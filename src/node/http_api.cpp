@@ -15,6 +15,7 @@
 #include "base/torrent.hpp"
 #include "node/addresses.hpp"
 #include "node/api_services.hpp"
+#include "node/event_streams.hpp"
 #include "node/file_reply.hpp"
 #include "node/http_server.hpp"
 #include "node/logins.hpp"
@@ -46,6 +47,7 @@ struct HttpApi::Impl {
     api::Limits limits;    // guarded by mutex
     SharedResponses responses;
     ApiServices services{options.home, options.rate, view, log};
+    EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
     Logins logins{options.home, options.api_key, options.rate};
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
@@ -114,6 +116,7 @@ struct HttpApi::Impl {
                     respond(
                         reply_with_file(seeded_file_path(options.home, file.name), request.range));
                 },
+                [&](api::EventRequest& what) { respond(events.open(request, std::move(what))); },
                 [&](api::PageFile file) { respond(page(file, request.if_none_match)); },
                 [&](api::TrackerRequest) { respond(announce(request)); }},
             outcome);

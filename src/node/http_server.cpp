@@ -9,13 +9,6 @@
 // none here.  Calling io.stop() would leak the frames of the coroutines.
 #include "node/http_server.hpp"
 
-#include <utility>  // Boost.Asio 1.74 needs it, but does not include it
-
-#include <boost/asio.hpp>
-#include <boost/beast/core.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
-
 #include <array>
 #include <chrono>
 #include <limits>
@@ -29,16 +22,12 @@
 
 #include "base/buckets.hpp"
 #include "node/addresses.hpp"
-#include "node/http_tls.hpp"
+#include "node/http_reader_boost.hpp"
+#include "node/http_transport_boost.hpp"
 
 namespace node {
 
-namespace asio = boost::asio;
-namespace beast = boost::beast;
-namespace http = beast::http;
-using asio::awaitable;
 using asio::ip::tcp;
-using beast::error_code;
 using std::chrono::seconds;
 
 namespace {
@@ -52,15 +41,21 @@ constexpr char kTlsHandshakeRecord = 0x16;
 // This is longer than the burst of requests, so that a client gets 429 before handshakes fail.
 constexpr std::int64_t kHandshakeBurstSeconds = 20;
 
-using Parser = http::request_parser<http::string_body>;
-
-auto into(error_code& error) { return asio::redirect_error(asio::use_awaitable, error); }
-std::string text(beast::string_view view) { return {view.data(), view.size()}; }
-
 std::string title(int status) {
-    return text(http::obsolete_reason(http::int_to_status(static_cast<unsigned>(status))));
+    return to_std_string(http::obsolete_reason(http::int_to_status(static_cast<unsigned>(status))));
 }
 api::Response problem(int status) { return api::problem(status, title(status)); }
+
+std::string response_header(const Reply& response, std::uint64_t body_bytes, bool keep) {
+    std::string out = "HTTP/1.1 " + std::to_string(response->status) + ' ' +
+                      title(response->status) +
+                      "\r\nServer: jotchain\r\nContent-Type: " + response->type + "\r\n";
+    if (!response.take_over()) out += "Content-Length: " + std::to_string(body_bytes) + "\r\n";
+    out += "X-Content-Type-Options: nosniff\r\n";
+    if (!keep) out += "Connection: close\r\n";
+    for (const auto& [name, value] : response->headers) out += name + ": " + value + "\r\n";
+    return out + "\r\n";
+}
 
 /// The response to one request.  The handler sets it, and the connection waits for it.
 struct PendingReply {
@@ -92,112 +87,11 @@ struct Promise {
     ~Promise() { pending->set(problem(500)); }
 };
 
-/// If one of these headers occurred twice, a proxy and this server could use different values.
-bool has_valid_headers(const Parser::value_type& request) {
-    const auto hosts = request.count(http::field::host);
-    return (hosts == 1 || (hosts == 0 && request.version() < 11)) &&
-           request.count(http::field::authorization) <= 1;
-}
-
-bool is_bad_syntax(const error_code& error) {
-    return error.category() == http::make_error_code(http::error::bad_method).category();
-}
-
 /// A socket that listens on :: reports IPv4 clients as ::ffff:a.b.c.d.
 asio::ip::address without_mapping(const asio::ip::address& address) {
     if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
     return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
 }
-
-/// The bytes to and from one client, with or without TLS.
-class HttpTransport {
-  public:
-    explicit HttpTransport(beast::tcp_stream& stream) : stream_{stream} {}
-
-    /// Sets one deadline for all following reads and writes.
-    void expires_after(seconds time) { stream_.expires_after(time); }
-    auto get_executor() { return stream_.get_executor(); }
-    [[nodiscard]] bool is_encrypted() const { return tls_.has_value(); }
-
-    /// `received` has the bytes that were read before.  The next read continues the handshake.
-    void begin_tls(const TlsIdentity& identity, std::span<const char> received) {
-        tls_.emplace(identity);
-        tls_->add_input(received);
-    }
-
-    /// Appends at least one byte to `in`, which must not be full, or sets `error`.
-    awaitable<void> read(beast::flat_buffer& in, error_code& error) {
-        const auto buffer = in.prepare(std::min<std::size_t>(16'384, in.max_size() - in.size()));
-        if (!tls_) {
-            const auto got = co_await stream_.async_read_some(buffer, into(error));
-            in.commit(got);
-            co_return;
-        }
-        const std::span<char> bytes{static_cast<char*>(buffer.data()), buffer.size()};
-        // Padding and key updates cost time, but no limit for requests would count them.
-        constexpr std::size_t kBytesWithoutDataMax = 64 << 10;
-        for (std::size_t received = 0; received <= kBytesWithoutDataMax;) {
-            const auto decrypted = tls_->read(bytes);
-            co_await flush(error);
-            if (error) co_return;
-            if (decrypted < 0) break;
-            if (decrypted > 0) {
-                in.commit(static_cast<std::size_t>(decrypted));
-                co_return;
-            }
-            const auto got = co_await stream_.async_read_some(buffer, into(error));
-            if (error) co_return;
-            tls_->add_input(bytes.first(got));
-            received += got;
-        }
-        error = asio::error::eof;
-    }
-
-    awaitable<void> write(std::string_view header, std::string_view body, error_code& error) {
-        if (!tls_) {
-            co_await send(header, body, error);
-            co_return;
-        }
-        constexpr std::size_t kEncryptedBytesMax = 32 << 10;  // at a time, to limit the copies
-        tls_->write(header);
-        do {
-            const auto piece = body.substr(0, kEncryptedBytesMax);
-            body.remove_prefix(piece.size());
-            tls_->write(piece);
-            co_await flush(error);
-        } while (!error && !body.empty());
-    }
-
-    awaitable<void> end_tls() {
-        if (!tls_) co_return;
-        tls_->close();
-        error_code ignored;
-        co_await flush(ignored);
-    }
-
-    /// Sets whether the kernel discards unsent bytes when the connection is closed.  Otherwise it
-    /// keeps up to 4 MB for minutes if the client does not read.
-    void discard_unsent(bool discard) {
-        error_code ignored;
-        stream_.socket().set_option(asio::socket_base::linger{discard, 0}, ignored);
-    }
-
-  private:
-    awaitable<void> flush(error_code& error) {
-        error = {};
-        const auto output = tls_->take_output();
-        if (!output.empty()) co_await send("", output, error);
-    }
-
-    awaitable<void> send(std::string_view first, std::string_view second, error_code& error) {
-        const std::array buffers{asio::buffer(first.data(), first.size()),
-                                 asio::buffer(second.data(), second.size())};
-        co_await asio::async_write(stream_, buffers, into(error));
-    }
-
-    beast::tcp_stream& stream_;
-    std::optional<TlsSession> tls_;
-};
 
 }  // namespace
 
@@ -268,11 +162,10 @@ struct HttpServer::Impl {
     /// Returns false if this address, or its IPv6 /64, has begun too many handshakes.
     bool charge_handshake(const std::string& client) {
         if (options.handshakes_per_second == 0) return true;
-        const auto address = parse_ip_address('[' + client + "]:1");
         const auto now = std::chrono::steady_clock::now().time_since_epoch();
         const auto now_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
         const std::scoped_lock lock{mutex};
-        return handshakes.of(address ? address->group : client, now_ms).take(1, now_ms);
+        return handshakes.of(address_group(client), now_ms).take(1, now_ms);
     }
 
     bool is_stopping() {
@@ -341,30 +234,6 @@ struct HttpServer::Impl {
         remove_connection(stream, client);
     }
 
-    /// Reads until the header, or the whole request, is complete.  The deadline that the caller has
-    /// set covers all reads.
-    static awaitable<void> parse(HttpTransport& stream, beast::flat_buffer& in, Parser& parser,
-                                 bool header_only, error_code& error) {
-        error = {};
-        while (!(header_only ? parser.is_header_done() : parser.is_done())) {
-            if (in.size() > 0) {
-                in.consume(parser.put(in.data(), error));
-                if (error == http::error::need_more)
-                    error = {};
-                else if (!error)
-                    continue;
-                else
-                    co_return;
-            }
-            if (in.size() == in.max_size()) {
-                error = http::error::buffer_overflow;
-                co_return;
-            }
-            co_await stream.read(in, error);
-            if (error) co_return;
-        }
-    }
-
     awaitable<Reply> call_handler(HttpTransport& stream, const api::Request& request) {
         const auto pending = std::make_shared<PendingReply>();
         auto wake = std::make_shared<asio::steady_timer>(stream.get_executor(),
@@ -430,101 +299,42 @@ struct HttpServer::Impl {
                 co_await stream.read(in, error);
                 if (error) co_return;
             }
-            stream.expires_after(seconds{options.header_seconds});
-            Parser parser;
-            parser.eager(false);
-            parser.header_limit(static_cast<std::uint32_t>(api::kHttpHeaderBytesMax));
-            parser.body_limit(api::kHttpBodyBytesMax);
-            co_await parse(stream, in, parser, true, error);
-            auto& header = parser.get();
-            std::optional<Reply> response;
-            if (error == http::error::header_limit || error == http::error::buffer_overflow)
-                response = problem(431);
-            else if (error == http::error::body_limit)
-                response = problem(413);
-            else if (error && !is_bad_syntax(error))
-                co_return;
-            else if (error || !has_valid_headers(header))
-                response = problem(400);
-            if (!response && !parser.is_done()) {
-                parser.eager(true);
-                const auto length = parser.content_length();
-                if (length && *length > api::kHttpBodyBytesMax) {
-                    response = problem(413);
-                } else {
-                    co_await read_body(stream, in, parser, error);
-                    if (error == http::error::body_limit)
-                        response = problem(413);
-                    else if (error && is_bad_syntax(error))
-                        response = problem(400);
-                    else if (error)
-                        co_return;
-                }
-            }
-            keep = !response && parser.is_done() && header.keep_alive();
-            if (!response) {
-                auto request = request_of(parser, client, loopback);
-                request.tls = stream.is_encrypted();
-                if (needs_tls(request))
-                    response = refuse_without_tls();
-                else
-                    response = co_await call_handler(stream, request);
-                // A page of another site must not use up the connections of its user.
-                if ((*response)->status == 403) keep = false;
-            }
-            const bool head = header.method() == http::verb::head;
-            co_await write(stream, *response, keep, head, error);
-            if (error) co_return;
+            keep = co_await serve_request(stream, in, client, loopback);
         }
     }
 
-    awaitable<void> read_body(HttpTransport& stream, beast::flat_buffer& in, Parser& parser,
-                              error_code& error) {
-        static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
-        stream.expires_after(seconds{options.body_seconds});
-        if (beast::iequals(parser.get()[http::field::expect], "100-continue"))
-            co_await stream.write(kContinue, "", error);
-        co_await parse(stream, in, parser, false, error);
-    }
-
-    static api::Request request_of(Parser& parser, const std::string& client, bool loopback) {
-        auto& header = parser.get();
-        const std::string target = text(header.target());
-        const auto mark = std::min(target.find('?'), target.size());
-        api::Request request;
-        request.method = text(header.method_string());
-        request.path = target.substr(0, mark);
-        if (mark < target.size()) request.query = target.substr(mark + 1);
-        request.body = std::move(header.body());
-        request.client = client;
-        request.host = text(header[http::field::host]);
-        request.loopback = loopback;
-        request.if_none_match = text(header[http::field::if_none_match]);
-        request.content_type = text(header[http::field::content_type]);
-        request.origin = text(header[http::field::origin]);
-        request.fetch_site = text(header["Sec-Fetch-Site"]);
-        request.fetch_mode = text(header["Sec-Fetch-Mode"]);
-        request.authorization = text(header[http::field::authorization]);
-        for (auto [at, end] = header.equal_range(http::field::cookie); at != end; ++at)
-            request.cookie += (request.cookie.empty() ? "" : "; ") + text(at->value());
-        // No file has a validator that If-Range could match (RFC 9110 section 13.1.5).
-        if (header.count(http::field::if_range) == 0)
-            request.range = text(header[http::field::range]);
-        return request;
+    /// Returns true if another request may follow.
+    awaitable<bool> serve_request(HttpTransport& stream, beast::flat_buffer& in,
+                                  const std::string& client, bool loopback) {
+        HttpRequestReader reader{stream, in};
+        const int status = co_await reader.read(options);
+        if (status == HttpRequestReader::kConnectionLost) co_return false;
+        std::optional<Reply> response;
+        bool keep = false;
+        if (status == HttpRequestReader::kComplete) {
+            const auto request = reader.take_request(client, loopback);
+            if (needs_tls(request))
+                response = refuse_without_tls();
+            else
+                response = co_await call_handler(stream, request);
+            // After 403, a page of another site must not use up the connections of its user.
+            keep =
+                reader.wants_keep_alive() && (*response)->status != 403 && !response->take_over();
+        } else {
+            response = problem(status);
+        }
+        error_code error;
+        co_await write(stream, *response, keep, reader.is_head(), error);
+        if (error) co_return false;
+        if (response->take_over() && !reader.is_head()) response->take_over()(stream.detach());
+        co_return keep;
     }
 
     awaitable<void> write(HttpTransport& stream, const Reply& response, bool keep, bool head,
                           error_code& error) {
         const auto& streamed = response.streamed();
         const std::uint64_t size = streamed.read_next ? streamed.bytes : response->body.size();
-        std::string out = "HTTP/1.1 " + std::to_string(response->status) + ' ' +
-                          title(response->status) +
-                          "\r\nServer: jotchain\r\nContent-Type: " + response->type +
-                          "\r\nContent-Length: " + std::to_string(size) +
-                          "\r\nX-Content-Type-Options: nosniff\r\n";
-        if (!keep) out += "Connection: close\r\n";
-        for (const auto& [name, value] : response->headers) out += name + ": " + value + "\r\n";
-        out += "\r\n";
+        const auto out = response_header(response, size, keep);
         std::uint64_t rest = head || response->status == 304 ? 0 : size;
         const bool large = rest > kWriteBytes;
         if (large) stream.discard_unsent(true);

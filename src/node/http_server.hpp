@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/request.hpp"
+#include "node/detached_connection.hpp"
 #include "node/latest.hpp"
 
 namespace node {
@@ -34,6 +35,10 @@ struct StreamedBody {
     std::function<void(std::string&)> read_next;
 };
 
+/// Gets the connection after the header, to send a body of unknown length.  The server no longer
+/// counts the connection.  It does not call this for HEAD, or if the client has left.
+using TakeOver = std::function<void(std::unique_ptr<DetachedConnection>)>;
+
 /// A response that several connections can send without a copy for each.
 class Reply {
   public:
@@ -45,6 +50,9 @@ class Reply {
     Reply(api::Response response, StreamedBody body) : Reply{std::move(response)} {
         streamed_ = std::move(body);
     }
+    Reply(api::Response header, TakeOver receiver) : Reply{std::move(header)} {
+        take_over_ = std::move(receiver);
+    }
     /// The server's thread calls `make`, so that it does not delay the thread that responds.  If it
     /// throws, the client gets 500.
     explicit Reply(std::function<api::Response()> make) : make_{std::move(make)} {}
@@ -55,11 +63,13 @@ class Reply {
     }
     const api::Response* operator->() const { return response_.get(); }
     [[nodiscard]] const StreamedBody& streamed() const { return streamed_; }
+    [[nodiscard]] const TakeOver& take_over() const { return take_over_; }
 
   private:
     std::shared_ptr<const api::Response> response_;  // null until `make` was called
     std::function<api::Response()> make_;
     StreamedBody streamed_;
+    TakeOver take_over_;
 };
 
 /// Sends the response.  Any thread may call it at any time, also after the server was destroyed.

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/event_cursor.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+#include "api/functions.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+/// The record is canonical JSON, which has no line breaks.  So it is copied without being parsed.
+std::string record_event(const BlockEvents::Event& event, base::Height height) {
+    const auto& [key, value] = *event.change;
+    auto data = R"({"collection":)" + base::quote_json(key.collection) + R"(,"height":)" +
+                std::to_string(height.value) + R"(,"key":)" + base::quote_json(key.key);
+    if (event.receipt != nullptr) data += R"(,"transaction":")" + event.receipt->id.hex() + '"';
+    if (value) data += R"(,"value":)" + *value;
+    return data + '}';
+}
+
+}  // namespace
+
+EventCursor::EventCursor(EventRequest request, const engine::View& view, std::uint64_t attention)
+    : request_{std::move(request)} {
+    if (request_.last_event_id.empty()) {
+        move_to_tip(view);
+        attention_ = attention;
+    } else {
+        resume(request_.last_event_id, view);
+    }
+}
+
+std::string EventCursor::id() const {
+    return block_->id().hex() + '.' + std::to_string(events_left_) + '.' +
+           std::to_string(final_.value) + '.' + std::to_string(final_entries_);
+}
+
+/// Leaves `block_` null if the id cannot be used.
+void EventCursor::resume(std::string_view event_id, const engine::View& view) {
+    const auto hex = event_id.substr(0, event_id.find('.'));
+    const auto block_id = base::id_from_hex<base::BlockId>(hex);
+    const auto* block = block_id ? view.blocks.find(block_id->hash) : nullptr;
+    if (block == nullptr) return;
+    std::array<std::int64_t, 3> numbers{};
+    const char* at = event_id.data() + hex.size();
+    const char* end = event_id.data() + event_id.size();
+    for (auto& number : numbers) {
+        if (at == end || *at != '.') return;
+        const auto parsed = std::from_chars(at + 1, end, number);
+        if (parsed.ec != std::errc{} || number < 0) return;
+        at = parsed.ptr;
+    }
+    if (at != end) return;
+    block_ = *block;
+    events_left_ = static_cast<std::size_t>(numbers[0]);
+    final_ = {numbers[1]};
+    final_entries_ = static_cast<std::size_t>(numbers[2]);
+}
+
+void EventCursor::move_to_tip(const engine::View& view) {
+    block_ = view.tip;
+    final_ = view.final->height();
+    events_left_ = final_entries_ = 0;
+}
+
+/// `fork` is the last block that the listener's chain shares with the best one.
+bool EventCursor::needs_reset(const engine::View& view, base::Height fork) const {
+    // This happens if the operator has pinned a block of another branch.
+    const bool reverts_final = fork < final_ || (fork == final_ && final_entries_ > 0);
+    return reverts_final || view.tip->height().value - fork.value > kReplayBlocksMax ||
+           view.final->height().value - final_.value > kReplayBlocksMax;
+}
+
+std::optional<std::string> EventCursor::read(EventIndex& index) {
+    const auto& view = index.view();
+    const auto* fork = block_ == nullptr ? nullptr : &chain::common_ancestor(*block_, *view.tip);
+    if (fork == nullptr || needs_reset(view, fork->height())) {
+        move_to_tip(view);
+        return message("reset", "{}");
+    }
+    if (fork != block_.get()) {
+        block_ = *view.blocks.find(fork->id().hash);
+        events_left_ = 0;
+        return message("reorg", base::write_json(Json::object({{"height", fork->height().value}})));
+    }
+    if (block_ != view.tip || events_left_ > 0) return read_block(index);
+    if (final_ < view.final->height()) return read_final(view);
+    if (request_.attention && std::exchange(attention_, index.attention()) != index.attention())
+        return message("attention", "{}");
+    return read_unmined(index);
+}
+
+std::string EventCursor::read_block(EventIndex& index) {
+    if (events_left_ == 0) {
+        const auto& view = index.view();
+        block_ = *view.blocks.find(view.tip->ancestor(block_->height().next())->id().hash);
+        const bool wants_content =
+            !request_.records.empty() || !request_.collections.empty() || !request_.wallets.empty();
+        events_left_ = wants_content ? SIZE_MAX : 1;
+    }
+    const auto& events = index.events_of(*block_);
+    events_left_ = std::min(events_left_, events.all().size());
+    std::string text;
+    while (events_left_ > 0 && text.size() < kEventBatchBytes) {
+        const auto& event = events.all()[events.all().size() - events_left_];
+        --events_left_;
+        text += write(event, events);
+    }
+    return text;
+}
+
+std::string EventCursor::read_final(const engine::View& view) {
+    std::string text;
+    if (request_.wallets.empty()) {
+        final_ = view.final->height();
+    } else {
+        const auto& receipts = view.final->ancestor(final_.next())->receipts;
+        while (final_entries_ < receipts.size()) {
+            const auto& receipt = receipts[final_entries_++];
+            if (ledger::is_transaction(receipt)) text += write(receipt, final_.next(), true);
+            if (text.size() >= kEventBatchBytes) return text;
+        }
+        final_ = final_.next();
+    }
+    final_entries_ = 0;
+    if (!request_.finality || final_ < view.final->height()) return text;
+    const auto data = Json::object({{"height", final_.value}, {"id", view.final->id().hex()}});
+    return text + message("final", base::write_json(data));
+}
+
+std::optional<std::string> EventCursor::read_unmined(EventIndex& index) {
+    if (request_.wallets.empty()) return std::nullopt;
+    const auto& all = index.unmined();
+    auto next = all.upper_bound(unmined_);
+    if (next == all.end()) return std::nullopt;
+    std::string text;
+    for (; next != all.end() && text.size() < kEventBatchBytes; ++next) {
+        unmined_ = next->first;
+        if (request_.wallets.contains(next->second.wallet))
+            text += message("transaction", next->second.data);
+    }
+    return text;
+}
+
+/// Returns an empty text if the listener does not want the event.
+std::string EventCursor::write(const BlockEvents::Event& event, const BlockEvents& all) const {
+    using enum BlockEvents::Kind;
+    switch (event.kind) {
+        case block: return request_.blocks ? message("block", all.summary()) : "";
+        case transaction: return write(*event.receipt, block_->height(), false);
+        case record:
+            const auto& key = event.change->first;
+            if (!request_.collections.contains(key.collection) && !request_.records.contains(key))
+                return {};
+            return message("record", record_event(event, block_->height()));
+    }
+    std::unreachable();
+}
+
+std::string EventCursor::write(const ledger::Receipt& receipt, base::Height height,
+                               bool is_final) const {
+    if (!request_.wallets.contains(receipt.sender)) return {};
+    auto data = transaction_event(receipt.id, receipt.sender, "in_block", is_final);
+    data.set("height", height.value);
+    if (receipt.status != contract::Status::applied)
+        data.set("refusal", receipt.message.empty() ? failure_reason(receipt) : receipt.message);
+    return message("transaction", base::write_json(data));
+}
+
+std::string EventCursor::message(std::string_view name, std::string_view data) const {
+    std::string text = "event: ";
+    text.append(name).append("\ndata: ").append(data).append("\nid: ").append(id()).append("\n\n");
+    return text;
+}
+
+std::string EventCursor::heartbeat() const {
+    return block_ == nullptr ? ": heartbeat\n\n" : ": heartbeat\nid: " + id() + "\n\n";
+}
+
+}  // namespace api

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/view.hpp"
+
+namespace api {
+
+/// All events of one block, in the order in which they are sent.  The order depends only on the
+/// block, so a position in it means the same on every node.  The block must outlive this object.
+class BlockEvents {
+  public:
+    enum class Kind : std::uint8_t { record, transaction, block };
+    struct Event {
+        Kind kind;
+        const ledger::Receipt* receipt = nullptr;                // null without a transaction
+        const ledger::RecordDiff::value_type* change = nullptr;  // of a record
+    };
+
+    explicit BlockEvents(const chain::ValidBlock& block);
+    BlockEvents(const BlockEvents&) = delete;
+    BlockEvents& operator=(const BlockEvents&) = delete;
+
+    /// The last one is always that of the block itself.
+    [[nodiscard]] const std::vector<Event>& all() const { return events_; }
+    /// The data of the event `block`.
+    [[nodiscard]] const std::string& summary() const { return summary_; }
+
+  private:
+    void add_protocol_changes(const chain::ValidBlock& block);
+    void summarise(const chain::ValidBlock& block);
+
+    ledger::RecordDiff protocol_changes_;  // that no transaction has made
+    std::vector<Event> events_;
+    std::string summary_;
+};
+
+/// The newest view, and what all listeners would otherwise derive from it separately.  It is not
+/// thread-safe.
+class EventIndex {
+  public:
+    /// The event of a transaction that is pending or lost.
+    struct Unmined {
+        base::WalletId wallet;
+        std::string data;
+    };
+
+    /// `attention` is a number that changes when the requests to join change.  Requires: all views
+    /// are from one engine, which never frees a block.
+    void update(std::shared_ptr<const engine::View> view, std::uint64_t attention);
+
+    [[nodiscard]] const engine::View& view() const { return *view_; }
+    [[nodiscard]] std::uint64_t attention() const { return attention_; }
+    /// The reference is valid until the next call.
+    const BlockEvents& events_of(const chain::ValidBlock& block);
+    /// A transaction gets a new, higher number whenever it becomes pending or lost.  So a listener
+    /// needs to remember only one number.  The first one is 1.
+    const std::map<std::uint64_t, Unmined>& unmined();
+
+  private:
+    void update_unmined();
+
+    std::shared_ptr<const engine::View> view_;
+    std::uint64_t attention_ = 0;
+    std::map<std::pair<base::Height, base::BlockId>, BlockEvents> blocks_;
+    std::map<std::uint64_t, Unmined> unmined_;
+    std::map<base::EntryId, std::uint64_t> pending_numbers_;
+    std::map<base::EntryId, std::uint64_t> lost_numbers_;
+    std::uint64_t last_number_ = 0;
+    bool is_unmined_current_ = false;
+};
+
+/// The members that every event `transaction` has.
+base::Json transaction_event(const base::EntryId& id, const base::WalletId& wallet,
+                             const char* status, bool is_final);
+
+}  // namespace api

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <expected>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "base/id.hpp"
+#include "contract/contract.hpp"
+
+namespace api {
+
+/// The number of records, collections and wallets that one request can name.
+inline constexpr std::size_t kEventSubjectsMax = 64;
+
+/// A request for `GET /v1/events`: which events the client wants, and from where on.
+struct EventRequest {
+    bool blocks = false;
+    bool finality = false;
+    bool attention = false;
+    std::set<contract::RecordKey> records;
+    std::set<std::string> collections;
+    std::set<base::WalletId> wallets;
+    std::string last_event_id;  // empty: the stream begins now
+};
+
+/// The error is a sentence that says what is wrong with the query.
+std::expected<EventRequest, std::string> parse_event_request(std::string_view query);
+
+}  // namespace api

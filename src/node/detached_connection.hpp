@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <string>
+
+namespace node {
+
+class TlsSession;
+
+/// A connection that has left the HTTP server after the header of a response.  The body ends when
+/// this object is destroyed.  No function blocks.  Only one thread may use it at a time.
+class DetachedConnection {
+  public:
+    /// Owns the socket from now on.  `tls` is null if the connection is not encrypted.
+    DetachedConnection(int socket, std::unique_ptr<TlsSession> tls);
+    ~DetachedConnection();
+    DetachedConnection(const DetachedConnection&) = delete;
+    DetachedConnection& operator=(const DetachedConnection&) = delete;
+
+    /// Sends as much as the kernel accepts, and keeps the rest.  Throws if TLS fails.
+    void send(std::string bytes);
+    /// Tries to send the rest.  Returns true if nothing remains.
+    bool flush();
+    /// Returns true if the connection is lost, or the client has closed it or sent anything more.
+    [[nodiscard]] bool has_ended() const;
+
+  private:
+    int socket_;
+    std::unique_ptr<TlsSession> tls_;
+    std::string unsent_;
+};
+
+}  // namespace node

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/event_streams.hpp"
+
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "node/addresses.hpp"
+
+namespace node {
+
+namespace {
+
+constexpr std::chrono::milliseconds kPauseBetweenRounds{100};
+constexpr std::chrono::milliseconds kGroupBudget{20};  // in each round
+
+/// The swarm has already raised the limit of file descriptors if the system allows that.
+std::size_t slots_of_listener_group() {
+    constexpr rlim_t kReserved = 2'048;  // for peers, other requests and files
+    rlimit limit{};
+    ::getrlimit(RLIMIT_NOFILE, &limit);
+    const auto spare = limit.rlim_cur - std::min(limit.rlim_cur, kReserved);
+    return std::clamp<rlim_t>(spare / 2, 16, 1'024);
+}
+
+/// Returns the name under which the slots of this caller are counted.
+std::string listener_client(const api::Request& http) {
+    if (http.caller.has_api_key) return "api.key";
+    return http.caller.wallet ? base::text(*http.caller.wallet) : address_group(http.client);
+}
+
+api::Response too_many_listeners(bool is_signed_in) {
+    auto response = api::problem(
+        503, "Service Unavailable",
+        std::string{"Too many clients listen to the events of this node. "} +
+            (is_signed_in ? "Close other streams" : "Sign in") + ", or try again later.");
+    response.headers.emplace_back("Retry-After", "5");
+    return response;
+}
+
+}  // namespace
+
+EventStreams::EventStreams(const Latest<engine::View>& view,
+                           std::function<std::uint64_t()> attention)
+    : view_{view},
+      attention_{std::move(attention)},
+      signed_in_{slots_of_listener_group()},
+      strangers_{slots_of_listener_group()},
+      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+
+Reply EventStreams::open(const api::Request& http, api::EventRequest request) {
+    const bool is_signed_in = http.caller.has_api_key || http.caller.wallet;
+    auto* group = is_signed_in ? &signed_in_ : &strangers_;
+    const auto client = listener_client(http);
+    if (!group->has_slot(client)) return too_many_listeners(is_signed_in);
+    // The position is fixed before the header is sent.  So a client that reads records after the
+    // header misses no change.
+    const api::EventCursor cursor{std::move(request), *view_.get(), attention_()};
+    // Without X-Accel-Buffering, nginx would delay the events.
+    api::Response header{
+        200, "text/event-stream", "", {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}};
+    return {std::move(header), [=](std::unique_ptr<DetachedConnection> connection) {
+                group->add(client, cursor, std::move(connection));
+            }};
+}
+
+void EventStreams::run(const std::stop_token& stop) {
+    api::EventIndex index;
+    while (!stop.stop_requested()) {
+        signed_in_.begin_round();
+        strangers_.begin_round();
+        index.update(view_.get(), attention_());
+        const auto now = std::chrono::steady_clock::now();
+        signed_in_.serve(index, now, kGroupBudget);
+        strangers_.serve(index, now, kGroupBudget);
+        std::this_thread::sleep_for(kPauseBetweenRounds);
+    }
+}
+
+}  // namespace node

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <stop_token>
+#include <thread>
+
+#include "node/http_server.hpp"
+#include "node/latest.hpp"
+#include "node/listener_group.hpp"
+
+namespace node {
+
+/// Serves `GET /v1/events`.
+///
+/// A listener leaves the HTTP server after the header, so it uses neither the connections nor the
+/// threads of other requests.  One thread serves all listeners in rounds, and sleeps in between.
+/// So listeners cannot use more than a part of one core, however fast the views change.  Strangers
+/// and signed-in clients are separate groups.
+class EventStreams {
+  public:
+    /// `attention` returns a number that changes with the requests to join.  Any thread calls it.
+    EventStreams(const Latest<engine::View>& view, std::function<std::uint64_t()> attention);
+
+    /// Returns the stream, or 503.  Any thread may call it.  This object must outlive the server.
+    Reply open(const api::Request& http, api::EventRequest request);
+
+  private:
+    void run(const std::stop_token& stop);
+
+    const Latest<engine::View>& view_;
+    std::function<std::uint64_t()> attention_;
+    ListenerGroup signed_in_;
+    ListenerGroup strangers_;
+    std::jthread thread_;
+};
+
+}  // namespace node

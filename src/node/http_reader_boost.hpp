@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// A part of http_server.cpp.  No other source file includes it, because Boost compiles slowly.
+#pragma once
+#include "node/http_server.hpp"
+#include "node/http_transport_boost.hpp"
+
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
+
+namespace node {
+
+namespace http = beast::http;
+
+inline std::string to_std_string(beast::string_view view) { return {view.data(), view.size()}; }
+
+/// Reads one request, within the limits of size and time.
+class HttpRequestReader {
+  public:
+    static constexpr int kComplete = 200;
+    static constexpr int kConnectionLost = 0;
+
+    /// `in` has the bytes that were received before, and keeps those of the next request.
+    HttpRequestReader(HttpTransport& stream, beast::flat_buffer& in) : stream_{stream}, in_{in} {
+        parser_.eager(false);
+        parser_.header_limit(static_cast<std::uint32_t>(api::kHttpHeaderBytesMax));
+        parser_.body_limit(api::kHttpBodyBytesMax);
+    }
+
+    /// Returns kComplete, kConnectionLost, or the status with which the request must be refused.
+    awaitable<int> read(const HttpOptions& options) {
+        static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+        error_code error;
+        stream_.expires_after(std::chrono::seconds{options.header_seconds});
+        co_await parse(true, error);
+        if (error == http::error::header_limit || error == http::error::buffer_overflow)
+            co_return 431;
+        if (error) co_return status_of(error);
+        if (!has_valid_headers()) co_return 400;
+        if (parser_.is_done()) co_return kComplete;
+        if (parser_.content_length().value_or(0) > api::kHttpBodyBytesMax) co_return 413;
+        parser_.eager(true);
+        stream_.expires_after(std::chrono::seconds{options.body_seconds});
+        if (beast::iequals(parser_.get()[http::field::expect], "100-continue"))
+            co_await stream_.write(kContinue, "", error);
+        co_await parse(false, error);
+        co_return status_of(error);
+    }
+
+    [[nodiscard]] bool is_head() const { return parser_.get().method() == http::verb::head; }
+    [[nodiscard]] bool wants_keep_alive() const { return parser_.get().keep_alive(); }
+
+    /// Requires: `read` has returned kComplete.
+    api::Request take_request(const std::string& client, bool loopback) {
+        auto& header = parser_.get();
+        const std::string target = to_std_string(header.target());
+        const auto mark = std::min(target.find('?'), target.size());
+        api::Request request;
+        request.method = to_std_string(header.method_string());
+        request.path = target.substr(0, mark);
+        if (mark < target.size()) request.query = target.substr(mark + 1);
+        request.body = std::move(header.body());
+        request.client = client;
+        request.host = to_std_string(header[http::field::host]);
+        request.loopback = loopback;
+        request.if_none_match = to_std_string(header[http::field::if_none_match]);
+        request.content_type = to_std_string(header[http::field::content_type]);
+        request.origin = to_std_string(header[http::field::origin]);
+        request.fetch_site = to_std_string(header["Sec-Fetch-Site"]);
+        request.fetch_mode = to_std_string(header["Sec-Fetch-Mode"]);
+        request.authorization = to_std_string(header[http::field::authorization]);
+        for (auto [at, end] = header.equal_range(http::field::cookie); at != end; ++at)
+            request.cookie += (request.cookie.empty() ? "" : "; ") + to_std_string(at->value());
+        // No file has a validator that If-Range could match (RFC 9110 section 13.1.5).
+        if (header.count(http::field::if_range) == 0)
+            request.range = to_std_string(header[http::field::range]);
+        request.tls = stream_.is_encrypted();
+        // Handlers get this header as the parameter that clients may send instead.
+        if (const auto id = to_std_string(header["Last-Event-ID"]); !id.empty())
+            request.query += "&last_event_id=" + api::percent_encode(id);
+        return request;
+    }
+
+  private:
+    /// Reads until the header, or the whole request, is complete.  The deadline that the caller has
+    /// set covers all reads.
+    awaitable<void> parse(bool header_only, error_code& error) {
+        error = {};
+        while (!(header_only ? parser_.is_header_done() : parser_.is_done())) {
+            if (in_.size() > 0) {
+                in_.consume(parser_.put(in_.data(), error));
+                if (error == http::error::need_more)
+                    error = {};
+                else if (!error)
+                    continue;
+                else
+                    co_return;
+            }
+            if (in_.size() == in_.max_size()) {
+                error = http::error::buffer_overflow;
+                co_return;
+            }
+            co_await stream_.read(in_, error);
+            if (error) co_return;
+        }
+    }
+
+    /// If one of these headers occurred twice, a proxy and this server could use different values.
+    [[nodiscard]] bool has_valid_headers() const {
+        const auto& request = parser_.get();
+        const auto hosts = request.count(http::field::host);
+        return (hosts == 1 || (hosts == 0 && request.version() < 11)) &&
+               request.count(http::field::authorization) <= 1;
+    }
+
+    static bool is_bad_syntax(const error_code& error) {
+        return error.category() == http::make_error_code(http::error::bad_method).category();
+    }
+
+    static int status_of(const error_code& error) {
+        if (!error) return kComplete;
+        if (error == http::error::body_limit) return 413;
+        return is_bad_syntax(error) ? 400 : kConnectionLost;
+    }
+
+    HttpTransport& stream_;
+    beast::flat_buffer& in_;
+    http::request_parser<http::string_body> parser_;
+};
+
+}  // namespace node
