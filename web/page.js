@@ -8,6 +8,7 @@ const POLL_MS = 1500;
 const POLL_MS_MAX = 15000;
 const TIMEOUT_MS = 20000;
 const LIST_BLOCKS = 20;
+const RECORDS_MAX = 5000;  // that the page loads of one collection
 const ROWS_MAX = 200;      // that a table shows; its filter searches all rows
 const ENTRIES_MAX = 100;   // that a block shows at first, and more after each click
 const FILTER_FROM = 8;     // rows: a shorter table has no filter
@@ -119,6 +120,40 @@ async function fetchJson(path, signal, body) {
 function fetchUpdate(path) {
   const timeout = AbortSignal.timeout(TIMEOUT_MS);
   return fetchJson(path, AbortSignal.any?.([updates.signal, timeout]) ?? updates.signal);
+}
+
+/** Returns the pages of a list, up to RECORDS_MAX records.  `send` makes one request. */
+async function fetchPages(path, send) {
+  const pages = [];
+  for (let count = 0, after = ""; count < RECORDS_MAX;) {
+    const found = await send(`${path}?limit=${Math.min(1000, RECORDS_MAX - count)}${after}`);
+    pages.push(found);
+    if (found.next === undefined) break;
+    count += found.records.length;
+    after = `&after=${encodeURIComponent(found.next)}`;
+  }
+  return pages;
+}
+
+/** Returns the records of all contracts by collection and key, and notes about missing ones. */
+async function loadState(head) {
+  const state = {};
+  const notes = [];
+  try {
+    for (const {name, count, protocol} of (await fetchUpdate("/v1/collections")).collections) {
+      if (protocol) continue;
+      const pages = count ? await fetchPages(`/v1/records/${name}`, fetchUpdate) : [];
+      state[name] = Object.fromEntries(
+        pages.flatMap(({records}) => records.map(({key, value}) => [key, value])));
+      if (count > RECORDS_MAX)
+        notes.push(`This page has loaded only the first ${formatNumber(RECORDS_MAX)} records ` +
+          `of ${name}. To search all, run: jotchain state ${name} --search WORDS`);
+    }
+  } catch (error) {
+    if (error.status !== 501) throw error;
+    notes.push(error.message);  // the node has no read model
+  }
+  return {head, state, notes};
 }
 
 const wallets = new Map();  // id -> promise of its document; a key or name is loaded once
@@ -403,7 +438,9 @@ async function loadPrivate(collection, path = "") {
   if (!isSignedIn())
     return {note: "To see private values, sign in with the command: jotchain login --browser"};
   try {
-    return {items: (await fetchJson(`/v1/private/${collection}${path}`)).private};
+    const address = `/v1/private/${collection}${path}`;
+    const answers = path ? [await fetchJson(address)] : await fetchPages(address, fetchJson);
+    return {items: Object.assign({}, ...answers.map((answer) => answer.private))};
   } catch (error) {
     return {note: `The private values in ${collection} are not shown. ${error.message}`,
       retry: error.status !== 403};
@@ -570,18 +607,14 @@ const rowHead = (text) => make("th", {scope: "row"}, make("bdi", {}, text));
 
 /** The first cell of a record's row is a link to its history. */
 const recordHead = (collection, key, text) => make("th", {scope: "row"},
-  make("a", {href: `#record/${collection}/${inPath(key)}`}, make("bdi", {}, text)));
-
-/** A key as part of a path.  In `/v1/state`, bytes beyond ASCII are already percent-encoded. */
-function inPath(key) {
-  return encodeURIComponent(key).replace(/%25([89A-F][0-9A-F])/g, "%$1");
-}
+  make("a", {href: `#record/${collection}/${encodeURIComponent(key)}`}, make("bdi", {}, text)));
 
 function showState() {
   const state = {...page.state.state};
   for (const [name, {items}] of page.private)
     if (state[name]) state[name] = reveal(state[name], isSignedIn() ? items : {});
-  const notes = new Set([...page.private.values()].flatMap(({note}) => note ?? []));
+  const notes = new Set([...page.private.values()].flatMap(({note}) => note ?? [])
+    .concat(page.state.notes));
   reconcile(byId("private-notes"), [...notes], (text) => text,
     (text) => make("p", {class: "note"}, text));
   for (const {name, title, columns} of REGISTRIES) {
@@ -877,8 +910,7 @@ function versionView({height, iat, value}) {
 }
 
 /** What the history of a record depends on.  It is loaded again only if this changes. */
-function currentText({collection, path}) {
-  const key = path.replace(/%[0-7][0-9A-F]/gi, decodeURIComponent);
+function currentText({collection, key}) {
   const held = isSignedIn() && page.status?.private;
   const access = held && held.reads.includes(collection) &&
     [held.values, held.missing, held.is_current, page.private.get(collection)?.note];
@@ -886,12 +918,10 @@ function currentText({collection, path}) {
 }
 
 /** Puts private values into versions of a record.  Returns why some are not shown, if that is so. */
-async function revealVersions({collection, path}, versions) {
-  let found = {};
-  for (const version of versions.filter(({value}) => hasDigests(value))) {
-    if (!found.note) found = await loadPrivate(collection, `/${path}?at=${version.height}`);
-    version.value = reveal(version.value, found.items);
-  }
+async function revealVersions({collection, path}, versions, query) {
+  if (!hasDigests(versions)) return undefined;
+  const found = await loadPrivate(collection, `/${path}/history${query}`);
+  for (const version of versions) version.value = reveal(version.value, found.items);
   return found.note;
 }
 
@@ -905,9 +935,9 @@ async function showRecord(record, arrive) {
   const note = make("p", {class: "note", hidden: true});
   let next;
   const load = async () => {
-    const from = next === undefined ? "" : `?from=${next}`;
-    const found = await fetchJson(`/v1/history/${record.collection}/${record.path}${from}`);
-    setText(note, await revealVersions(record, found.versions) ?? "");
+    const query = next === undefined ? "" : `?after=${encodeURIComponent(next)}`;
+    const found = await fetchJson(`/v1/history/${record.collection}/${record.path}${query}`);
+    setText(note, await revealVersions(record, found.versions, query) ?? "");
     note.hidden = !note.textContent;
     versions.append(...found.versions.map(versionView));
     next = found.next;
@@ -961,7 +991,7 @@ async function refresh() {
   if (!page.network) page.network = await fetchUpdate("/v1/network");
   const changed = moved || !page.state || page.state.head !== status.head;
   if (changed) {
-    const [state] = await Promise.all([fetchUpdate("/v1/state"), loadList()]);
+    const [state] = await Promise.all([loadState(status.head), loadList()]);
     page.state = state;
   }
   page.status = status;

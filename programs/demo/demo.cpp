@@ -278,7 +278,8 @@ class Demo {
         std::vector<Json> states;
         wait_until("all peers have the same head", [&] {
             states.clear();
-            for (std::size_t i = 0; i < running_; ++i) states.push_back(peers_[i].get("/v1/state"));
+            for (std::size_t i = 0; i < running_; ++i)
+                states.push_back(peers_[i].get("/v1/status"));
             return std::ranges::all_of(states, [&](const Json& state) {
                 return text_of(state, "head") == text_of(states[0], "head");
             });
@@ -378,7 +379,7 @@ class Demo {
             for (std::size_t i = 0; i < 2; ++i)
                 wait_until(
                     peers_[i].name + " shows the name as " + base::write_json(expected), [&] {
-                        return peers_[i].read_students("S002", height).reveal(name) == expected;
+                        return peers_[i].read_student("S002", height).reveal(name) == expected;
                     });
             return expected;
         };

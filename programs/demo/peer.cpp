@@ -4,6 +4,7 @@
 #include "node/http_client.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/records.hpp"
 #include "programs/jotchain/transactions.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/key_file.hpp"
@@ -65,25 +66,43 @@ std::string DemoPeer::wallet_id() const { return base::text(signer->key().id());
 
 std::int64_t DemoPeer::votes() const { return number_of(get("/v1/state/proposals/P001"), "votes"); }
 
-PrivateValues DemoPeer::read_students(const std::string& key,
-                                      std::optional<std::int64_t> height) const {
+CommonOptions DemoPeer::command_options() const {
     CommonOptions common;
     common.home = home;
     common.node_url = api;
+    return common;
+}
+
+Json DemoPeer::read_state(bool with_private_values) const {
+    auto state = Json::object();
+    for (const auto& collection : request_collections(api)) {
+        if (collection.is_protocol) continue;
+        RecordReader reader{command_options(), collection, signer.get()};
+        if (!with_private_values) reader.skip_private_values();
+        auto records = Json::object();
+        reader.read({}, [&](const ListedRecord& record) {
+            records.set(record.key, with_private_values ? record.value : record.stored);
+        });
+        state.set(collection.name, std::move(records));
+    }
+    return state;
+}
+
+PrivateValues DemoPeer::read_student(const std::string& key, std::int64_t height) const {
     try {
-        return PrivateValues::request(common, "students", key, height, signer.get());
+        return PrivateValues::request(command_options(), "students", key, height, signer.get());
     } catch (const RefusedError&) {
         return {};
     }
 }
 
 std::string DemoPeer::records() const {
-    const auto state = read_students().reveal(get("/v1/state"));
+    const auto state = read_state(true);
     std::string text;
     for (const char* collection : {"students", "courses", "proposals", "nfts"}) {
         text += text.empty() ? "{" : ", ";
         text += collection;
-        text += ": " + base::write_json(member_of(member_of(state, "state"), collection));
+        text += ": " + base::write_json(member_of(state, collection));
     }
     return text + "}";
 }
@@ -96,13 +115,13 @@ std::string DemoPeer::info_hash_of(const std::string& file) const {
 }
 
 Json DemoPeer::document() const {
-    const auto state = get("/v1/state");
-    return Json::object({{"head", member_of(state, "head")},
-                         {"height", member_of(state, "height")},
+    const auto status = get("/v1/status");
+    return Json::object({{"head", member_of(status, "head")},
+                         {"height", member_of(status, "height")},
                          {"name", name},
                          {"public_key", jose::to_pem(signer->key())},
-                         {"state", member_of(state, "state")},
-                         {"state_root", member_of(state, "state_root")},
+                         {"state", read_state(false)},
+                         {"state_root", member_of(status, "state_root")},
                          {"wallet", wallet_id()}});
 }
 

@@ -37,9 +37,8 @@ class DemoPeer {
     /// The number of votes for proposal P001.
     [[nodiscard]] std::int64_t votes() const;
     /// Returns the private values that the node shows to its operator: those of one student after a
-    /// block, or those of all students.  There are none if the node refuses.
-    [[nodiscard]] PrivateValues read_students(const std::string& key = {},
-                                              std::optional<std::int64_t> height = {}) const;
+    /// block.  There are none if the node refuses.
+    [[nodiscard]] PrivateValues read_student(const std::string& key, std::int64_t height) const;
     /// The records of the four collections that the demo uses, as the operator sees them.
     [[nodiscard]] std::string records() const;
     /// Returns the info-hash of the file of blocks with this name, or an empty string if the node
@@ -59,6 +58,11 @@ class DemoPeer {
     std::int64_t swarm_port = 0;
     std::unique_ptr<jose::Signer> signer;
     std::unique_ptr<Process> process;
+
+  private:
+    [[nodiscard]] CommonOptions command_options() const;
+    /// The records of all contracts, by collection and key.
+    [[nodiscard]] base::Json read_state(bool with_private_values) const;
 };
 
 }  // namespace programs

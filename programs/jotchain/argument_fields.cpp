@@ -2,6 +2,7 @@
 #include "programs/jotchain/argument_fields.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <set>
 #include <span>
@@ -179,6 +180,16 @@ void add_required_objects(const Json& schema, Json& object) {
     }
 }
 
+std::string quote_shell_word(const std::string& text) {
+    const auto is_plain = [](unsigned char c) {
+        return std::isalnum(c) != 0 || c == '.' || c == '_' || c == '-';
+    };
+    if (std::ranges::all_of(text, is_plain)) return text;
+    std::string word = "'";
+    for (const char c : text) word += c == '\'' ? "'\\''" : std::string{c};
+    return word + '\'';
+}
+
 [[noreturn]] void refuse_unknown_action(const std::string& url, const std::string& name) {
     const auto functions = get(url, "/v1/state/functions");
     std::vector<std::string> known;
@@ -274,6 +285,19 @@ std::optional<std::string> ArgumentFields::find_mistake(Json action) const {
     if (action.members() == nullptr) return "An action must be a JSON object.";
     action.erase("action");
     return find_member_mistake(schema_.document(), action, "");
+}
+
+std::string ArgumentFields::write_for_shell(const Json& arguments) const {
+    auto text = quote_shell_word(action_);
+    for (const auto& field : fields_) {
+        const Json* value = &arguments;
+        for (const auto& step : field.steps) value = value ? value->find(step) : nullptr;
+        // A field that begins with a dash would be an option of the command.
+        if (value == nullptr || field.path.starts_with('-')) continue;
+        text += ' ' + quote_shell_word(field.path) + '=' +
+                quote_shell_word(value->string() ? *value->string() : base::write_json(*value));
+    }
+    return text;
 }
 
 }  // namespace programs

@@ -47,6 +47,8 @@ class ArgumentFields {
     [[nodiscard]] std::expected<base::Json, std::string> make_action(const Texts& texts) const;
     /// Describes the first mistake in an action.  Private values may be sealed or in plain.
     [[nodiscard]] std::optional<std::string> find_mistake(base::Json action) const;
+    /// Returns `ACTION FIELD=VALUE …`, quoted so that a shell executes nothing in it.
+    [[nodiscard]] std::string write_for_shell(const base::Json& arguments) const;
 
   private:
     void add_fields(const ArgumentField& parent);

@@ -42,8 +42,7 @@ std::string try_private_request(const std::string& collection,
 PrivateValues PrivateValues::request(const CommonOptions& common, const std::string& collection,
                                      const std::string& key, std::optional<std::int64_t> height,
                                      jose::Signer* wallet) {
-    auto path = "/v1/private/" + api::percent_encode(collection);
-    if (!key.empty()) path += '/' + api::percent_encode(key);
+    auto path = "/v1/private/" + api::percent_encode(collection) + '/' + api::percent_encode(key);
     if (height) path += "?at=" + std::to_string(*height);
     return from_answer(get_signed_in(common, path, wallet));
 }

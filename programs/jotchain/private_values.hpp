@@ -31,7 +31,7 @@ std::string try_private_request(const std::string& collection,
 /// The private values of a record or a page, as a node shows them to a reader.
 class PrivateValues {
   public:
-    /// Requests the values of a record after a block, or of all current records if `key` is empty.
+    /// Requests the values of a record after a block, by default after the last one.
     /// Signs in and throws as `get_signed_in` does.
     static PrivateValues request(const CommonOptions& common, const std::string& collection,
                                  const std::string& key, std::optional<std::int64_t> height = {},

@@ -6,6 +6,7 @@
 
 #include "api/request.hpp"
 #include "base/nearest.hpp"
+#include "contract/contract.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/private_values.hpp"
@@ -91,6 +92,7 @@ ListedCollection request_collection(const std::string& url, const std::string& n
         if (collection.name == name) return std::move(collection);
         known.push_back(collection.name);
     }
+    if (contract::is_protocol_collection(name)) return {name, 0, true};
     throw RefusedError{"There is no collection called " + name + '.' +
                        suggest_listed_name(name, known)};
 }

@@ -6,15 +6,14 @@
 #include "contracts.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/actions.hpp"
+#include "programs/jotchain/argument_fields.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "wallet/random.hpp"
 
 namespace programs {
 
-using base::Fault;
 using base::Json;
-using base::Refusal;
 
 namespace {
 
@@ -23,20 +22,6 @@ std::string read_action_name(const Json& action) {
     if (name == nullptr || name->string() == nullptr)
         throw RefusedError{"Each action must be a JSON object whose member `action` is its name."};
     return *name->string();
-}
-
-/// Returns the schema for the arguments of the current version of a function.
-contract::Schema request_schema(const std::string& url, const std::string& name) {
-    const auto path = "/v1/state/functions/" + name;
-    const auto current = contract::is_name(name) ? find(url, path) : std::nullopt;
-    if (!current) throw RefusedError{Refusal{Fault::unknown_action, name}};
-    if (const Json* retired = current->find("retired"))
-        throw RefusedError{Refusal{Fault::unknown_action,
-                                   name + " was retired in block " + base::write_json(*retired)}};
-    const auto function = get(url, path + '@' + std::to_string(number_of(*current, "version")));
-    auto schema = contract::Schema::parse(member_of(function, "params"));
-    if (!schema) throw RefusedError{schema.error()};
-    return std::move(*schema);
 }
 
 /// Refuses the action of a contract inside `propose_change`, where nothing would seal it.
@@ -53,17 +38,26 @@ void check_proposed_actions(const Json& action) {
 
 }  // namespace
 
+void refuse_arguments(const std::string& action, const std::string& mistake) {
+    throw RefusedError{mistake + " `jotchain actions " + action + "` shows the fields."};
+}
+
 void seal_actions(const std::string& url, std::vector<Json>& actions,
                   std::vector<contract::Disclosure>& disclosures) {
-    std::map<std::string, contract::Schema> schemas;
-    for (Json& action : actions) {
+    std::map<std::string, ArgumentFields> functions;
+    for (std::size_t i = 0; i < actions.size(); ++i) {
+        Json& action = actions[i];
         const auto name = read_action_name(action);
         if (ledger::find_protocol_action(name)) {
             check_proposed_actions(action);
             continue;
         }
-        if (!schemas.contains(name)) schemas.emplace(name, request_schema(url, name));
-        const auto& schema = schemas.at(name);
+        if (!functions.contains(name)) functions.emplace(name, ArgumentFields::request(url, name));
+        if (const auto mistake = functions.at(name).find_mistake(action))
+            refuse_arguments(name, actions.size() == 1
+                                       ? *mistake
+                                       : "Action " + std::to_string(i + 1) + ": " + *mistake);
+        const auto& schema = functions.at(name).schema();
         auto sealed = contract::seal(schema.document(), action, wallet::random_bytes, disclosures);
         if (!sealed) throw RefusedError{sealed.error()};
         if (const auto valid = schema.check(*sealed, "action"); !valid)

@@ -9,6 +9,9 @@
 
 namespace programs {
 
+/// Throws RefusedError with a mistake that ArgumentFields has found, and says where to find help.
+[[noreturn]] void refuse_arguments(const std::string& action, const std::string& mistake);
+
 /// Replaces the private arguments of the actions by digests, and appends their disclosures.  The
 /// schemas come from the node.
 ///

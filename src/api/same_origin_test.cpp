@@ -11,7 +11,7 @@ namespace {
 
 /// The status of the refusal; 0 if there is none.
 int refusal(const std::string& host, const std::string& origin = {}, const std::string& site = {},
-            const std::string& mode = {}, const std::string& path = "/v1/state",
+            const std::string& mode = {}, const std::string& path = "/v1/status",
             const std::string& method = "GET") {
     Request request{method, path, "", "", "127.0.0.1", host, true};
     request.origin = origin;
@@ -47,7 +47,7 @@ TEST(SameOrigin, refuses_requests_from_pages_of_another_origin) {
 }
 
 TEST(SameOrigin, refuses_headers_that_are_not_utf8_with_a_valid_document) {
-    Request request{"GET", "/v1/state", "", "", "127.0.0.1", "\xff", true};
+    Request request{"GET", "/v1/status", "", "", "127.0.0.1", "\xff", true};
     const auto host = refuse_foreign_page(request, {});
     ASSERT_TRUE(host.has_value());
     EXPECT_TRUE(base::parse_json(host->body).has_value()) << host->body;
@@ -61,10 +61,10 @@ TEST(SameOrigin, refuses_headers_that_are_not_utf8_with_a_valid_document) {
 TEST(SameOrigin, lets_links_of_other_sites_open_only_the_page) {
     const std::string host = "127.0.0.1:8001";
     EXPECT_EQ(refusal(host, "", "cross-site", "navigate", "/"), 0);
-    EXPECT_EQ(refusal(host, "", "cross-site", "navigate", "/v1/state"), 403);
+    EXPECT_EQ(refusal(host, "", "cross-site", "navigate", "/v1/status"), 403);
     EXPECT_EQ(refusal(host, "", "cross-site", "navigate", "/", "POST"), 403);
     EXPECT_EQ(refusal("evil.example", "", "cross-site", "navigate", "/"), 403);
-    EXPECT_EQ(refusal(host, "", "none", "navigate", "/v1/state"), 0);  // typed in by the user
+    EXPECT_EQ(refusal(host, "", "none", "navigate", "/v1/status"), 0);  // typed in by the user
 }
 
 }  // namespace api

@@ -398,6 +398,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"open_changes", std::ssize(ledger::find_open_changes(view.tip->state, view.now))},
          {"peers", std::move(peers)},
          {"started", info.started.seconds},
+         {"ledger_root", base::hex(view.tip->state.ledger_root())},
          {"state_root", base::hex(view.tip->state.state_root())},
          {"swarm_port", info.swarm_port},
          {"torrents", std::move(torrents)},

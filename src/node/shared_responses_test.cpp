@@ -19,24 +19,25 @@ TEST(SharedResponses, counts_a_response_once_if_many_connections_send_it) {
     SharedResponses responses;
     const auto state = std::make_shared<int>(1);
     std::vector<ResponsePtr> connections;
-    for (int i = 0; i < 120; ++i) connections.push_back(responses.add(state, "/v1/state", large()));
+    for (int i = 0; i < 120; ++i)
+        connections.push_back(responses.add(state, "/v1/blocks", large()));
     EXPECT_EQ(responses.bytes(), kSize);
-    EXPECT_EQ(responses.find(state, "/v1/state"), connections.front());
-    EXPECT_EQ(responses.find(state, "/v1/state/notes"), nullptr);
+    EXPECT_EQ(responses.find(state, "/v1/blocks"), connections.front());
+    EXPECT_EQ(responses.find(state, "/v1/blocks/1"), nullptr);
     connections.resize(1);
     EXPECT_EQ(responses.bytes(), kSize);
     connections.clear();
     EXPECT_EQ(responses.bytes(), 0U);
-    EXPECT_EQ(responses.find(state, "/v1/state"), nullptr);
+    EXPECT_EQ(responses.find(state, "/v1/blocks"), nullptr);
 }
 
 TEST(SharedResponses, does_not_return_responses_for_an_older_state) {
     SharedResponses responses;
     auto state = std::make_shared<int>(1);
-    const auto old = responses.add(state, "/v1/state", large());
+    const auto old = responses.add(state, "/v1/blocks", large());
     state = std::make_shared<int>(2);
-    EXPECT_EQ(responses.find(state, "/v1/state"), nullptr);
-    const auto next = responses.add(state, "/v1/state", large());
+    EXPECT_EQ(responses.find(state, "/v1/blocks"), nullptr);
+    const auto next = responses.add(state, "/v1/blocks", large());
     EXPECT_NE(next, old);
     EXPECT_EQ(responses.bytes(), 2 * kSize);
 }

@@ -43,8 +43,8 @@ def fetched(url, **options):
 
 
 # From another origin, the page can read nothing, and the node executes nothing.
-assert fetched(node.api + "/v1/state") == "no answer"
-assert fetched(node.api + "/v1/state", mode="no-cors") == ["opaque", 0, ""]
+assert fetched(node.api + "/v1/status") == "no answer"
+assert fetched(node.api + "/v1/status", mode="no-cors") == ["opaque", 0, ""]
 export = {"method": "POST", "body": '{"from":0,"to":2}'}
 assert fetched(node.api + "/v1/exports", **export) == "no answer"
 assert fetched(node.api + "/v1/exports", **export, mode="no-cors") == ["opaque", 0, ""]
@@ -52,7 +52,7 @@ assert not (node.home / "blocks.txt").exists(), "a foreign page has made the nod
 
 # DNS rebinding: for the browser, the node now has the same origin as the foreign page.
 port = node.api.rsplit(":", 1)[1]
-tab.open(f"http://evil.example:{port}/v1/state")
+tab.open(f"http://evil.example:{port}/v1/status")
 tab.wait("the refusal", "document.body?.innerText.includes('does not answer requests for the host')")
 kind, status, text = fetched("/v1/state/students/S001")
 assert (kind, status) == ("basic", 403) and "Music" not in text, text

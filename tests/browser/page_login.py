@@ -92,7 +92,7 @@ assert "Grace" in login.wait("Sign register_student?", 2)
 login.type("yes")
 wait_for_text("submit-result", "accepted")
 wait_for_text("registry-cards", "S002")
-assert list(node.get("/v1/state/students")) == ["S002"]
+assert list(node.records("students")) == ["S002"]
 assert "Grace" not in str(call(node, "/v1/browser/request", token))
 # The node refuses to show private values until it has caught up.
 assert not [text for text in tab.complaints() if "status of 503" not in text], tab.complaints()

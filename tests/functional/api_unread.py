@@ -1,23 +1,24 @@
-"""120 connections request a state of several megabytes and do not read the response. The node does not keep
-a copy for each of them, and still responds to others."""
+"""120 connections request a block of several megabytes, or a long list, and do not read the response. The node
+does not keep a copy for each of them, and still responds to others."""
 # Threat: unread-answers
 import json
 import pathlib
 import re
 import select
+import signal
 import socket
 import time
 
-from harness import TESTS, Node, fetch, wait_for, wait_until_idle
+from harness import TESTS, Node, fetch, wait_until_idle
 from compose import Signer  # in tests/second_client
 
-CONNECTIONS, TRANSACTIONS, RECORDS = 120, 280, 14  # each transaction has 14 records, together 20 kB
+CONNECTIONS, TRANSACTIONS, RECORDS = 120, 140, 14  # each transaction has 14 records, together 20 kB
 signer = Signer.read(TESTS / "keys/founder.pem")
 node = Node("founder")
 node.cli("wallet", "import", TESTS / "keys/founder.pem")
 node.cli("network", "create", "--name", "large", "--difficulty", "256", "--single-admin",
          "--interval", "1")
-node.start("--alone", "--api-rate", "0")
+node.start("--alone", "--api-rate", "0", mine=False)
 
 
 def memory():
@@ -34,32 +35,33 @@ def submit(number):
     now = int(time.time())
     token = signer.sign("transaction+jwt", {"aud": node.network, "seq": first + number, "iat": now,
                                             "exp": now + 600, "actions": actions})
-
-    def accepted():
-        status, body = fetch(node.api + "/v1/tokens", token.encode())
-        assert status in (202, 503), body  # 503: too many transactions of this wallet are pending
-        return status == 202
-    wait_for("the transaction to be accepted", accepted, 120)
+    status, body = fetch(node.api + "/v1/tokens", token.encode())
+    assert status == 202, body
 
 
 first = node.get(f"/v1/wallets/{signer.kid}")["next_seq"]
 for number in range(TRANSACTIONS):
     submit(number)
+block = f"/v1/blocks/{node.status()['height'] + 1}"
+node.kill(signal.SIGTERM)
+node.start("--alone", "--api-rate", "0")  # it fills its first block with the pending transactions
 wait_until_idle([node], 120)
-size = len(fetch(node.api + "/v1/state")[1])
+assert len(node.records("nfts")) == TRANSACTIONS * RECORDS
+size = len(fetch(node.api + block)[1])
 assert size > 5e6, size
 before = memory()
 host, port = node.api.removeprefix("http://").split(":")
 clients = []
-for _ in range(CONNECTIONS):
+for number in range(CONNECTIONS):
+    path = block if number % 6 else "/v1/records/nfts?limit=1000"
     client = socket.socket()
     client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
     client.connect((host, int(port)))
-    client.sendall(f"GET /v1/state HTTP/1.1\r\nHost: {host}\r\n\r\n".encode())
+    client.sendall(f"GET {path} HTTP/1.1\r\nHost: {host}\r\n\r\n".encode())
     clients.append(client)
 for client in clients:
     assert select.select([client], [], [], 60)[0], "no response"
 grown = memory() - before
 print(json.dumps({"response_mb": size / 1e6, "before_mb": before, "grown_mb": grown}))
-assert grown < 200, f"{CONNECTIONS} connections took {grown} MB"  # with a copy for each, it would be more than 600 MB
+assert grown < 200, f"{CONNECTIONS} connections took {grown} MB"  # with a copy for each, it would be more than 500 MB
 assert node.get("/v1/state/nfts/0.0")["name"] == "n"

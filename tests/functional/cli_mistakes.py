@@ -78,10 +78,10 @@ assert "\x1b" not in output and r"\u001b[31mred" in output, output
 
 # Mistakes in arguments that are JSON.
 for arguments, code, message in [(("submit", '{"action":"x",}'), 1, "line 1, column 15"),
-                                 (("submit", "register_student"), 2, "neither a file nor JSON"),
+                                 (("submit", "students.json"), 2, "is not an action, a file or JSON"),
                                  (("submit", "{}"), 2, "has no name"),
                                  (("contract", "run", contract, "write_note", "[1]"), 2, "a JSON object"),
-                                 (("state", "students", "S009", "--history"), 1, "never been a record")]:
+                                 (("history", "students", "S009"), 1, "never been a record")]:
     output = founder.cli(*arguments, code=code)
     assert message in output, output
 
@@ -114,6 +114,7 @@ for WrongServer.answer in ((200, "{}"), (200, "[]"), (200, "not JSON"), (200, '{
                            (200, '{"now":1,"lost":{"count":"1"},"witnesses":[1],"advice":{}}'),
                            (422, '{"detail":"x","failure":{}}')):
     for command in ("status", "chain", "network show", "network link", "network trust", "network params",
-                    "wallet list", "resubmit", "changes", "block", "block export 0 1", "state students S001 --history"):
+                    "wallet list", "resubmit", "changes", "block", "block export 0 1", "history students S001",
+                    "actions", "state students"):
         output = founder.cli(*command.split(), "--node", f"http://127.0.0.1:{server.server_port}", code=1)
         assert output.startswith("error: The answer of the node is not valid: "), (command, output)

@@ -42,4 +42,4 @@ second.env = founder.env
 second.start(link=founder.magnet)
 second.cli("submit", student(9))
 state = wait_for_same_head([founder, second])
-assert state["state"]["students"]["S009"] and second.status()["clock_error"] == 0, state
+assert founder.get("/v1/state/students/S009") and second.status()["clock_error"] == 0, state

@@ -70,8 +70,8 @@ everything = "".join(outputs)
 for words in ("2 passed, 0 failed", "1000 random calls", "lend_book version 1: ", "instructions", "Lent book", "A=ARGS",
               "book = {", "nothing was sent", "lend_book version 2", "in block "):
     assert words in everything, f"{words} is not in\n{everything}"
-versions = [line for line in everything.splitlines() if line.startswith('{"height":')]
-assert len(versions) == 2 and '"reader"' in versions[0] and '"reader"' not in versions[1], versions
+versions = re.findall(r"UTC, block \d+: (\w+) by .* with (\w+)\n", everything)
+assert versions == [("changed", "lend_book"), ("created", "add_book")] and "\n  reader: " in everything, everything
 reader = nodes[1].get("/v1/state/books/B1")["reader"]
 assert reader in nodes[1].cli("wallet", "show"), reader
 
@@ -89,7 +89,7 @@ before = wait_until_idle(nodes)
 for node in nodes:
     node.kill(15)
 nodes[0].start(port=nodes[0].port)
-again = nodes[0].get("/v1/state")
+again = nodes[0].head()
 assert (again["head"], again["state_root"]) == (before["head"], before["state_root"])
 height = nodes[0].status()["height"]
 nodes[0].cli("block", "export", "0", str(height))

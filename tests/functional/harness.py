@@ -13,6 +13,7 @@ import sys
 import tempfile
 import time
 import urllib.error
+import urllib.parse
 import urllib.request
 
 JOTCHAIN = sys.argv[1]
@@ -60,8 +61,9 @@ def check_answer(method, url, response, body):
         api_description().check_answer(method, url, response.status, response.headers["Content-Type"], body)
 
 
-def fetch(url, body=None, headers=None):
-    """Returns status and body of the response, also for errors.  Sets the content type that a node requires."""
+def fetch(url, body=None, headers=None, retries=100):
+    """Returns status and body of the response, also for errors.  Sets the content type that a node requires.
+    Repeats a GET request that gets 503 with Retry-After."""
     if body is not None and not headers:
         headers = {"Content-Type": f"application/{'jwt' if url.endswith('/tokens') else 'json'}"}
     request = urllib.request.Request(url, data=body, headers=headers or {})
@@ -72,6 +74,9 @@ def fetch(url, body=None, headers=None):
     with response:
         answer = response.read()
     check_answer(request.get_method(), url, response, answer)
+    if body is None and response.status == 503 and "Retry-After" in response.headers and retries:
+        time.sleep(int(response.headers["Retry-After"]))
+        return fetch(url, body, headers, retries - 1)
     return response.status, answer
 
 
@@ -170,6 +175,21 @@ class Node:
         assert status == 200, (path, status, body)
         return json.loads(body)
 
+    def records(self, collection):
+        """Returns all records of a collection by key, as they are in the ledger."""
+        records, after = {}, ""
+        while True:
+            page = self.get(f"/v1/records/{collection}?limit=1000{after}")
+            records |= {record["key"]: record["value"] for record in page["records"]}
+            if "next" not in page:
+                return records
+            after = "&after=" + urllib.parse.quote(page["next"], safe="")
+
+    def head(self):
+        """Returns the id, the height and the root hashes of the last block."""
+        status = self.status()
+        return {name: status[name] for name in ("head", "height", "ledger_root", "state_root")}
+
     def status(self):
         return self.get("/v1/status")
 
@@ -221,9 +241,9 @@ def wait_for_peers(*nodes):
 
 
 def wait_for_same_head(nodes, seconds=30):
-    """Waits until all nodes have the same head, checks that their root hashes are equal, and returns the state."""
+    """Waits until all nodes have the same head, checks that their root hashes are equal, and returns `head()`."""
     def states_at_same_head():
-        states = [node.get("/v1/state") for node in nodes]
+        states = [node.head() for node in nodes]
         return states if len({s["head"] for s in states}) == 1 else None
     states = wait_for("all nodes to have the same head", states_at_same_head, seconds)
     assert len({s["state_root"] for s in states}) == 1, states

@@ -52,7 +52,7 @@ def submit(number):
 
 
 def expect_block_with(number):
-    wait_for("the node to mine", lambda: f"S{number:03}" in node.get("/v1/state")["state"].get("students", {}))
+    wait_for("the node to mine", lambda: f"S{number:03}" in node.records("students"))
     wait_for("the status to show no failure", lambda: not is_reported())
 
 

@@ -17,7 +17,7 @@ assert (member.home / "pending.txt").read_text().count("\n") == 2
 member.start("--member", mine=False, port=member.port)
 assert member.status()["pending"] == 2, member.status()
 founder.start("--alone", port=founder.port)
-wait_for("both transactions to be in a block", lambda: set(founder.get("/v1/state/students")) == {"S001", "S002"}, 60)
+wait_for("both transactions to be in a block", lambda: set(founder.records("students")) == {"S001", "S002"}, 60)
 
 # A transaction is valid for a day.  One that has expired is still reported after another restart.
 wait_for("the member to have the block", lambda: member.status()["pending"] == 0)

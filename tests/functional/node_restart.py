@@ -39,7 +39,8 @@ token.write_text(third.cli("wallet", "token", "--name", "third", "--network",
 founder.cli("admit", token, "--role", "registrar")
 wait_for_same_head([founder, second, third])
 third.cli("submit", json.dumps({"action": "add_course", "course": {"id": "C9", "name": "Logs", "department": "CS"}}))
-assert wait_for_same_head([founder, second, third])["state"]["courses"]["C9"]
+wait_for_same_head([founder, second, third])
+assert "C9" in founder.records("courses")
 
 assert fetch(founder.api + "/v1/tokens", b"a" * (64 * 1024 + 1))[0] == 413
 assert fetch(founder.api + "/v1/tokens", b"a" * (128 * 1024 + 1))[0] == 413

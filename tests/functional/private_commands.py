@@ -48,9 +48,9 @@ threading.Thread(target=server.serve_forever, daemon=True).start()
 recorded = ("--node", f"http://127.0.0.1:{server.server_port}")
 action = student(1, "Ada Byron")
 for mistake, message in [(action.replace("register_", "regster_"), "Unknown action: regster_student"),
-                         (action.replace('"name"', '"mame"'), "/student/mame: unknown member"),
-                         (action.replace("register_student", "add_course"), "/course: is missing"),
-                         (student(1, "Ada Byron" * 30), "/student/name: maxLength is 200"),
+                         (action.replace('"name"', '"mame"'), "no field student.mame. Did you mean student.name?"),
+                         (action.replace("register_student", "add_course"), "There is no field student."),
+                         (student(1, "Ada Byron" * 30), "student.name must be text of 1 to 200 characters"),
                          (f'{{"action":"propose_change","actions":[{action}]}}', "in another transaction")]:
     output = founder.cli("submit", mistake, *recorded, code=1)
     assert message in output and "Byron" not in output and not posted, (output, posted)
@@ -60,8 +60,7 @@ assert "Ada Byron" not in json.dumps(claims_of(token))
 wait_until_idle([founder])
 wait_for("the founder to read the name", lambda: read_name(founder.home, "S001") == ("Ada Byron", ""))
 assert read_name(founder.home, "S001", "--digests")[0] == claims_of(token)["actions"][0]["student"]["name"]
-for arguments in ((), ("students",)):
-    assert '"name":"Ada Byron"' in founder.cli("state", *arguments)
+assert '"name":"Ada Byron"' in founder.cli("state", "students")
 
 # Without the role, or without a wallet, the command shows the rest of the record and names the role.
 member.start("--member", link=founder.magnet, mine=False)
@@ -80,7 +79,7 @@ assert "can then read all private values in grades" in founder.cli("roles", "pee
 
 founder.cli("submit", student(1, "Ada Lovelace").replace("register_", "update_"))
 wait_for("the old name to be deleted", lambda: ["Ada Lovelace", {"...": "deleted"}] == [
-    json.loads(line)["value"]["name"] for line in founder.cli("state", "students", "S001", "--history").splitlines()])
+    json.loads(line)["value"]["name"] for line in founder.cli("history", "students", "S001", "--json").splitlines()])
 first = founder.get("/v1/history/students/S001")["versions"][-1]["height"]
 assert "students/S001/name (deleted)" in founder.cli("proof", "students/S001", "--at", first, "--disclose", "name", code=1)
 wait_for("the statement of the member",
@@ -92,10 +91,10 @@ assert "this node may read grades, students" in output and "states that it has d
 member.kill()
 founder.cli("submit", student(999))
 stranger = Node("stranger").start(link=founder.magnet, mine=False)
-wait_for("the stranger to have the record", lambda: "S999" in stranger.get("/v1/state/students"))
+wait_for("the stranger to have the record", lambda: "S999" in stranger.records("students"))
 founder.kill()
 member.start("--member", "--alone", "--peer", f"127.0.0.1:{stranger.port}", mine=False)
 wait_for("the reader to miss the value", lambda: member.status()["private"]["missing"] and
-         "S999" in member.get("/v1/state/students"))
+         "S999" in member.records("students"))
 name, note = read_name(member.home, "S999")
 assert name == {"...": "not delivered by founder"} and "has not received" in note, (name, note)

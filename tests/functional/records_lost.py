@@ -31,7 +31,7 @@ wait_for("this block to be final", lambda: not founder.status()["finality"]["in_
 second.kill()
 second.start("--peer", f"127.0.0.1:{reader.port}", link=founder.magnet)
 wait_until_idle([founder, second, reader])
-assert "S001" not in founder.get("/v1/state/students")
+assert "S001" not in founder.records("students")
 for node in (second, reader):
     known = node.get(f"/v1/transactions/{lost}")
     assert known["status"] == "lost" and known["was_in_block"] == height, known
@@ -49,7 +49,8 @@ output = second.cli("resubmit", "--node", reader.api, code=1)  # another node co
 assert "It says that these actions were lost" in output and "register_student" in output, output
 output = second.cli("resubmit")
 assert output.startswith("in block ") and lost in output, output
-assert wait_for_same_head([founder, second])["state"]["students"]["S001"]
+wait_for_same_head([founder, second])
+assert "S001" in founder.records("students")
 wait_for("the private name to reach a reader", lambda: "John Doe" in founder.cli("state", "students", "S001"))
 known = second.get(f"/v1/transactions/{lost}")
 assert known["sent_again"] in output and second.status()["lost"]["count"] == 0, known

@@ -34,4 +34,4 @@ block = node.get(f"/v1/blocks/{height}")
 assert block["id"] == hashlib.sha256(blocks[-1].encode()).hexdigest()
 assert block["entries"][-1]["payload"]["actions"][0]["course"]["name"] == NAME
 verified = json.loads(node.cli("verify", node.home / "blocks.txt", "--json"))
-assert verified["state_root"] == node.get("/v1/state")["state_root"]
+assert verified["state_root"] == node.head()["state_root"]

@@ -54,13 +54,13 @@ assert first in node.event("certificate")["text"] and first == node.status()["tl
 assert (node.home / "tls.key").stat().st_mode & 0o777 == 0o600
 with laptop.entered():
     secure = connect(address, API_PORT, own)
-    assert request(secure, "/v1/state").status == 200 and secure.sock.version() == "TLSv1.3"
+    assert request(secure, "/v1/status").status == 200 and secure.sock.version() == "TLSv1.3"
     assert b"token_too_large" in request(secure, "/v1/tokens", "POST", "x" * 120_000,
                                          Content_Type="application/jwt").body
     assert b"url-list" not in request(secure, "/v1/torrents/registration_blocks.torrent").body
     assert "PROTOCOL_VERSION" in failure_of(connect(address, API_PORT, own, ssl.TLSVersion.TLSv1_2))
     plain = http.client.HTTPConnection(address, API_PORT)
-    for path in "/", "/v1/state", "/v1/files/registration_blocks.txt", "/announce/../v1/state":
+    for path in "/", "/v1/status", "/v1/files/registration_blocks.txt", "/announce/../v1/status":
         response = request(plain, path, Host="localhost")
         assert response.status == 403 and b"https://" in response.body, path
     assert request(plain, "/announce").status == 200

@@ -100,9 +100,10 @@ first.command("submit", student(10, CANARY)[:-1], fails=True)
 first.command("wallet", "show", "--json", env=second.env, fails=True)
 for arguments in (("wallet", "show", "--json"), ("tx", registered["id"]), ("proof", "students/S009")):
     first.command(*arguments)
-third.command("state", "students", "S009", "--history")
+third.command("history", "students", "S009")
 for peer in peers:
-    for path in ("status", "network", "state", "history/students/S009", "proofs/students/S009", "private/students",
+    for path in ("status", "network", "collections", "records/students", "transactions", "history/students/S009",
+                 "private/students/S009/history", "proofs/students/S009", "private/students",
                  f"blocks/{registered['height']}", f"transactions/{registered['id']}", f"disclosures/{registered['id']}"):
         seen[f"{path} of {peer.name}"] = fetch(f"{peer.api}/v1/{path}")[1]
 

@@ -154,7 +154,7 @@ def check_network():
     assert student["id"] == "S001" and list(student["name"][0]) == ["..."], block
     wait_for(lambda: "Zoë" in jotchain("state", "students", "S001"), founder.log)
     reader = Node("reader", "join", founder.magnet, "--home", "/root/reader")
-    wait_for(lambda: "S001" in jotchain("state", "--home", "/root/reader"), reader.log)
+    wait_for(lambda: '"students":1' in jotchain("state", "--home", "/root/reader"), reader.log)
     shown = jotchain("status")
     assert "network" in shown and "mining" in shown, shown
     reader.stop()

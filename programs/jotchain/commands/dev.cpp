@@ -80,7 +80,7 @@ class DevSession {
                         "Wallets:\n"
                         "{}To use it, enter in another terminal:\n"
                         "  export JOTCHAIN_HOME={} JOTCHAIN_PASSPHRASE={}\n"
-                        "  jotchain submit --wallet {} '{{\"action\":…}}'\n"
+                        "  jotchain submit --wallet {} ACTION FIELD=VALUE …\n"
                         "Press Control-C to stop the network{}.",
                         network_.url(), table, quote(network_.home()), DevNetwork::kPassphrase,
                         network_.wallets().back().name,

@@ -15,6 +15,7 @@
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/members.hpp"
+#include "programs/jotchain/records.hpp"
 #include "programs/jotchain/transactions.hpp"
 
 namespace programs {
@@ -43,15 +44,23 @@ Json set_timeout(std::int64_t blocks) {
 
 /// Returns the last value that was not the short one.
 std::int64_t find_usual_timeout(const std::string& url, std::int64_t short_timeout) {
-    for (std::string query;;) {
-        const auto page = get(url, "/v1/history/params/now" + query);
-        for (const Json& version : list_of(page, "versions"))
-            if (const Json* rules = version.find("value");
-                rules && timeout_in(*rules) > short_timeout)
-                return timeout_in(*rules);
-        if (page.find("next") == nullptr) return ledger::Params{}.finality_timeout_blocks;
-        query = "?from=" + std::to_string(number_of(page, "next"));
+    auto timeout = ledger::Params{}.finality_timeout_blocks;
+    if (!get(url, "/v1/status").find("read_model")) {
+        print_error("note: Without a read model, the node does not know the earlier value of " +
+                    std::string{kTimeoutParam} + ". This command uses the default.");
+        return timeout;
     }
+    for_each_page([&](const std::string& after) {
+        auto page = get(url, "/v1/history/params/now?limit=50" + after);
+        for (const Json& version : list_of(page, "versions")) {
+            const Json* rules = version.find("value");
+            if (!rules || timeout_in(*rules) <= short_timeout) continue;
+            timeout = timeout_in(*rules);
+            return Json{};
+        }
+        return page;
+    });
+    return timeout;
 }
 
 /// The present situation of the network.

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <set>
-
 #include "api/request.hpp"
+#include "contract/contract.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/private_values.hpp"
+#include "programs/jotchain/records.hpp"
 
 namespace programs {
 
@@ -17,85 +17,77 @@ struct StateOptions {
     CommonOptions common;
     std::string collection;
     std::string key;
-    bool history = false;
+    RecordSelection selection;
+    std::vector<std::string> where;
     bool digests = false;  // show records as they are in the ledger
+
+    [[nodiscard]] bool has_selection() const {
+        return !where.empty() || !selection.search.empty() || !selection.sort.empty() ||
+               selection.limit;
+    }
 };
 
-/// Puts private values into records, and says on stderr why it cannot show some.
-class PrivateReader {
-  public:
-    explicit PrivateReader(const StateOptions& options) : options_{options} {}
-
-    /// `value` is the record with the key in the options, or the whole collection if there is none.
-    Json reveal(const std::string& collection, const Json& value,
-                std::optional<std::int64_t> height = {}) {
-        if (options_.digests || !has_digests(value)) return value;
-        const auto values = request(collection, height);
-        if (values.has_undelivered())
-            print_note("The node has not received some private values yet. It fetches them as soon "
-                       "as a member that has them is connected.");
-        return values.reveal(value);
-    }
-
-  private:
-    PrivateValues request(const std::string& collection, std::optional<std::int64_t> height) {
-        if (refused_.contains(collection)) return {};
-        const auto heading = "The private values in " + collection + " are not shown. ";
-        try {
-            return PrivateValues::request(options_.common, collection, options_.key, height);
-        } catch (const RefusedError& why) {
-            print_note(heading + why.what());
-        } catch (const UsageError& why) {
-            print_note(heading + "They need a wallet with the role reads_" + collection + ". " +
-                       why.what());
-        }
-        refused_.insert(collection);
-        return {};
-    }
-    void print_note(const std::string& text) {
-        if (notes_.insert(text).second) print_error("note: " + text);
-    }
-
-    const StateOptions& options_;
-    std::set<std::string> refused_;  // collections
-    std::set<std::string> notes_;    // that were printed
-};
-
-void show_history(const StateOptions& options) {
-    if (options.key.empty())
-        throw UsageError{"--history needs a collection and a key, for example: jotchain state "
-                         "students S001 --history"};
-    const auto url = node_url(options.common);
-    const std::string path = "/v1/history/" + api::percent_encode(options.collection) + '/' +
-                             api::percent_encode(options.key);
-    PrivateReader reader{options};
-    bool found = false;
-    for (std::string query;;) {
-        const auto page = get(url, path + query);
-        for (const Json& version : list_of(page, "versions")) {
-            print_json(reader.reveal(options.collection, version, number_of(version, "height")));
-            found = true;
-        }
-        if (page.find("next") == nullptr) break;
-        query = "?from=" + std::to_string(number_of(page, "next"));
-    }
-    if (!found)
-        throw RefusedError{"There has never been a record " + options.collection + '/' +
-                           options.key + '.'};
+void show_record_counts(const std::string& url) {
+    auto counts = Json::object();
+    for (const auto& collection : request_collections(url))
+        if (!collection.is_protocol) counts.set(collection.name, collection.count);
+    print_json(counts);
 }
 
-void show_records(const StateOptions& options) {
-    std::string path = "/v1/state";
-    if (!options.collection.empty()) path += '/' + api::percent_encode(options.collection);
-    if (!options.key.empty()) path += '/' + api::percent_encode(options.key);
-    auto answer = get(node_url(options.common), path);
-    PrivateReader reader{options};
-    if (!options.collection.empty()) return print_json(reader.reveal(options.collection, answer));
-    auto state = Json::object();
-    for (const auto& [name, records] : members_of(member_of(answer, "state")))
-        state.set(name, reader.reveal(name, records));
-    answer.set("state", std::move(state));
-    print_json(answer);
+Json mark_erased_members(const std::string& url, const std::string& collection, Json record) {
+    if (!base::write_json(record).contains(":[]")) return record;
+    try {
+        return request_collection(url, collection).mark_erased(record);
+    } catch (const RefusedError&) {
+        return record;  // only the read model knows which members are private
+    }
+}
+
+/// Works without the read model.
+void show_one_record(const std::string& url, const StateOptions& options) {
+    const auto& collection = options.collection;
+    const auto record = get(url, "/v1/state/" + api::percent_encode(collection) + '/' +
+                                     api::percent_encode(options.key));
+    if (options.digests || contract::is_protocol_collection(collection)) return print_json(record);
+    PrivateValues values;
+    auto note = try_private_request(collection, [&] {
+        if (has_digests(record))
+            values = PrivateValues::request(options.common, collection, options.key);
+    });
+    if (values.has_undelivered()) note = kUndeliveredValuesNote;
+    print_json(values.reveal(mark_erased_members(url, collection, record)));
+    if (!note.empty()) print_error("note: " + note);
+}
+
+/// Prints one JSON object, with a line for each record in the order of the list.
+void show_record_list(const std::string& url, const StateOptions& options) {
+    auto selection = options.selection;
+    selection.where = parse_where_options(options.where);
+    RecordReader reader{options.common, request_collection(url, options.collection)};
+    if (options.digests) reader.skip_private_values();
+    std::string line;  // it is printed when it is known whether a comma must follow
+    reader.read(selection, [&](const ListedRecord& record) {
+        print(line.empty() ? "{" : line + ',');
+        line = "  " + base::quote_json(record.key) + ':' +
+               base::write_json(options.digests ? record.stored : record.value);
+    });
+    if (!line.empty()) print(line);
+    print(line.empty() ? "{}" : "}");
+    if (reader.note().empty()) return;
+    print_error("note: " + reader.note() +
+                (selection.search.empty() ? "" : " The search has not included these values."));
+}
+
+void show_state(const StateOptions& options) {
+    if (options.has_selection() && (options.collection.empty() || !options.key.empty()))
+        throw UsageError{"--search, --sort, --where and --limit need a collection without a key, "
+                         "for example: jotchain state students --search zoe"};
+    const auto url = node_url(options.common);
+    if (options.collection.empty()) return show_record_counts(url);
+    if (!options.key.empty()) return show_one_record(url, options);
+    if (contract::is_protocol_collection(options.collection) && !options.has_selection())
+        return print_json(get(url, "/v1/state/" + options.collection));
+    show_record_list(url, options);
 }
 
 }  // namespace
@@ -103,25 +95,29 @@ void show_records(const StateOptions& options) {
 void add_state(CommandLine& line) {
     auto& command = line.add(
         {.name = "state",
-         .summary = "Show records.",
+         .summary = "Show, search and sort records.",
          .details =
              "The output is JSON. To see private values, you need the role reads_COLLECTION. A "
              "value that cannot be shown is {\"...\":REASON}, where the reason is `private`, `not "
-             "delivered by NAME` or `deleted`. A private member that was erased is [].",
-         .example = "jotchain state students S001"});
+             "delivered by NAME`, `erased` or `deleted`.",
+         .example = "jotchain state students --search zoe --where department=CS --sort name"});
     auto& options = command.make_options<StateOptions>();
     command.add_text("collection", options.collection,
-                     "collection of the records, such as students (default: all collections)");
+                     "collection of the records, such as students (default: count the records of "
+                     "each collection)");
     command.add_text("key", options.key, "key of the record (default: all records)");
-    command.add_flag("--history", options.history,
-                     "show all versions of the record, the newest first");
+    command.add_text("--search WORDS", options.selection.search,
+                     "show records with words that begin like these, ignoring case and accents");
+    command.add_list("--where MEMBER=VALUE", options.where,
+                     "show records whose member has this value. You can repeat the option.");
+    command.add_text("--sort MEMBER", options.selection.sort,
+                     "sort by this member; --sort=-MEMBER reverses the order (default: the key)");
+    command.add_number("--limit NUMBER", options.selection.limit, {1, 1'000'000'000},
+                       "show at most this many records (default: all)");
     command.add_flag("--digests", options.digests,
                      "show the digests of private values, as the ledger contains them");
     add_common_options(command, options.common, {.node = true, .wallet = true});
-    command.set_action([&options] {
-        if (options.history) return show_history(options);
-        show_records(options);
-    });
+    command.set_action([&options] { show_state(options); });
 }
 
 }  // namespace programs

@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
 #include <filesystem>
 
+#include "ledger/actions.hpp"
+#include "programs/jotchain/argument_fields.hpp"
+#include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/private_values.hpp"
+#include "programs/jotchain/record_changes.hpp"
+#include "programs/jotchain/sealing.hpp"
 #include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/wallet_files.hpp"
 
 namespace programs {
 
@@ -13,27 +21,94 @@ namespace {
 
 struct SubmitOptions {
     CommonOptions common;
-    std::string actions;
+    std::string action;  // a name, JSON, the name of a file, or - for stdin
+    std::vector<std::string> fields;
+    bool dry_run = false;
     WaitOptions wait;
 };
 
-/// Reads the argument `actions`: JSON, the name of a file, or - for stdin.
-Json read_actions(const std::string& text) {
+/// Makes an action of its name and the arguments FIELD=VALUE.
+Json read_named_action(const SubmitOptions& options) {
+    const auto& name = options.action;
+    if (ledger::find_protocol_action(name))
+        throw UsageError{name + " is an action of the protocol. Use its command, which `jotchain "
+                                "--help` lists, or write it as JSON."};
+    ArgumentFields::Texts texts;
+    for (const auto& field : options.fields) {
+        const auto equals = field.find('=');
+        if (equals == std::string::npos)  // the text may be a part of a private value
+            throw UsageError{"The argument after " + (texts.empty() ? name : texts.back().first) +
+                             " is not FIELD=VALUE. If a value contains spaces, put it in quotes."};
+        texts.emplace_back(field.substr(0, equals), field.substr(equals + 1));
+    }
+    auto action = ArgumentFields::request(node_url(options.common), name).make_action(texts);
+    if (!action) refuse_arguments(name, action.error());
+    return std::move(*action);
+}
+
+Json read_actions(const SubmitOptions& options) {
+    const auto& text = options.action;
+    // A file with the name of an action must not decide what the wallet signs.
+    if (contract::is_name(text)) return read_named_action(options);
+    if (!options.fields.empty())
+        throw UsageError{"FIELD=VALUE can only follow the name of an action, as `jotchain actions` "
+                         "lists it. JSON must be one argument, in single quotes."};
     if (text.starts_with('{') || text.starts_with('[')) return parse_user_json(text, "actions");
     if (text != "-" && !std::filesystem::exists(text))
-        throw UsageError{text +
-                         " is neither a file nor JSON. Write the action as a JSON object in single "
-                         "quotes, as in the example of `jotchain submit --help`."};
+        throw UsageError{
+            text + " is not an action, a file or JSON. `jotchain actions` lists all actions."};
     return parse_user_json(read_text(text), text == "-" ? "stdin" : text);
 }
 
+/// Of the private values, it shows those that the user has just given.
+void print_planned_change(const Json& planned, const std::vector<contract::Disclosure>& given) {
+    const auto show = [&given](const Json& record) {
+        const auto open = [&given](const std::string& digest) -> std::optional<Json> {
+            const auto found = std::ranges::find(given, digest, &contract::Disclosure::digest);
+            if (found == given.end()) return std::nullopt;
+            return found->value;
+        };
+        return mark_digests(contract::reveal(record, open), "private");
+    };
+    RecordChange change;
+    if (const Json* record = planned.find("before")) change.before = show(*record);
+    if (const Json* record = planned.find("after")) change.after = show(*record);
+    print(text_of(planned, "collection") + ' ' + base::quote_json(text_of(planned, "key")) +
+          " would be " + change.verb());
+    change.print_members();
+}
+
+/// Signs nothing, and gives the node only the digests of private values.
+void show_dry_run(const CommonOptions& common, std::vector<Json> actions) {
+    const auto url = node_url(common);
+    std::vector<contract::Disclosure> given;
+    seal_actions(url, actions, given);
+    const auto key = base::text(open_wallet(common)->key().id());
+    const auto request = Json::object({{"actions", actions}, {"wallet", key}});
+    const auto result = post(url, "/v1/dry-run", base::write_json(request));
+    if (common.json) print_json(result);
+    if (flag_of(result, "needs_approval"))
+        return print_error("note: The actions would be proposed, and other admins must approve "
+                           "them. Nothing was submitted.");
+    if (text_of(result, "status") != "applied") {
+        const Json& failure = member_of(result, "failure");
+        throw RefusedError{"The transaction would be refused: " + text_of(failure, "message") +
+                           (failure.find("function") ? " (" + place_of(failure) + ')' : "")};
+    }
+    if (common.json) return;
+    for (const Json& change : list_of(result, "changes")) print_planned_change(change, given);
+    if (list_of(result, "changes").empty()) print("No record would change.");
+    print("Nothing was submitted. To submit the transaction, leave out --dry-run.");
+}
+
 void submit(const SubmitOptions& options) {
-    const auto json = read_actions(options.actions);
+    const auto json = read_actions(options);
     const auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
     for (const Json& action : actions)
         if (action.find("action") == nullptr)
             throw UsageError{
                 "An action has no name. An action is a JSON object with the member `action`."};
+    if (options.dry_run) return show_dry_run(options.common, actions);
     submit_actions(options.common, actions, options.wait);
 }
 
@@ -44,20 +119,21 @@ void add_submit(CommandLine& line) {
         {.name = "submit",
          .summary = "Sign and submit a transaction, and wait until it is in a block.",
          .details =
-             "A transaction consists of one or more actions. Either all of them apply or "
-             "none. Write private values, such as the name of a student, like all others. The "
-             "command signs only their digests, and gives the values to the node separately.",
-         .example =
-             "jotchain submit "
-             "'{\"action\":\"register_student\",\"student\":{\"id\":\"S001\",\"name\":\"Zoë\","
-             "\"department\":\"CS\"}}'"});
+             "Name an action and its fields; `jotchain actions` lists them. You can also write an "
+             "action as JSON, such as '{\"action\":\"erase_student\",\"student\":\"S001\"}', or a "
+             "list of them, of which all apply or none. Write private values, such as the name "
+             "of a student, like all others. The command signs only their digests, and gives the "
+             "values to the node separately.",
+         .example = "jotchain submit add_course course.id=C002 course.name=\"Beginner's Physics\" "
+                    "course.department=Physics"});
     auto& options = command.make_options<SubmitOptions>();
     constexpr Range kSeconds{0, 1'000'000};
     command
-        .add_text("actions", options.actions,
-                  "JSON with an action or a list of actions, the name of a file with it, or - for "
-                  "stdin")
+        .add_text("action", options.action,
+                  "name of an action; or JSON, a file with JSON such as ./FILE, or - for stdin")
         .required();
+    command.add_list("fields", options.fields, "FIELD=VALUE for each field of the action");
+    command.add_flag("--dry-run", options.dry_run, "show what would change, and submit nothing");
     command.add_flag("--final", options.wait.final,
                      "also wait until the block is final, so that no other chain can replace it");
     command.add_flag("--no-wait", options.wait.no_wait,

@@ -15,6 +15,7 @@
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/private_values.hpp"
 #include "programs/jotchain/proofs.hpp"
+#include "programs/jotchain/records.hpp"
 #include "wire/magnet.hpp"
 
 namespace programs {
@@ -193,28 +194,21 @@ void check_node(const std::string& url, const base::NetworkId& network, std::int
 /// Asks a node for the newest version of the record after block `height`.  Returns null if the
 /// record has not changed since.
 Json find_newer_version(const std::string& url, const ledger::RecordKey& key, std::int64_t height) {
-    const auto path = record_path("/v1/history", key);
-    for (std::string query;;) {
-        const auto page = get(url, path + query);
-        for (const Json& version : list_of(page, "versions"))
-            return number_of(version, "height") > height ? version : Json{};
-        if (page.find("next") == nullptr || number_of(page, "next") <= height) return Json{};
-        query = "?from=" + std::to_string(number_of(page, "next"));
-    }
+    const auto page = get(url, record_path("/v1/history", key) + "?limit=1");
+    const auto& versions = list_of(page, "versions");
+    return !versions.empty() && number_of(versions[0], "height") > height ? versions[0] : Json{};
 }
 
 /// Returns the value of the record after block `height` as the node knows it, or null.
 Json find_value(const std::string& url, const ledger::RecordKey& key, std::int64_t height) {
-    for (auto from = height;;) {
-        const auto page =
-            get(url, record_path("/v1/history", key) + "?from=" + std::to_string(from));
-        for (const Json& version : list_of(page, "versions")) {
-            const Json* value = version.find("value");
-            return value == nullptr ? Json{} : *value;
-        }
-        if (page.find("next") == nullptr) return Json{};
-        from = number_of(page, "next");
-    }
+    CommonOptions common;
+    common.node_url = url;
+    RecordReader reader{common, {key.collection}};
+    reader.skip_private_values();
+    Json value;
+    reader.read({.keys = {key.key}, .at = height},
+                [&value](ListedRecord record) { value = std::move(record.stored); });
+    return value;
 }
 
 /// A forged trust file can lead to a forged block.  Returns the name of a record of which the node

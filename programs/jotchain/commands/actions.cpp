@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "programs/jotchain/argument_fields.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct ActionsOptions {
+    CommonOptions common;
+    std::string name;  // empty: all
+};
+
+std::string describe_action_roles(const Json& function) {
+    const auto roles = texts_of(function, "roles");
+    return roles.empty() ? "any wallet" : fmt::format("{}", fmt::join(roles, " or "));
+}
+
+void list_actions(const std::string& url, bool json) {
+    const auto answer = get(url, "/v1/functions");
+    const auto& functions = list_of(answer, "functions");
+    if (json) return print_json(answer);
+    for (const Json& function : functions) {
+        const ArgumentFields fields{text_of(function, "name"), member_of(function, "params")};
+        print(fields.action() + ", for " + describe_action_roles(function));
+        std::string line = " ";
+        for (const auto& field : fields.fields())
+            line += field.is_required ? ' ' + field.path : " [" + field.path + ']';
+        if (!fields.fields().empty()) print(line);
+    }
+    print("");
+    print("Fields in brackets are optional. `jotchain actions NAME` shows their types.");
+}
+
+void print_action_fields(const std::vector<ArgumentField>& fields) {
+    std::size_t width = 0;
+    for (const auto& field : fields) width = std::max(width, field.path.size());
+    print(fields.empty() ? "Fields: none" : "Fields:");
+    for (const auto& field : fields)
+        print(fmt::format("  {:{}}  {}{}{}", field.path, width, field.describe(),
+                          field.is_required ? "" : "; optional",
+                          field.is_private ? "; private" : ""));
+}
+
+void show_action(const std::string& url, const ActionsOptions& options) {
+    const auto fields = ArgumentFields::request(url, options.name);
+    const auto function = get(url, "/v1/functions/" + options.name);
+    if (options.common.json) return print_json(function);
+    print(fmt::format("{}, version {}, for {}", options.name, number_of(function, "version"),
+                      describe_action_roles(function)));
+    if (function.find("description")) print(text_of(function, "description"));
+    print_action_fields(fields.fields());
+    const auto& examples = list_of(function, "examples");
+    if (examples.empty()) return;
+    print("Example:");
+    print("  jotchain submit " + fields.write_for_shell(examples.front()));
+}
+
+}  // namespace
+
+void add_actions(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "actions",
+         .summary = "List the actions that can be submitted, with their fields and roles.",
+         .details = "These are the actions of the registered contracts. The actions of the "
+                    "protocol have their own commands, such as `jotchain admit`.",
+         .example = "jotchain actions add_course"});
+    auto& options = command.make_options<ActionsOptions>();
+    command.add_text("name", options.name, "action to show with the types of its fields");
+    add_common_options(command, options.common, {.node = true});
+    command.set_action([&options] {
+        const auto url = node_url(options.common);
+        if (options.name.empty()) return list_actions(url, options.common.json);
+        show_action(url, options);
+    });
+}
+
+}  // namespace programs

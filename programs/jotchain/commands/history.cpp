@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/chrono.h>
+
+#include <algorithm>
+
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/record_changes.hpp"
+#include "programs/jotchain/records.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct HistoryOptions {
+    CommonOptions common;
+    std::string collection;
+    std::string key;
+    bool digests = false;
+};
+
+/// Shows the beginning of the id too, because two wallets can have the same name.
+std::string describe_version_author(const Json& version) {
+    if (!version.find("wallet")) return "the protocol";
+    return fmt::format("{} ({}) with {}",
+                       version.find("name") ? text_of(version, "name") : "a wallet",
+                       text_of(version, "wallet").substr(0, 8), text_of(version, "action"));
+}
+
+/// `older` is null for the first version.
+void print_record_version(const Json& version, const Json& older) {
+    constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;
+    RecordChange change{.changed = texts_of(version, "changed")};
+    if (const Json* value = older.find("value")) change.before = *value;
+    if (const Json* value = version.find("value")) change.after = *value;
+    const auto time = std::clamp<std::int64_t>(number_of(version, "iat"), 0, kEndOfYear9999);
+    print(fmt::format("{:%Y-%m-%d %H:%M:%S} UTC, block {}: {} by {}", fmt::gmtime(time),
+                      number_of(version, "height"), change.verb(),
+                      describe_version_author(version)));
+    change.print_members();
+}
+
+void show_history(const HistoryOptions& options) {
+    const auto& common = options.common;
+    RecordReader reader{common, request_collection(node_url(common), options.collection)};
+    if (options.digests) reader.skip_private_values();
+    Json newer;
+    reader.read_history(options.key, [&](Json version) {
+        if (common.json)
+            print_json(version);
+        else if (!newer.is_null())
+            print_record_version(newer, version);
+        newer = std::move(version);
+    });
+    if (newer.is_null())
+        throw RefusedError{"There has never been a record " + options.collection + '/' +
+                           options.key + '.'};
+    if (!common.json) print_record_version(newer, {});
+    if (!reader.note().empty()) print_error("note: " + reader.note());
+}
+
+}  // namespace
+
+void add_history(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "history",
+         .summary = "Show who changed a record, how and when.",
+         .details = "The newest change comes first. With --json, each line is a complete version "
+                    "with the id of its transaction. To see private values, you need the role "
+                    "reads_COLLECTION.",
+         .example = "jotchain history students S001"});
+    auto& options = command.make_options<HistoryOptions>();
+    command.add_text("collection", options.collection, "collection of the record, such as students")
+        .required();
+    command.add_text("key", options.key, "key of the record").required();
+    command.add_flag("--digests", options.digests,
+                     "show the digests of private values, as the ledger contains them");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { show_history(options); });
+}
+
+}  // namespace programs

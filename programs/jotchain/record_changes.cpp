@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/record_changes.hpp"
+
+#include <algorithm>
+
+#include "contract/contract.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+/// Texts remain JSON, so that one with a line break cannot look like another change.
+std::string show_changed_value(const Json& value) {
+    const Json* reason = value.find("...");
+    if (!reason || !reason->string() || value.members()->size() != 1)
+        return base::write_json(value);
+    const auto text = base::write_json(*reason);
+    return '(' + text.substr(1, text.size() - 2) + ')';
+}
+
+void print_changed_member(const std::string& name, const Json* before, const Json* after) {
+    auto shown = after ? show_changed_value(*after) : "(removed)";
+    if (before && before->find("...") && shown == "[]") shown = "(erased)";
+    print("  " + (contract::is_name(name) ? name : base::quote_json(name)) + ": " +
+          (before ? show_changed_value(*before) + " → " : "") + shown);
+}
+
+bool has_record_members(const Json& record) { return record.members() && !record.find("..."); }
+
+}  // namespace
+
+const char* RecordChange::verb() const {
+    if (!after) return "deleted";
+    return before ? "changed" : "created";
+}
+
+void RecordChange::print_members() const {
+    if (!after) return;
+    const auto old = before.value_or(Json::object());
+    if (!has_record_members(*after) || !has_record_members(old))
+        return print_changed_member("value", before ? &old : nullptr, &*after);
+    for (const auto& [name, value] : *after->members())
+        if (const Json* earlier = old.find(name);
+            !earlier || *earlier != value || std::ranges::count(changed, name) > 0)
+            print_changed_member(name, earlier, &value);
+    for (const auto& [name, value] : *old.members())
+        if (!after->find(name)) print_changed_member(name, &value, nullptr);
+}
+
+}  // namespace programs
