@@ -140,7 +140,7 @@ TEST(Endpoints, are_described_and_have_distinct_paths) {
 TEST(Respond, names_the_allowed_methods_if_the_method_is_wrong) {
     const TestNode node;
     for (const auto& [method, path, allowed] :
-         std::vector<std::array<std::string, 3>>{{"DELETE", "/v1/state", "GET, HEAD"},
+         std::vector<std::array<std::string, 3>>{{"DELETE", "/v1/state/wallets", "GET, HEAD"},
                                                  {"POST", "/.well-known/jwks.json", "GET, HEAD"},
                                                  {"POST", "/", "GET, HEAD"},
                                                  {"GET", "/v1/tokens", "POST"}}) {
@@ -148,7 +148,7 @@ TEST(Respond, names_the_allowed_methods_if_the_method_is_wrong) {
         EXPECT_EQ(response.status, 405) << path;
         EXPECT_EQ(response.headers.at(0), (std::pair<std::string, std::string>{"Allow", allowed}));
     }
-    EXPECT_EQ(node.request("HEAD", "/v1/state").status, 200);
+    EXPECT_EQ(node.request("HEAD", "/v1/state/wallets").status, 200);
     EXPECT_THAT(node.get("/v1/pol").body, testing::HasSubstr("No such endpoint: GET /v1/pol"));
 }
 
@@ -167,12 +167,12 @@ TEST(Respond, shares_only_responses_that_depend_on_nothing_but_the_state) {
     const auto shared = [](const std::string& method, const std::string& path) {
         return depends_only_on_state({method, path, "", "", "127.0.0.1", "h", true});
     };
-    for (const char* path : {"/v1/state", "/v1/state/notes/k", "/v1/blocks", "/v1/blocks/1",
+    for (const char* path : {"/v1/state/wallets", "/v1/state/notes/k", "/v1/blocks", "/v1/blocks/1",
                              "/v1/history/notes/k", "/.well-known/jwks.json"})
         EXPECT_TRUE(shared("GET", path) && shared("HEAD", path)) << path;
     for (const char* path : {"/", "/v1/status", "/v1/network", "/v1/wallets/x", "/v1/none", "%"})
         EXPECT_FALSE(shared("GET", path)) << path;
-    EXPECT_FALSE(shared("POST", "/v1/state"));
+    EXPECT_FALSE(shared("POST", "/v1/state/wallets"));
     EXPECT_FALSE(shared("POST", "/v1/tokens"));
 }
 
@@ -182,11 +182,12 @@ TEST(Respond, shows_the_state_the_node_and_its_files) {
     const auto entry = node.view->tip->receipts.at(0).id.hex();
     const auto head = node.view->tip->id().hex();
     EXPECT_EQ(node.get("/v1/state/notes/k").body, "\"Zoë\"\n");
-    EXPECT_EQ(node.get("/v1/state/notes").body, "{\"k\":\"Zoë\"}\n");
+    EXPECT_EQ(node.get("/v1/state/notes").status, 404);
+    EXPECT_THAT(node.get("/v1/state/notes").body, testing::HasSubstr("GET /v1/records/notes"));
     for (const auto& path : std::vector<std::string>{
-             "/healthz", "/v1/state", "/v1/network", "/v1/status", "/v1/blocks/0", "/v1/blocks/3",
-             "/v1/blocks/" + head, "/v1/transactions/" + entry, "/v1/wallets/" + bob,
-             "/v1/torrents/a.torrent"})
+             "/healthz", "/v1/state/wallets", "/v1/network", "/v1/status", "/v1/blocks/0",
+             "/v1/blocks/3", "/v1/blocks/" + head, "/v1/transactions/" + entry,
+             "/v1/wallets/" + bob, "/v1/torrents/a.torrent"})
         EXPECT_EQ(node.get(path).status, 200) << path;
     EXPECT_EQ(*base::parse_json(node.get("/v1/wallets/" + bob).body)->find("next_seq")->integer(),
               2);

@@ -189,26 +189,9 @@ Json collection_document(const ledger::State& state, std::string_view name) {
     auto records = Json::object();
     for (const auto& record : state.collection(name)) {
         auto value = base::parse_json(record.text);
-        // The names of JSON members must be ASCII here, so other bytes of a key are
-        // percent-encoded.
-        std::string key;
-        for (const char& c : record.key.key)
-            key += static_cast<signed char>(c) < 0 ? percent_encode({&c, 1}) : std::string{c};
-        records.set(std::move(key), value ? std::move(*value) : Json{});
+        records.set(record.key.key, value ? std::move(*value) : Json{});
     }
     return records;
-}
-
-Json state_document(const chain::ValidBlock& tip) {
-    const auto& state = tip.state;
-    auto collections = Json::object();
-    for (const auto& name : known_collections(state))
-        collections.set(name, collection_document(state, name));
-    return Json::object({{"head", tip.id().hex()},
-                         {"height", tip.height().value},
-                         {"ledger_root", base::hex(state.ledger_root())},
-                         {"state", std::move(collections)},
-                         {"state_root", base::hex(state.state_root())}});
 }
 
 Json wallet_document(const engine::View& view, const ledger::Wallet& wallet) {

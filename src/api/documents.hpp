@@ -26,10 +26,8 @@ base::Json transaction_document(const engine::View& view, const base::EntryId& i
 base::Json chain_document(const engine::View& view);
 /// The collections that any version of a registered function declares.
 std::set<std::string> known_collections(const ledger::State& state);
-/// The records of a collection, by key.
+/// The records of a collection of the protocol, by key.
 base::Json collection_document(const ledger::State& state, std::string_view name);
-/// All collections, and the height, id and roots of the block after which they look like this.
-base::Json state_document(const chain::ValidBlock& tip);
 inline constexpr std::size_t kJwksKeysMax = 4'096;  // a client must read the whole set at once
 /// The JWK Set (RFC 7517) of the registered wallets, in the order of their ids.
 base::Json jwks_document(const ledger::State& state);

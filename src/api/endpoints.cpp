@@ -80,12 +80,14 @@ Response get_block(const ChainRequest& request) {
                             : document(block_document(**block));
 }
 
-Response get_state(const ChainRequest& request) { return document(state_document(request.tip)); }
-
-Response get_collection(const ChainRequest& request) {
+/// Admins need these collections on a node without a read model too.
+Response get_protocol_collection(const ChainRequest& request) {
     const auto& name = request.path.at("collection");
     if (auto refusal = refuse_unknown_collection(name, request.tip.state))
         return std::move(*refusal);
+    if (!contract::is_protocol_collection(name))
+        return not_found("This endpoint returns only collections of the protocol. To list " + name +
+                         " page by page, use GET /v1/records/" + name + '.');
     return document(collection_document(request.tip.state, name));
 }
 
@@ -427,9 +429,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/functions/{function}", get_function, anyone,
              "Returns the current version of a function, or the version in NAME@VERSION."},
     Endpoint{"GET", "/v1/wallets/{wallet}", get_wallet, anyone, "Returns a registered wallet."},
-    Endpoint{"GET", "/v1/state", get_state, anyone, "Returns the records of all contracts."},
-    Endpoint{"GET", "/v1/state/{collection}", get_collection, anyone,
-             "Returns the records of a collection."},
+    Endpoint{"GET", "/v1/state/{collection}", get_protocol_collection, anyone,
+             "Returns the records of a collection of the protocol."},
     Endpoint{"GET", "/v1/state/{collection}/{key}", get_record, anyone, "Returns a record."},
     Endpoint{"GET", "/v1/private/{collection}", list_private_records, reader,
              "Lists, sorts and searches records with their private values."},

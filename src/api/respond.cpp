@@ -63,7 +63,9 @@ std::variant<Match, Response> find_endpoint(const Request& request) {
     }
     std::string name = request.method + ' ';
     for (const auto& segment : *path) name += '/' + percent_encode(segment);
-    if (allowed.empty()) return problem(404, "Not Found", "No such endpoint: " + name);
+    if (allowed.empty())
+        return problem(404, "Not Found",
+                       "No such endpoint: " + name + ". /v1/openapi.json lists all endpoints.");
     auto response = problem(405, "Method Not Allowed",
                             "No such endpoint: " + name + ". Allowed methods: " + allowed);
     response.headers.emplace_back("Allow", allowed);

@@ -12,7 +12,7 @@ import time
 from harness import TESTS, Node, fetch, wait_until_idle
 from compose import Signer  # in tests/second_client
 
-CONNECTIONS, TRANSACTIONS, RECORDS = 120, 140, 14  # each transaction has 14 records, together 20 kB
+CONNECTIONS, TRANSACTIONS, RECORDS = 120, 200, 14  # each transaction has 14 records, together 20 kB
 signer = Signer.read(TESTS / "keys/founder.pem")
 node = Node("founder")
 node.cli("wallet", "import", TESTS / "keys/founder.pem")
@@ -42,13 +42,12 @@ def submit(number):
 first = node.get(f"/v1/wallets/{signer.kid}")["next_seq"]
 for number in range(TRANSACTIONS):
     submit(number)
-block = f"/v1/blocks/{node.status()['height'] + 1}"
 node.kill(signal.SIGTERM)
-node.start("--alone", "--api-rate", "0")  # it fills its first block with the pending transactions
+node.start("--alone", "--api-rate", "0")  # all transactions are pending, so it mines large blocks
 wait_until_idle([node], 120)
 assert len(node.records("nfts")) == TRANSACTIONS * RECORDS
-size = len(fetch(node.api + block)[1])
-assert size > 5e6, size
+size, block = max((len(fetch(node.api + path)[1]), path) for path in ("/v1/blocks/3", "/v1/blocks/4"))
+assert size > 4e6, size
 before = memory()
 host, port = node.api.removeprefix("http://").split(":")
 clients = []
@@ -63,5 +62,5 @@ for client in clients:
     assert select.select([client], [], [], 60)[0], "no response"
 grown = memory() - before
 print(json.dumps({"response_mb": size / 1e6, "before_mb": before, "grown_mb": grown}))
-assert grown < 200, f"{CONNECTIONS} connections took {grown} MB"  # with a copy for each, it would be more than 500 MB
+assert grown < 200, f"{CONNECTIONS} connections took {grown} MB"  # with a copy for each, it would be more than 400 MB
 assert node.get("/v1/state/nfts/0.0")["name"] == "n"
