@@ -45,9 +45,10 @@ PHRASES = {
     r"anew": "again",
 }
 
-FOLDERS = ("src", "programs", "tests", "bench", "docs", "scripts", "web", "packaging", "contracts", "cmake", ".ci")
+FOLDERS = ("src", "programs", "tests", "bench", "docs", "scripts", "web", "packaging", "contracts", "cmake", ".ci",
+           "clients")
 SUFFIXES = {"", ".1", ".bash", ".c", ".cjs", ".cmake", ".cpp", ".css", ".def", ".hpp", ".html", ".inc", ".jot", ".js",
-            ".json", ".md", ".oasm", ".py", ".service", ".txt"}
+            ".json", ".md", ".oasm", ".py", ".service", ".ts", ".txt"}
 DATA = ("tests/fuzz/corpus/", "tests/vectors/chains/")
 EXEMPT = {"CHANGELOG.md", "docs/GLOSSARY.md", "scripts/plain_words.py"}
 

@@ -21,6 +21,8 @@ TESTS = pathlib.Path(__file__).resolve().parents[1]
 SCRIPT = pathlib.Path(sys.argv[0]).resolve()
 MEASURES_TIMES = not SCRIPT.is_relative_to(TESTS) or SCRIPT == TESTS / "pentest/main.py"
 sys.path.append(str(TESTS / "second_client"))  # some tests build tokens and chains with it
+CLIENTS = TESTS.parent / "clients"
+sys.path.insert(0, str(CLIENTS / "python"))
 FOLDER = pathlib.Path(tempfile.mkdtemp(prefix="jotchain_test_"))
 atexit.register(shutil.rmtree, FOLDER, ignore_errors=True)
 ENV = {name: value for name, value in os.environ.items() if not name.startswith("JOTCHAIN_")}

@@ -52,7 +52,8 @@ seal_value("another value", other := [])
 assert post(node, token)["name"] == "missing_disclosure"
 assert post(node, token, [name, *other])["name"] == "bad_disclosure"
 assert post(node, token, [name, name])["name"] == "bad_disclosure"
-too_long = post(node, *clerk.sign(node, register(1, "Zoë" * 100)))
+long_token, _ = clerk.sign(node, register(1, seal_value("Zoë" * 100, long_name := [])))
+too_long = post(node, long_token, long_name)
 assert too_long["name"] == "bad_arguments" and "Zoë" not in too_long["detail"], too_long
 mirror = Node("mirror").start(link=node.magnet, mine=False)
 assert post(mirror, token, [name])["name"] == "no_private_store"

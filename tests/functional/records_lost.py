@@ -2,6 +2,9 @@
 again, one of the transactions is lost.  The log, `status` and `tx` report it, and `resubmit` submits it again."""
 from harness import (Node, create_network, jotchain, student, wait_for, wait_for_same_head,
                      wait_until_idle)
+from jotchain import LostError
+from libraries import CLIENTS, fails, run
+from wallets import client_of
 
 founder, second = create_network("lost", 2)
 founder.start("--alone")
@@ -40,6 +43,12 @@ for node in (second, reader):
     assert any(lost in event.get("text", "") and f"it was in block {height}" in event["text"]
                for event in node.events()), node.events()
 assert lost in second.cli("status"), second.cli("status")
+
+# The client libraries report it, too.
+fails(LostError, client_of(second).follow, lost)
+assert run("node", "--input-type=module", "--eval", f"""import {{Client}} from "{CLIENTS}/js/src/node.js";
+    new Client("{second.api}").follow("{lost}").catch((error) => console.log(error.constructor.name));
+""") == "LostError\n"
 
 second.kill()  # after a restart, the node still knows the lost transaction
 second.start(link=founder.magnet)

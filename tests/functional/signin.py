@@ -5,11 +5,9 @@ import threading
 import time
 
 import jwt
-from cryptography.hazmat.primitives import serialization
 
-from harness import TESTS, Node, fetch
-from encoding import base64url
-from tokens import key_of_modulus
+from harness import Node, fetch
+from wallets import Key
 
 
 def call(node, path, bearer=None, body=None):
@@ -23,18 +21,10 @@ def call(node, path, bearer=None, body=None):
     return status, json.loads(text)
 
 
-class Wallet:
-    """A key of tests/keys."""
-
-    def __init__(self, name):
-        self.name, self.file = name, TESTS / f"keys/{name}.pem"
-        self.key = serialization.load_pem_private_key(self.file.read_bytes(), None)
-        public = key_of_modulus(base64url(self.key.public_key().public_numbers().n.to_bytes(256, "big")))
-        self.id, self.jwk = public.kid, public.jwk
-
+class Wallet(Key):
     def sign(self, typ, claims, kid=None):
         now = int(time.time())
-        return jwt.encode({"iat": now, "exp": now + 600, **claims}, self.key, "RS256",
+        return jwt.encode({"iat": now, "exp": now + 600, **claims}, self.signer.private, "RS256",
                           {"kid": kid or self.id, "typ": typ})
 
     def wallet_token(self, **claims):
@@ -54,11 +44,7 @@ def create_network_with(*wallets):
     """Returns the founder's node, which is not started yet."""
     node = Node("founder")
     node.cli("wallet", "new")
-    arguments = []
-    for wallet in wallets:
-        file = node.home / f"{wallet.name}.token"
-        file.write_text(wallet.wallet_token())
-        arguments += ["--wallet", f"{file}=registrar"]
+    arguments = [option for wallet in wallets for option in wallet.registration("registrar")]
     node.cli("network", "create", "--name", "test", "--single-admin", "--founder", "founder",
              "--difficulty", "256", *arguments)
     return node

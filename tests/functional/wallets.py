@@ -1,33 +1,37 @@
-"""Wallets with the keys of tests/keys.  They sign in Python, which is much faster than a command."""
+"""Wallets with the keys of tests/keys.  They sign with clients/python, which is much faster than a command."""
 import json
-import time
 
 from harness import FOLDER, TESTS, fetch, wait_for
+import jotchain
 from compose import Signer
-from disclosures import join_sd_jwt, seal
+from jotchain.disclosures import join_sd_jwt
 
 
-class Wallet:
+def client_of(node, retry_seconds=300):
+    """Returns a client that also waits for a node on a busy machine."""
+    return jotchain.Client(node.api, timeout_seconds=300, retry_seconds=retry_seconds)
+
+
+class Key(jotchain.Wallet):
+    """A key of tests/keys.  `signer` can also sign tokens that are not valid."""
+
     def __init__(self, name):
         self.name, self.file = name, TESTS / f"keys/{name}.pem"
         self.signer = Signer.read(self.file)
+        super().__init__(self.signer.private)
+        self.id = self.key_id
 
     def registration(self, roles):
         """Returns the options with which `network create` registers the wallet."""
-        now = int(time.time())
         token = FOLDER / f"{self.name}.token"
-        token.write_text(self.signer.sign(
-            "wallet+jwt", {"name": self.name, "jwk": self.signer.jwk, "iat": now - 600, "exp": now + 86_400}))
+        token.write_text(self.registration_request(self.name))
         return "--wallet", f"{token}={roles}"
 
+
+class Wallet(Key):
     def sign(self, node, *actions):
-        """Seals the private values of contract calls.  Returns the transaction and the disclosures."""
-        schemas = {name: node.get(f"/v1/functions/{name}")["params"] for name in {one["action"] for one in actions}}
-        disclosures, now = [], int(time.time())
-        return self.signer.sign("transaction+jwt", {
-            "aud": node.network, "seq": node.get(f"/v1/wallets/{self.signer.kid}")["next_seq"], "iat": now - 60,
-            "exp": now + 3600, "actions": [seal(schemas[one["action"]], one, disclosures) for one in actions],
-        }), disclosures
+        """Returns the transaction and the disclosures."""
+        return client_of(node).sign_transaction(self, *actions)
 
     def submit(self, node, *actions):
         """Waits for the block, and returns the first answer of the node."""

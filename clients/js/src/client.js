@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+/** @import * as T from "./types.js" */
+import {revealAnswer} from "./disclosures.js";
+import {SignedOutError, hasStatus} from "./errors.js";
+import {followTransaction} from "./follow.js";
+import {Session} from "./session.js";
+import {TaskQueue} from "./time.js";
+import {Transport, apiPath} from "./transport.js";
+
+/** The API of one node.  Anyone can read public values without signing in. */
+export class Client {
+  #network;
+  #onLogin;
+  #submissions = new TaskQueue();
+  /** @type {Session | undefined} */
+  #session;
+
+  /** @param {string} url @param {T.ClientOptions} options */
+  constructor(url, options = {}) {
+    /** Sends requests without the access token. @readonly */
+    this.transport = new Transport(url, options);
+    this.#network = options.network;
+    this.#onLogin = options.onLogin;
+  }
+
+  get login() {
+    return this.#session?.login ?? null;
+  }
+
+  get signer() {
+    return this.#session?.signer ?? null;
+  }
+
+  /** Replaces the present session. @param {T.Signer} signer @returns {Promise<T.Login>} */
+  signIn(signer) {
+    this.#session?.end();
+    this.#session = new Session(this, signer, (login) => {
+      if (!login) this.#session = undefined;
+      this.#onLogin?.(login);
+    });
+    return this.#session.validLogin();
+  }
+
+  /** Forgets the signer at once, also if the node does not answer. */
+  async signOut() {
+    await this.#session?.logOut();
+  }
+
+  /**
+   * Returns the document of any endpoint.
+   * @param {string} path @param {T.RequestOptions} options @returns {Promise<any>}
+   */
+  request(path, options = {}) {
+    return (this.#session ?? this.transport).request(path, options);
+  }
+
+  /** @returns {Promise<string>} */
+  async networkId() {
+    return this.#network ??= (await this.request("/v1/network")).id;
+  }
+
+  /** @param {string} id of a wallet or of its key @returns {Promise<T.Member>} */
+  async member(id) {
+    return this.request(apiPath("wallets", id));
+  }
+
+  /** @returns {Promise<T.Collection[]>} */
+  async collections() {
+    return (await this.request("/v1/collections")).collections;
+  }
+
+  /** @returns {Promise<T.LedgerFunction[]>} */
+  async functions() {
+    return (await this.request("/v1/functions")).functions;
+  }
+
+  /** @param {string} [wallet] @returns {Promise<T.Attention>} */
+  attention(wallet = this.login?.wallet) {
+    return this.request("/v1/attention", {query: {wallet}});
+  }
+
+  /**
+   * Returns the value of a record, or undefined if it does not exist.
+   * @template [V=T.Json]
+   * @param {string} collection @param {string} key @param {T.ReadOptions} options
+   * @returns {Promise<V | undefined>}
+   */
+  async record(collection, key, {private: isPrivate, signal} = {}) {
+    const path = apiPath(isPrivate ? "private" : "state", collection, key);
+    try {
+      const answer = await this.request(path, {signal});
+      return isPrivate ? (await revealAnswer(answer)).value : answer;
+    } catch (error) {
+      if (!hasStatus(error, 404)) throw error;
+    }
+  }
+
+  /**
+   * Returns one page.  It can be short or empty although `next` leads to more records.
+   * @template [V=T.Json]
+   * @param {string} collection @param {T.ListOptions} options
+   * @returns {Promise<T.Page & {records: T.Row<V>[], total?: number}>}
+   */
+  async list(collection, {private: isPrivate, signal, where = {}, ...rest} = {}) {
+    const filters = Object.entries(where).map(([member, value]) => [`where.${member}`, value]);
+    const query = {...rest, ...Object.fromEntries(filters)};
+    const path = apiPath(isPrivate ? "private" : "records", collection);
+    if (rest.key?.length === 0) query.key = "";  // Without `key`, the node would list all records.
+    return revealAnswer(await this.request(path, {query, signal}));
+  }
+
+  /**
+   * Yields the records of all pages.  `limit` is the size of a page.
+   * @template [V=T.Json]
+   * @param {string} collection @param {T.ListOptions} options
+   * @returns {AsyncGenerator<T.Row<V>>}
+   */
+  async* records(collection, options = {}) {
+    do {
+      const page = await this.list(collection, {limit: 500, ...options});
+      yield* /** @type {T.Row<V>[]} */ (page.records);
+      options = {...options, offset: undefined, after: page.next};
+    } while (options.after !== undefined);
+  }
+
+  /**
+   * Returns one page of the versions of a record, the newest first.
+   * @template [V=T.Json]
+   * @param {string} collection @param {string} key @param {T.ReadOptions & T.PageOptions} options
+   * @returns {Promise<T.Page & {versions: T.Version<V>[]}>}
+   */
+  async history(collection, key, {private: isPrivate, signal, ...query} = {}) {
+    const path = isPrivate ? apiPath("private", collection, key, "history")
+      : apiPath("history", collection, key);
+    return revealAnswer(await this.request(path, {query, signal}));
+  }
+
+  /**
+   * @param {T.PageOptions & {wallet?: string, refused?: boolean}} options
+   * @returns {Promise<T.Page & {transactions: T.TransactionSummary[]}>}
+   */
+  transactions({signal, ...query} = {}) {
+    return this.request("/v1/transactions", {query, signal});
+  }
+
+  /**
+   * Says what the actions would change.  With `each`, the run continues after a refusal.
+   * @param {T.Action | T.Action[]} actions
+   * @param {T.Abortable & {wallet?: string, each?: boolean}} options @returns {Promise<T.DryRun>}
+   */
+  async dryRun(actions, {wallet, each, signal} = {}) {
+    wallet ??= (await this.#requireSession().validLogin()).wallet;
+    return this.request("/v1/dry-run", {body: {wallet, each, actions: [actions].flat()}, signal});
+  }
+
+  /**
+   * Submits the actions as one transaction.  Calls that overlap are submitted in their order.
+   * @param {T.Action | T.Action[]} actions @param {T.SubmitOptions} options
+   * @returns {Promise<T.Accepted>}
+   */
+  async submit(actions, options = {}) {
+    const session = this.#requireSession();
+    const copy = structuredClone([actions].flat());  // The caller may change them while they wait.
+    return this.#submissions.run(() => {
+      session.throwIfEnded();
+      return session.signer.submit(this, copy, options);
+    });
+  }
+
+  /**
+   * Waits until a transaction is final.  Throws RefusedError, LostError or UnconfirmedError.
+   * @param {string} id @param {T.FollowOptions} options
+   */
+  follow(id, options = {}) {
+    return followTransaction(this.transport, id, options);
+  }
+
+  #requireSession() {
+    if (!this.#session) throw new SignedOutError("Nobody is signed in. Call `signIn` first.");
+    return this.#session;
+  }
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+export * from "./actions.js";
+export {Client} from "./client.js";
+export {createProof} from "./create_proof.js";
+export {isSealed} from "./disclosures.js";
+export {
+  ApiError, ArgumentError, CertificateError, InputError, JotchainError, LostError, NetworkError,
+  RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongPassphraseError,
+} from "./errors.js";
+export {watchEvents} from "./events.js";
+export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";
+export {Sealer, privateSchema} from "./schema.js";
+export {TerminalSigner} from "./terminal_signer.js";
+export {readSelfSignedToken, readToken} from "./tokens.js";
+export {verifyProof} from "./verify_proof.js";
+export {Wallet} from "./wallet.js";
+export {createWallet, importWallet, openWallet} from "./wallet_file.js";

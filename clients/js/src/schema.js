@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Checks arguments before they are signed.  Otherwise a private value with a mistyped name would be
+// signed in plain text.
+/** @import {Schema} from "./types.js" */
+import {DISCLOSURE_CHARACTERS_MAX, digestOf, isSealed} from "./disclosures.js";
+import {
+  canonicalJson, encodeJson, isObject, parseJson, randomBytes, toBase64url, toBytes,
+} from "./encoding.js";
+import {ArgumentError} from "./errors.js";
+
+/** @type {Record<string, [string, (value: unknown) => boolean]>} */
+const TYPES = {
+  array: ["a list", (value) => Array.isArray(value)],
+  boolean: ["true or false", (value) => typeof value === "boolean"],
+  integer: ["a whole number", (value) => Number.isSafeInteger(value)],
+  object: ["an object", isObject],
+  string: ["text", (value) => typeof value === "string"],
+};
+
+/**
+ * Returns the schema of the plain value if the argument is private.
+ * @param {Schema} schema @returns {Schema | undefined}
+ */
+export function privateSchema({items, description = ""}) {
+  if (items?.properties?.["..."]) return parseJson(toBytes(description.replace(/^private /, "")));
+}
+
+/** @param {number} size @param {string} what */
+function checkRange(size, what, min = -Infinity, max = Infinity) {
+  if (size < min) return `must ${what} at least ${min}`;
+  if (size > max) return `must ${what} at most ${max}`;
+}
+
+/**
+ * Returns the reason, without looking at members and items.
+ * @param {Schema} schema @param {any} value
+ */
+function findMismatch(schema, value) {
+  const [name, hasType] = TYPES[schema.type ?? "object"];
+  if (!hasType(value)) return `must be ${name}`;
+  for (const allowed of [schema.enum, "const" in schema ? [schema.const] : undefined]) {
+    const texts = allowed?.map((one) => canonicalJson(one));
+    if (texts && !texts.includes(canonicalJson(value))) return `must be ${texts.join(" or ")}`;
+  }
+  if (schema.type === "integer") return checkRange(value, "be", schema.minimum, schema.maximum);
+  if (schema.type === "string" || schema.type === "array")
+    return checkRange([...value].length, "have a length of",
+      schema.minLength ?? schema.minItems, schema.maxLength ?? schema.maxItems);
+}
+
+/** Checks the arguments of one transaction, and collects the disclosures of its private values. */
+export class Sealer {
+  /** @type {string[]} */
+  disclosures = [];
+
+  /**
+   * Returns a copy with digests instead of private values.  Throws ArgumentError.
+   * @param {Schema} schema @param {any} value @param {string[]} path @returns {Promise<any>}
+   */
+  async seal(schema, value, path = []) {
+    const isOnLedger = isSealed(value) || (Array.isArray(value) && value.length === 0);
+    const plain = isOnLedger ? undefined : privateSchema(schema);
+    if (plain) return this.#sealPrivate(plain, value, path);
+    const reason = findMismatch(schema, value);
+    if (reason) throw new ArgumentError(path, reason);
+    if (isObject(value)) return this.#sealMembers(schema, value, path);
+    if (!schema.items) return value;
+    const items = [];
+    for (const [index, item] of value.entries())
+      items.push(await this.seal(schema.items, item, [...path, String(index)]));
+    return items;
+  }
+
+  /** @param {Schema} schema @param {Record<string, unknown>} value @param {string[]} path */
+  async #sealMembers({properties = {}, required = []}, value, path) {
+    const given = Object.keys(value).filter((name) => value[name] !== undefined);
+    const members = [];
+    for (const name of new Set([...given, ...required].sort())) {
+      const place = [...path, name];
+      if (!Object.hasOwn(properties, name)) throw new ArgumentError(place, "is not an argument");
+      if (!given.includes(name)) throw new ArgumentError(place, "is missing");
+      members.push([name, await this.seal(properties[name], value[name], place)]);
+    }
+    return Object.fromEntries(members);
+  }
+
+  /** @param {Schema} schema @param {unknown} value @param {string[]} path */
+  async #sealPrivate(schema, value, path) {
+    const checked = value === null ? null : await this.seal(schema, value, path);
+    const disclosure = encodeJson([toBase64url(randomBytes(16)), checked]);
+    if (disclosure.length > DISCLOSURE_CHARACTERS_MAX)
+      throw new ArgumentError(path, "must have at most 12,000 bytes");
+    this.disclosures.push(disclosure);
+    return [{"...": await digestOf(disclosure)}];
+  }
+}

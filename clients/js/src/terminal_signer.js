@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+/** @import {Client} from "./client.js" */
+/** @import {Accepted, Action, Login, Signer, SubmitOptions} from "./types.js" */
+import {InputError, JotchainError, RefusedError, isTemporary} from "./errors.js";
+import {sealActions} from "./submit.js";
+import {sleep} from "./time.js";
+
+const REQUEST_PATH = "/v1/browser/request";
+const POLL_SECONDS = 0.5;
+
+/**
+ * Asks `jotchain login --browser` to sign, which shows each transaction to its user.
+ * @implements {Signer}
+ */
+export class TerminalSigner {
+  #code;
+  #token;
+  hasKey = false;
+
+  /**
+   * `code` is the end of the link ORIGIN/#login/CODE.  A page that is loaded again continues its
+   * session with `token`, its last access token.
+   * @param {{code?: string, token?: string}} credential
+   */
+  constructor({code, token}) {
+    this.#code = code;
+    this.#token = token;
+  }
+
+  /** @param {Client} client @returns {Promise<Login>} */
+  async logIn({transport}) {
+    const login = await (this.#token
+      ? transport.request("/v1/browser/renew", {body: {}, token: this.#token})
+      : transport.request("/v1/browser/enter", {body: {code: this.#code}}));
+    this.#token = login.access_token;
+    return login;
+  }
+
+  /**
+   * @param {Client} client @param {Action[]} actions @param {SubmitOptions} options
+   * @returns {Promise<Accepted>}
+   */
+  async submit(client, actions, {signal} = {}) {
+    // This reports wrong arguments as a wallet does.  The command must show the plain values.
+    await sealActions(client, actions);
+    let request = await client.request(REQUEST_PATH, {body: {actions}, signal});
+    const {number} = request;
+    while (!request.result) {
+      await sleep(POLL_SECONDS, signal);
+      request = await client.request(REQUEST_PATH, {signal})
+        .catch((error) => isTemporary(error) ? request : Promise.reject(error));
+      if (request.number !== number)
+        throw new JotchainError("Another page uses this session. The terminal shows the result.");
+    }
+    if (request.result.refusal) throw new RefusedError({message: request.result.refusal});
+    return request.result;
+  }
+
+  /** @param {string} typ @returns {Promise<string>} */
+  async signToken(typ) {
+    throw new InputError(`The command does not sign a ${typ} for a page. Open a wallet file.`);
+  }
+}

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+// The documents of the API (docs/SPEC.md, section 11), and the options of this library.
+import type {Client} from "./client.js";
+
+export type Json = null | boolean | number | string | Json[] | {[member: string]: Json};
+export type Action = {action: string; [argument: string]: unknown};
+export type PublicKey = {e: string; kty: string; n: string};
+/** A private value as it is on the ledger. */
+export type Sealed = [{"...": string}];
+export type RecordName = {collection: string; key: string};
+
+// ---- requests ----
+
+export interface ClientOptions {
+  /** The id of the network for which wallets sign.  By default, the client asks the node. */
+  network?: string;
+  /** How long the node may be silent during a request.  The default is 30. */
+  timeoutSeconds?: number;
+  /** How long a request is repeated after 429 and 503.  The default is 60. */
+  retrySeconds?: number;
+  fetch?: (url: string, options: RequestInit) => Promise<Response>;
+  /** Is called after each sign-in and renewal, and with null when the session ends. */
+  onLogin?: (login: Login | null) => void;
+}
+export interface Abortable { signal?: AbortSignal }
+export interface RequestOptions extends Abortable {
+  /** A list repeats its parameter.  Undefined values are left out. */
+  query?: Record<string, unknown>;
+  /** Makes the request a POST.  A string is sent as a token, and an object as JSON. */
+  body?: string | object;
+  headers?: Record<string, string>;
+  token?: string;
+  timeoutSeconds?: number;
+  retrySeconds?: number;
+}
+export interface Failure {
+  action: number; function: string; version: number; message: string;
+  line?: number; source?: string;
+}
+export interface Problem {
+  status: number; title?: string; type?: string; detail?: string; code?: string; rule?: string;
+  name?: string; failure?: Failure;
+}
+
+// ---- signing ----
+
+export interface Login {
+  access_token: string; expires_in: number; jti: string; name: string; scope: string;
+  wallet: string;
+}
+/** Acts for a user.  `Wallet` has the key itself, and `TerminalSigner` asks a command. */
+export interface Signer {
+  /** Is false if the signer can only submit actions of contracts. */
+  readonly hasKey: boolean;
+  /** Returns a new access token at each call. */
+  logIn(client: Client): Promise<Login>;
+  submit(client: Client, actions: Action[], options?: SubmitOptions): Promise<Accepted>;
+  signToken(typ: string, payload: object): Promise<string>;
+}
+export interface SubmitOptions extends Abortable {
+  /** Proposes the actions as a change if more than one admin must approve them. */
+  orPropose?: boolean;
+}
+export interface Accepted {
+  id: string; warning?: string; private?: "saved" | "only_here"; proposed?: true;
+}
+
+// ---- transactions ----
+
+export interface Receipt {
+  id: string; status: 0 | 1 | 2 | 3; gas: number; action?: number; message?: string;
+  events: {action: number; data: Json; text: string}[];
+}
+export interface Transaction {
+  id: string; token: string; status: "pending" | "in_block" | "lost"; final: boolean;
+  block?: string; height?: number; shared?: boolean; receipt?: Receipt; failure?: Failure;
+  reason?: string; private?: "saved" | "only_here";
+}
+export interface FollowOptions extends Abortable {
+  /** The default is "final".  "block" waits for a block that is not only on this node. */
+  until?: "block" | "final";
+  /** The default is 600. */
+  timeoutSeconds?: number;
+  onChange?: (transaction: Transaction) => void;
+}
+export interface TransactionSummary {
+  id: string; height: number; iat: number; wallet: string; name: string; action: string;
+  actions: number; refusal?: string; event?: string; changes: number; records: RecordName[];
+}
+export interface Outcome {
+  status: "applied" | "refused"; gas: number; message?: string;
+  changes: (RecordName & {before?: Json; after?: Json})[];
+}
+export interface DryRun extends Outcome {
+  height: number; events: Receipt["events"]; failure?: Partial<Failure>; results?: Outcome[];
+  needs_approval?: boolean;
+}
+
+// ---- records and functions ----
+
+export interface ReadOptions extends Abortable {
+  /** Reveals private values.  The wallet needs the role `reads_COLLECTION`. */
+  private?: boolean;
+}
+export interface PageOptions extends Abortable { limit?: number; after?: string; stale?: boolean }
+export interface ListOptions extends ReadOptions, PageOptions {
+  offset?: number; sort?: string; q?: string; key?: string[]; at?: number;
+  where?: Record<string, string | number | boolean>;
+}
+export interface PrivateItem {
+  disclosure?: string; missing?: "not_delivered" | "deleted"; by?: string;
+}
+export interface Page {
+  height: number; final: number; next?: string;
+  /** Says for the digest of each value that is still sealed why it is missing. */
+  private?: Record<string, PrivateItem>;
+}
+export interface Row<T> { key: string; value: T; height: number }
+export interface Version<T> {
+  height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
+  name?: string; changed: string[];
+}
+export interface Collection {
+  name: string; count: number; protocol: boolean; members: {name: string; private: boolean}[];
+}
+export interface Schema {
+  type?: "array" | "boolean" | "integer" | "object" | "string";
+  properties?: Record<string, Schema>; required?: string[]; items?: Schema;
+  minItems?: number; maxItems?: number; minLength?: number; maxLength?: number;
+  minimum?: number; maximum?: number; enum?: Json[]; const?: Json;
+  title?: string; description?: string;
+}
+export interface LedgerFunction {
+  name: string; version: number; params: Schema; roles: string[]; collections: string[];
+  contract?: {id: string; description?: string}; description?: string;
+  examples: Record<string, Json>[];
+}
+export interface Member {
+  id: string; jwk: PublicKey; kid: string; name: string; roles: string[]; next_seq: number;
+  lost: string[]; revoked?: number;
+}
+
+// ---- what needs attention ----
+
+export interface Person { wallet: string; name: string }
+export interface JoinRequest extends Person { code: string; token: string }
+export interface OpenTransaction extends Person {
+  id: string; status: Transaction["status"]; seq: number; action: string; actions: number;
+}
+export interface OpenChange {
+  id: string; actions: Action[]; height: number; iat: number; expires: number; needed: number;
+  missing: number; proposer: Person; approvals: Person[]; waiting_for: Person[];
+  can_approve?: boolean; would_apply?: boolean; reason?: string;
+}
+export interface Attention {
+  height: number; truncated?: boolean; changes: OpenChange[];
+  waiting: (OpenTransaction & {expires: number})[];
+  refused: (OpenTransaction & {reason: string; since: number; height?: number})[];
+  /** These are statements of the node.  Show an admin the result of `readJoinRequest`. */
+  join_requests: JoinRequest[];
+}
+
+// ---- events ----
+
+export type LedgerEvent =
+  | {type: "block"; height: number; id: string; iat: number; transactions: number;
+     collections: string[]}
+  | {type: "final"; height: number; id: string}
+  | {type: "record"; collection: string; key: string; height: number; transaction?: string;
+     value?: Json}
+  | {type: "transaction"; id: string; wallet: string; status: Transaction["status"];
+     final: boolean; height?: number; refusal?: string}
+  | {type: "reorg"; height: number}
+  | {type: "reset" | "attention"};
+export type ConnectionState = "connecting" | "open" | "reconnecting" | "closed";
+export interface EventOptions extends Abortable {
+  blocks?: boolean; finality?: boolean; attention?: boolean;
+  record?: string | string[]; collection?: string | string[]; wallet?: string | string[];
+  onState?: (state: ConnectionState) => void;
+}
+
+// ---- proofs ----
+
+export interface BlockName { height: number; id: string }
+/** What a verifier knows.  `network.json` has this form. */
+export type Trust = {network: string; pin?: BlockName} | {network?: string; pin: BlockName};
+export interface ProofOptions {
+  /** Each has the form COLLECTION/KEY. */
+  records?: string[];
+  transaction?: string;
+  at?: number;
+  start?: number;
+  /** The private members of the records that the proof shows. */
+  disclose?: string[];
+}
+export interface Proven {
+  /** The block that the facts are about, and its time. */
+  height: number; time: number;
+  /** The heights of the trusted block and of the final block. */
+  start: number; final: number;
+  /** A record without `value` does not exist. */
+  records?: (RecordName & {value?: Json})[];
+  receipt?: Receipt;
+}
+export interface Block extends BlockName {
+  iat: number; entries: {count: number; root: string};
+  history_root: string; ledger_root: string; receipts_root: string; state_root: string;
+}
+export interface RecordProof extends RecordName {
+  value?: unknown; leaf?: {key_hash: string; value_hash: string};
+}
+export interface Finality {
+  checkpoint_interval: number; restarts: number; voters: string[]; witnesses: string[];
+  witnesses_changed: number;
+}
+export interface Step {
+  finality: Finality; signatures: Record<string, string>; source: BlockName; target: BlockName;
+}
+export interface Proof {
+  iss: string; jwk: PublicKey; network: string;
+  start: {block: string; finality: Finality; path: string[]};
+  steps?: Step[]; keys?: PublicKey[]; final?: string; history?: {block: string; path: string[]};
+  records?: (RecordProof & {path: string[]; shared: number})[];
+  receipt?: {index: number; line: Receipt; path: string[]; entry?: string; entry_path: string[]};
+}

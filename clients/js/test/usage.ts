@@ -1,0 +1,25 @@
+// The compiler accepts correct uses of the declarations, and refuses wrong ones.
+import {Client, TerminalSigner, openWallet, setRoles, verifyProof, watchEvents} from "jotchain";
+import type {Signer} from "jotchain/types";
+
+const client = new Client("https://ledger.example.org");
+const signers: Signer[] = [await openWallet("", ""), new TerminalSigner({code: ""})];
+const {wallet} = await client.signIn(signers[0]);
+const {id} = await client.submit(setRoles(wallet, {give: ["teacher"]}), {orPropose: true});
+// @ts-expect-error
+await client.follow(id, {until: "saved"});
+
+for await (const {value} of client.records<{name: string}>("students", {private: true})) {
+  value.name.toUpperCase();
+  // @ts-expect-error
+  value.grade;
+}
+
+for await (const event of watchEvents(client)) {
+  if (event.type === "record") event.key.toUpperCase();
+  // @ts-expect-error
+  else event.key;
+}
+
+// @ts-expect-error
+await verifyProof("", {});

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A client for the HTTP API of a jotchain node, and a verifier of its proofs."""
+from .client import Client
+from .disclosures import is_sealed
+from .errors import (ApiError, ArgumentError, CertificateError, InputError, JotchainError, LostError, NetworkError,
+                     RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongPassphraseError)
+from .proofs import verify_proof
+from .wallet import Wallet

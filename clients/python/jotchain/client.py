@@ -1,0 +1,157 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The API of one node (docs/SPEC.md, section 11)."""
+import threading
+import time
+
+from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
+from .errors import ApiError, InputError, SignedOutError, verify
+from .events import EventStream
+from .session import Session
+from .tokens import read_token
+from .transactions import follow_transaction, seal_actions, send_transaction
+from .transport import Transport, api_path
+from .wallet import validity
+
+TRANSACTION_SECONDS = 86_400
+
+
+class Client:
+    """Anyone can read public values without signing in.  Several threads can share a client.
+
+    `network` is the id of the network for which wallets sign; by default, the client asks the node.  The other options
+    are `fingerprint`, `timeout_seconds` and `retry_seconds`."""
+
+    def __init__(self, url, *, network=None, **options):
+        self.transport = Transport(url, **options)
+        self._network, self._session = network, None
+        self._submitting = threading.Lock()
+
+    def sign_in(self, wallet, scope="private"):
+        """Returns the answer of the node, with `wallet` and `name`."""
+        self._session = Session(self.transport, wallet, scope)
+        return self._session.login
+
+    def sign_out(self):
+        """Forgets the wallet at once, also if the node does not answer."""
+        session, self._session = self._session, None
+        try:
+            if session:
+                self.transport.request("/v1/logout", body={}, token=session.login["access_token"])
+        except ApiError as error:
+            if error.status != 401:
+                raise
+
+    def request(self, path, query=None, body=None):
+        """Returns the document of any endpoint.  With `body`, a token or a dictionary, the request is a POST."""
+        try:
+            return self.transport.request(path, query, body, self._token())
+        except ApiError as error:
+            if error.status != 401:
+                raise
+            self._session = None
+            raise SignedOutError("Nobody is signed in, or the session has ended. Call `sign_in`.") from error
+
+    def network_id(self):
+        self._network = self._network or self.request("/v1/network")["id"]
+        return self._network
+
+    def collections(self):
+        return self.request("/v1/collections")["collections"]
+
+    def functions(self):
+        return self.request("/v1/functions")["functions"]
+
+    def record(self, collection, key, *, private=False):
+        """Returns the value of a record, or None if it does not exist."""
+        try:
+            answer = self.request(api_path("private" if private else "state", collection, key))
+        except ApiError as error:
+            if error.status == 404:
+                return None
+            raise
+        return reveal_answer(answer)["value"] if private else answer
+
+    def list(self, collection, *, private=False, where=None, **query):
+        """Returns one page.  It can be short or empty although `next` leads to more records."""
+        query |= {f"where.{member}": value for member, value in (where or {}).items()}
+        if query.get("key") is not None:
+            query["key"] = query["key"] or ""  # Without `key`, the node would list all records.
+        return reveal_answer(self.request(api_path("private" if private else "records", collection), query))
+
+    def records(self, collection, *, limit=500, **options):
+        """Yields the records of all pages.  `limit` is the size of a page."""
+        return _iterate("records", lambda query: self.list(collection, limit=limit, **query), options)
+
+    def history(self, collection, key, *, private=False, **options):
+        """Yields the versions of a record, the newest first."""
+        path = api_path("private", collection, key, "history") if private else api_path("history", collection, key)
+        return _iterate("versions", lambda query: reveal_answer(self.request(path, query)), options)
+
+    def transactions(self, **options):
+        return _iterate("transactions", lambda query: self.request("/v1/transactions", query), options)
+
+    def events(self, **query):
+        return EventStream(self.transport, self._token, query)
+
+    def dry_run(self, *actions, wallet=None, each=False):
+        """Says what the actions would change.  With `each`, the run continues after a refusal."""
+        wallet = wallet or self._require_session().login["wallet"]
+        return self.request("/v1/dry-run", body={"wallet": wallet, "actions": [*actions], "each": each})
+
+    def sign_transaction(self, wallet, *actions):
+        """Returns the next transaction of a wallet and its disclosures, without sending them."""
+        sealed, disclosures = seal_actions(self, actions)
+        seq = self.request(api_path("wallets", wallet.key_id))["next_seq"]
+        payload = {"aud": self.network_id(), "seq": seq, "actions": sealed} | validity(TRANSACTION_SECONDS)
+        return wallet.sign_token("transaction+jwt", payload), disclosures
+
+    def submit(self, *actions, wallet=None):
+        """Submits one transaction, by default for the wallet that is signed in.  Returns the answer with its `id`."""
+        wallet = wallet or self._require_session().wallet
+        with self._submitting:
+            return send_transaction(self, *self.sign_transaction(wallet, *actions))
+
+    def follow(self, transaction_id, *, until="final", timeout_seconds=600):
+        """Returns the transaction when it is final, or with until="block" when its block is not only on this node.
+        Raises RefusedError, LostError or UnconfirmedError."""
+        return follow_transaction(self.transport, transaction_id, until, timeout_seconds)
+
+    def create_proof(self, *records, transaction=None, disclose=(), at=None, start=None):
+        """Returns a proof of final records (COLLECTION/KEY) or of a receipt.  `disclose` lists private members."""
+        wallet = self._require_session().wallet
+        path = api_path("proofs", transaction) if transaction else "/v1/proofs"
+        proof = self.request(path, {"record": records or None, "at": at, "start": start})
+        proof |= {"iss": wallet.key_id, "jwk": wallet.jwk, "iat": int(time.time())}
+        token = wallet.sign_token("proof+jwt", proof)
+        return join_sd_jwt(token, [text for member in set(disclose) for text in self._fetch_disclosures(proof, member)])
+
+    def _fetch_disclosures(self, proof, member):
+        block = proof["history"]["block"] if "history" in proof else proof.get("final", proof["start"]["block"])
+        query = {"at": read_token(block, "block+jwt")[1]["height"]}
+        wanted = [(record["collection"], record["key"], digest) for record in proof.get("records", ())
+                  if isinstance(record.get("value"), dict) for digest in find_digests(record["value"].get(member))]
+        if not wanted:
+            raise InputError(f"No record of the proof has a private value {member}. Check that the records are final.")
+        for collection, key, digest in wanted:
+            item = self.request(api_path("private", collection, key), query)["private"].get(digest, {})
+            verify(digest_of(item.get("disclosure", "")) == digest,
+                   f"The node does not have {member} of {collection}/{key}. It may have been deleted.")
+            yield item["disclosure"]
+
+    def _token(self):
+        session = self._session
+        return session and session.token()
+
+    def _require_session(self):
+        if session := self._session:
+            return session
+        raise SignedOutError("Nobody is signed in. Call `sign_in` first.")
+
+
+def _iterate(member, read_page, query):
+    while True:
+        page = read_page(query)
+        yield from page[member]
+        if "next" not in page:
+            return
+        query = query | {"after": page["next"], "offset": None}

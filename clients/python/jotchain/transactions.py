@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Seals, sends and follows transactions."""
+import contextlib
+import functools
+import time
+
+from .disclosures import join_sd_jwt
+from .encoding import sha256
+from .errors import (ApiError, ArgumentError, InputError, JotchainError, LostError, NetworkError, RefusedError,
+                     UnconfirmedError, VerificationError)
+from .schema import Sealer
+from .transport import api_path
+
+ACTIONS_MAX = 64
+POLL_SECONDS = 0.2
+PROTOCOL_ACTIONS = {"approve_change", "evidence", "propose_change", "register_function", "register_wallet",
+                    "restore_wallet", "retire_function", "revoke_wallet", "set_key", "set_params", "set_roles",
+                    "withdraw_change"}
+
+
+def _check_proposal(proposal):
+    """Nothing would seal the action of a contract inside a change."""
+    for inner in proposal.get("actions", ()):
+        if inner["action"] not in PROTOCOL_ACTIONS:
+            raise InputError(f"Admins can only approve actions of the protocol. Submit {inner['action']} in another "
+                             "transaction.")
+        _check_proposal(inner)
+    return proposal
+
+
+def seal_actions(client, actions):
+    """Returns the actions and their disclosures.  Asks for the schemas each time, because a new version can make an
+    argument private."""
+    if not 1 <= len(actions) <= ACTIONS_MAX:
+        raise InputError(f"A transaction has 1 to {ACTIONS_MAX} actions, not {len(actions)}.")
+    schema_of = functools.cache(lambda name: client.request(api_path("functions", name))["params"])
+    sealer, sealed = Sealer(), []
+    try:
+        for arguments in map(dict, actions):
+            name = arguments.pop("action")
+            is_protocol = name in PROTOCOL_ACTIONS
+            checked = _check_proposal(arguments) if is_protocol else sealer.seal(schema_of(name), arguments)
+            sealed.append({"action": name} | checked)
+    except ArgumentError as error:
+        error.action = len(sealed)
+        raise
+    return sealed, sealer.disclosures
+
+
+def send_transaction(client, token, disclosures):
+    """Never signs again after a failure: a node could pretend one, and then have the actions executed twice."""
+    transaction_id = sha256(token).hex()
+    try:
+        return client.request("/v1/tokens", body=join_sd_jwt(token, disclosures)) | {"id": transaction_id}
+    except (ApiError, NetworkError, VerificationError) as error:
+        if isinstance(error, ApiError) and "failure" in error.problem:
+            raise RefusedError(error.problem["failure"]) from None
+        is_uncertain = error.status in (None, 500, 502, 504)
+        if is_uncertain or error.code == "seq_used":  # The first copy of a repeated request may have used the number.
+            with contextlib.suppress(JotchainError):
+                return client.transport.request(api_path("transactions", transaction_id))
+        if is_uncertain:
+            raise UnconfirmedError(transaction_id) from error
+        raise
+
+
+def _is_complete(transaction, until):
+    """A refusal counts only at the end, because a reorganisation can change the result."""
+    if transaction["status"] == "lost":
+        raise LostError(f"Transaction {transaction['id']} is no longer valid: {transaction['reason']}. "
+                        "Submit it again.")
+    is_complete = transaction["final"] or (until == "block" and transaction.get("shared"))
+    if is_complete and transaction["receipt"]["status"] != 0:
+        raise RefusedError(transaction["failure"])
+    return is_complete
+
+
+def follow_transaction(transport, transaction_id, until, timeout_seconds):
+    deadline, cause = time.monotonic() + timeout_seconds, None
+    while True:
+        try:
+            transaction = transport.request(api_path("transactions", transaction_id), retry=False)
+            if _is_complete(transaction, until):
+                return transaction
+        except JotchainError as error:
+            if not error.is_temporary:
+                raise
+            cause = error
+        if time.monotonic() >= deadline:
+            raise UnconfirmedError(transaction_id) from cause
+        time.sleep(POLL_SECONDS)

@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Private keys, and their files (docs/SPEC.md, section 8)."""
+import hashlib
+import re
+import time
+
+from cryptography.exceptions import InvalidTag
+from cryptography.hazmat.primitives import keywrap
+from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+from .encoding import from_base64url, matches, parse_json, sha256, to_base64url
+from .errors import InputError, VerificationError, WrongPassphraseError, verify
+from .tokens import RS256, public_numbers, read_integer, signing_input, thumbprint
+
+ALGORITHM = "PBES2-HS512+A256KW"
+HEADER = {"alg": re.escape(ALGORITHM), "cty": r"jwk\+json", "enc": "A256GCM", "p2s": ".{11,86}", "chk?": ".*",
+          "p2c": lambda count: isinstance(count, int) and 600_000 <= count <= 1_200_000}
+FILE_BYTES_MAX = 65_536
+CLOCK_TOLERANCE_SECONDS = 300
+REGISTRATION_SECONDS = 30 * 86_400
+DAMAGED = "The file is damaged, or is not a wallet file. Use its backup."
+
+
+def validity(seconds):
+    """Returns `iat` and `exp`.  `iat` is in the past, because the clock of a miner may be behind ours."""
+    start = int(time.time()) - CLOCK_TOLERANCE_SECONDS
+    return {"iat": start, "exp": start + seconds}
+
+
+def _unwrap_key(header, wrapped, passphrase):
+    verify(matches(HEADER, header), DAMAGED)
+    salt, iterations = from_base64url(header["p2s"]), header["p2c"]
+    verify(header.get("chk") in (None, to_base64url(sha256(str(iterations), salt, wrapped)[:6])), DAMAGED)
+    key = hashlib.pbkdf2_hmac("sha512", passphrase.encode(), f"{ALGORITHM}\0".encode() + salt, iterations, 32)
+    try:
+        return keywrap.aes_key_unwrap(key, wrapped)
+    except keywrap.InvalidUnwrap:
+        raise WrongPassphraseError("The passphrase is wrong.") from None
+
+
+def _decrypt_key(text, passphrase):
+    parts = text.strip().split(".")
+    verify(len(text) <= FILE_BYTES_MAX and len(parts) == 5, DAMAGED)
+    header, wrapped, iv, ciphertext, tag = map(from_base64url, parts)
+    verify((len(wrapped), len(iv), len(tag)) == (40, 12, 16), DAMAGED)
+    cipher = AESGCM(_unwrap_key(parse_json(header), wrapped, passphrase))
+    try:
+        jwk = parse_json(cipher.decrypt(iv, ciphertext + tag, parts[0].encode()))
+        numbers = [read_integer(jwk[name]) for name in ("p", "q", "d", "dp", "dq", "qi")]
+        return rsa.RSAPrivateNumbers(*numbers, public_numbers(jwk)).private_key()
+    except (InvalidTag, KeyError, TypeError, ValueError):
+        raise VerificationError(DAMAGED) from None
+
+
+class Wallet:
+    """Signs with an RSA key.  `key_id` is also the id of the wallet, unless the key has replaced another one."""
+
+    def __init__(self, private_key):
+        self._key = private_key
+        modulus = private_key.public_key().public_numbers().n.to_bytes(private_key.key_size // 8, "big")
+        self.jwk = {"e": "AQAB", "kty": "RSA", "n": to_base64url(modulus)}
+        self.key_id = thumbprint(self.jwk)
+
+    @classmethod
+    def open(cls, path, passphrase):
+        with open(path, encoding="ascii", errors="replace") as file:
+            text = file.read(FILE_BYTES_MAX + 1)
+        if text.startswith("{"):
+            raise InputError(f"The key of {path} is in an HSM. Use the commands of jotchain.")
+        return cls(_decrypt_key(text, passphrase))
+
+    def sign_text(self, text):
+        """Returns the RS256 signature, for tokens with other headers."""
+        return to_base64url(self._key.sign(text.encode(), *RS256))
+
+    def sign_token(self, typ, payload):
+        text = signing_input(typ, self.key_id, payload)
+        return f"{text}.{self.sign_text(text)}"
+
+    def registration_request(self, name, network=None, replaces=None):
+        """Returns the token with which an admin registers this key.  Without `network`, only `jotchain network create`
+        accepts it.  With `replaces`, it can only replace the key of the wallet with this id."""
+        optional = {member: value for member, value in (("aud", network), ("sub", replaces)) if value}
+        required = {"name": name, "jwk": self.jwk} | validity(REGISTRATION_SECONDS)
+        return self.sign_token("wallet+jwt", required | optional)

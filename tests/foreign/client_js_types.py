@@ -1,0 +1,17 @@
+"""TypeScript accepts the library for JavaScript in strict mode, and its declarations reveal mistakes of a caller."""
+import pathlib
+import shutil
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
+from harness import CLIENTS, FOLDER  # noqa: E402
+from libraries import run  # noqa: E402
+import npm  # noqa: E402
+
+npm.install()
+package = shutil.copytree(CLIENTS / "js", FOLDER / "js", ignore=shutil.ignore_patterns("types", "node_modules"))
+(FOLDER / "node_modules").symlink_to(npm.TREE / "node_modules")
+tsc = FOLDER / "node_modules/.bin/tsc"
+run(tsc, "--project", package)
+run(tsc, "--noEmit", "--strict", "--skipDefaultLibCheck", "--target", "es2022", "--module", "preserve",
+    package / "test/usage.ts")
