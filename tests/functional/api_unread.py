@@ -1,24 +1,23 @@
-"""120 connections request a block of several megabytes, or a long list, and do not read the response. The node
+"""120 connections request several megabytes of records, at once or as a list, and do not read the response. The node
 does not keep a copy for each of them, and still responds to others."""
 # Threat: unread-answers
 import json
 import pathlib
 import re
 import select
-import signal
 import socket
 import time
 
-from harness import TESTS, Node, fetch, wait_until_idle
+from harness import TESTS, Node, claims_of, fetch, wait_for
 from compose import Signer  # in tests/second_client
 
-CONNECTIONS, TRANSACTIONS, RECORDS = 120, 200, 14  # each transaction has 14 records, together 20 kB
+CONNECTIONS, FUNCTIONS = 120, 170  # the record of each function has 30 kB
 signer = Signer.read(TESTS / "keys/founder.pem")
 node = Node("founder")
 node.cli("wallet", "import", TESTS / "keys/founder.pem")
 node.cli("network", "create", "--name", "large", "--difficulty", "256", "--single-admin",
          "--interval", "1")
-node.start("--alone", "--api-rate", "0", mine=False)
+node.start("--alone", "--api-rate", "0")
 
 
 def memory():
@@ -28,10 +27,8 @@ def memory():
 
 
 def submit(number):
-    metadata = {"artist": "a" * 200, "creation_date": "2024", "description": "d" * 1000}
-    actions = [{"action": "generate_nft",
-                "nft": {"id": f"{number}.{i}", "name": "n", "metadata": metadata}}
-               for i in range(RECORDS)]
+    function = template | {"name": f"large{number}", "params": template["params"] | {"description": "d" * 30_000}}
+    actions = [{"action": "register_function", "token": signer.sign("function+jwt", function)}]
     now = int(time.time())
     token = signer.sign("transaction+jwt", {"aud": node.network, "seq": first + number, "iat": now,
                                             "exp": now + 600, "actions": actions})
@@ -39,20 +36,19 @@ def submit(number):
     assert status == 202, body
 
 
+template = claims_of(node.get("/v1/functions/close_proposal")["token"])
 first = node.get(f"/v1/wallets/{signer.kid}")["next_seq"]
-for number in range(TRANSACTIONS):
+for number in range(FUNCTIONS):
     submit(number)
-node.kill(signal.SIGTERM)
-node.start("--alone", "--api-rate", "0")  # all transactions are pending, so it mines large blocks
-wait_until_idle([node], 120)
-assert len(node.records("nfts")) == TRANSACTIONS * RECORDS
-size, block = max((len(fetch(node.api + path)[1]), path) for path in ("/v1/blocks/3", "/v1/blocks/4"))
-assert size > 4e6, size
+wait_for("all blocks", lambda: node.status()["pending"] == 0, 120)
+assert f"large{FUNCTIONS - 1}@1" in node.records("functions")
+size = len(fetch(node.api + "/v1/state/functions")[1])
+assert size > 5e6, size
 before = memory()
 host, port = node.api.removeprefix("http://").split(":")
 clients = []
 for number in range(CONNECTIONS):
-    path = block if number % 6 else "/v1/records/nfts?limit=1000"
+    path = "/v1/state/functions" if number % 6 else "/v1/records/functions?limit=1000"
     client = socket.socket()
     client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
     client.connect((host, int(port)))
@@ -62,5 +58,5 @@ for client in clients:
     assert select.select([client], [], [], 60)[0], "no response"
 grown = memory() - before
 print(json.dumps({"response_mb": size / 1e6, "before_mb": before, "grown_mb": grown}))
-assert grown < 200, f"{CONNECTIONS} connections took {grown} MB"  # with a copy for each, it would be more than 400 MB
-assert node.get("/v1/state/nfts/0.0")["name"] == "n"
+assert grown < 200, f"{CONNECTIONS} connections took {grown} MB"  # with a copy for each, it would be more than 500 MB
+assert node.get("/v1/state/functions/large0")["version"] == 1
