@@ -5,13 +5,10 @@
 #include "api/documents.hpp"
 #include "api/endpoints.hpp"
 #include "api/functions.hpp"
+#include "api/node_fixture.hpp"
 #include "api/request.hpp"
 #include "api/respond.hpp"
-#include "api/tracker.hpp"
 #include "base/base64url.hpp"
-#include "base/bencode.hpp"
-#include "base/torrent.hpp"
-#include "chain/proof_token.hpp"
 #include "chain/test_network.hpp"
 #include "engine/engine.hpp"
 #include "ledger/members.hpp"
@@ -21,69 +18,6 @@ namespace api {
 
 using base::Fault;
 using base::Json;
-
-namespace {
-
-/// A chain with one note, as the HTTP API of a node shows it.
-struct TestNode {
-    chain::TestNetwork net;
-    engine::Engine engine{{}, net.chain->genesis()};
-    std::shared_ptr<const engine::View> view;
-    NodeInfo info;
-
-    TestNode() {
-        EXPECT_TRUE(net.mine({net.tx("bob", 1, {chain::note("Zoë")})}).has_value());
-        for (std::int64_t h = 1; h <= 3; ++h) restore(*net.chain->tip()->ancestor({h}));
-        info.torrent_files["a.torrent"] = base::torrent_v2("a", "content").text;
-    }
-    void restore(const chain::ValidBlock& block) {
-        const auto effects = engine.step(engine::BlockRestored{block.content}, net.now);
-        view = std::get<engine::PublishView>(effects.back()).view;
-    }
-    /// Mines blocks with the founder's votes until the block at this height is final.  Shows them
-    /// without the engine.
-    void make_final(std::int64_t height) {
-        while (net.chain->tip()->finality.final.value < height) {
-            const auto& tip = *net.chain->tip();
-            const bool is_checkpoint = tip.height().value % 4 == 0;
-            const auto votes =
-                is_checkpoint ? std::vector{net.vote("founder", tip)} : std::vector<std::string>{};
-            ASSERT_TRUE(net.mine(votes).has_value());
-        }
-        auto next = *view;
-        next.tip = net.chain->tip();
-        view = std::make_shared<const engine::View>(std::move(next));
-    }
-    [[nodiscard]] Outcome send(const Request& request) const {
-        return respond(request, *view, info);
-    }
-    [[nodiscard]] Response get(const std::string& path, const std::string& query = "") const {
-        return request("GET", path, query);
-    }
-    [[nodiscard]] Response request(const std::string& method, const std::string& path,
-                                   const std::string& query = "") const {
-        const auto outcome = send({method, path, query, "", "127.0.0.1", "127.0.0.1:1", true});
-        EXPECT_TRUE(std::holds_alternative<Response>(outcome)) << path;
-        return std::get<Response>(outcome);
-    }
-};
-
-/// Signs the payload that this request returns, and checks the proof.
-chain::CheckedProof request_proof(TestNode& node, const std::string& path,
-                                  const std::string& query = "") {
-    const auto answer = node.get(path, query);
-    EXPECT_EQ(answer.status, 200) << path << query << answer.body;
-    auto& bob = node.net.signer("bob");
-    const auto token =
-        jose::sign_token(bob, jose::Typ::proof,
-                         chain::proof_payload(*base::parse_json(answer.body), bob.key(), {1}));
-    jose::Verifier verifier;
-    auto proof = chain::check_proof(token, verifier);
-    EXPECT_TRUE(proof.has_value()) << path << query;
-    return std::move(*proof);
-}
-
-}  // namespace
 
 TEST(Respond, finds_a_function_in_a_block_that_also_contains_votes) {
     chain::TestNetwork net;
@@ -193,76 +127,6 @@ TEST(Respond, shows_the_state_the_node_and_its_files) {
               2);
     const auto torrent = node.get("/v1/torrents/a.torrent").body;
     EXPECT_NE(torrent.find("8:announce27:http://127.0.0.1:1/announce"), std::string::npos);
-}
-
-TEST(Respond, proves_records_missing_records_and_transactions) {
-    TestNode node;
-    const auto entry = node.view->tip->receipts.at(0);
-    node.make_final(8);
-    const auto values = [&](const std::string& path, const std::string& query = "") {
-        std::map<std::string, std::optional<std::string>> found;
-        const auto proof = request_proof(node, path, query).proof;
-        for (const auto& record : std::get<std::vector<chain::RecordProof>>(proof.facts))
-            found[record.key.collection + '/' + record.key.key] = record.text;
-        return found;
-    };
-    using Values = std::map<std::string, std::optional<std::string>>;
-    EXPECT_EQ(values("/v1/proofs/notes/k"), (Values{{"notes/k", "\"Zoë\""}}));
-    EXPECT_EQ(values("/v1/proofs/notes/k", "at=2"), (Values{{"notes/k", std::nullopt}}));
-    EXPECT_EQ(values("/v1/proofs", "record=notes/k&record=notes%2Fa%2Fb&at=final&start=4"),
-              (Values{{"notes/a/b", std::nullopt}, {"notes/k", "\"Zoë\""}}));
-    const auto receipt = request_proof(node, "/v1/proofs/" + entry.id.hex());
-    EXPECT_EQ(std::get<chain::ReceiptProof>(receipt.proof.facts).line, ledger::receipt_line(entry));
-}
-
-TEST(Respond, begins_proofs_with_the_block_that_the_verifier_knows) {
-    TestNode node;
-    node.make_final(8);
-    const auto& tip = *node.view->tip;
-    for (const std::int64_t start : {0, 3, 8}) {
-        const auto proof =
-            request_proof(node, "/v1/proofs/notes/k", "start=" + std::to_string(start));
-        EXPECT_EQ(proof.start, (ledger::Checkpoint{{start}, tip.ancestor({start})->id()}));
-    }
-}
-
-TEST(Respond, refuses_to_prove_what_is_not_final_or_does_not_exist) {
-    TestNode node;
-    const auto entry = node.view->tip->receipts.at(0).id.hex();
-    EXPECT_EQ(node.get("/v1/proofs/" + entry).status, 409);
-    node.make_final(8);
-    std::string many;
-    for (std::size_t i = 0; i <= chain::kProofRecordsMax; ++i) many += "&record=notes/k";
-    for (const auto& [path, query, status] : std::vector<std::tuple<std::string, std::string, int>>{
-             {"/v1/proofs/notes/k", "at=9", 409},
-             {"/v1/proofs/notes/k", "start=9", 409},
-             {"/v1/succession", "from=9", 409},
-             {"/v1/proofs/notes/k", "at=x", 400},
-             {"/v1/proofs/notes/k", "at=-1", 400},
-             {"/v1/proofs/notes/k", "at=", 400},
-             {"/v1/proofs/notes/k", "start=x", 400},
-             {"/v1/succession", "from=x", 400},
-             {"/v1/proofs", "", 400},
-             {"/v1/proofs", "record=notes", 400},
-             {"/v1/proofs", "record=notes/%zz", 400},
-             {"/v1/proofs", many, 400},
-             {"/v1/proofs", "record=notes/", 404},
-             {"/v1/proofs", "record=notes/k&record=note/k", 404},
-             {"/v1/proofs/No/k", "", 404},
-             {"/v1/proofs/abc", "", 400},
-             {"/v1/proofs/" + std::string(64, '0'), "", 404}})
-        EXPECT_EQ(node.get(path, query).status, status) << path << query;
-}
-
-TEST(Respond, shows_the_succession_of_witnesses_from_a_final_block_on) {
-    TestNode node;
-    node.make_final(8);
-    const auto all = *base::parse_json(node.get("/v1/succession").body);
-    EXPECT_TRUE(base::has_members(all, {"final", "keys", "start", "steps"}));
-    const Json& last = all.find("steps")->array()->back();
-    EXPECT_EQ(*last.find("source")->find("height"), Json{8});
-    const auto none = *base::parse_json(node.get("/v1/succession", "from=8").body);
-    EXPECT_TRUE(base::has_members(none, {"start"}));
 }
 
 TEST(Respond, shows_the_best_chain_and_its_branches) {
@@ -471,42 +335,6 @@ TEST(Documents, keep_the_error_messages_of_the_prototype) {
     EXPECT_EQ(refused(Fault::pool_full).status, 503);
     EXPECT_EQ(refused(Fault::bad_signature).status, 422);
     EXPECT_EQ(refused(Fault::protected_header).status, 400);
-}
-
-TEST(Request, percent_decoding_reverses_encoding_and_rejects_invalid_escapes) {
-    for (const std::string text : {"", "plain", "P001/abc", "Zoë 学生", "100%"})
-        EXPECT_EQ(percent_decode(percent_encode(text)).value(), text);
-    for (const char* bad : {"%", "%1", "%zz", "a%2"})
-        EXPECT_EQ(percent_decode(bad).fault(), Fault::bad_hex) << bad;
-    EXPECT_EQ(split_path("/a/b%2Fc").value(), (std::vector<std::string>{"a", "b/c"}));
-    EXPECT_EQ(query_value("a=1&b=%20&a=2", "b"), " ");
-    EXPECT_EQ(query_value("a=1", "c"), std::nullopt);
-    EXPECT_EQ(query_values("a=1&b=2&a=%2F&a", "a").value(), (std::vector<std::string>{"1", "/"}));
-    EXPECT_EQ(query_values("a=1&a=%zz", "a").fault(), Fault::bad_hex);
-}
-
-TEST(Tracker, lists_the_node_first_and_then_a_limited_number_of_peers) {
-    Tracker tracker;
-    const std::string hash(20, 'h');
-    tracker.set_torrents({hash});
-    const auto ask = [&](const std::string& query, const std::string& client = "10.0.0.1",
-                         std::int64_t now = 0) {
-        return base::parse_bencode(tracker.announce({query, client, "127.0.0.1", 6881, {now}}));
-    };
-    const std::string good = "info_hash=hhhhhhhhhhhhhhhhhhhh&peer_id=pppppppppppppppppppp&port=";
-    EXPECT_EQ(*ask(good + "5000")->find("peers")->bytes(), std::string("\x7F\0\0\1\x1A\xE1", 6));
-    EXPECT_EQ(ask(good + "5001&compact=0")->find("peers")->list()->size(), 2U);
-    (void)ask(good + "5000&event=stopped");
-    EXPECT_EQ(ask(good + "5001&compact=0")->find("peers")->list()->size(), 1U);
-    for (int i = 0; i < static_cast<int>(kTrackerPeersMax) + 1; ++i)
-        (void)ask(good + std::to_string(6'000 + i));
-    EXPECT_EQ(*ask(good + "1")->find("incomplete")->integer(),
-              static_cast<std::int64_t>(kTrackerPeersMax));
-    EXPECT_EQ(*ask(good + "1", "10.0.0.2", 1'000)->find("incomplete")->integer(), 1);
-    for (const char* bad : {"", "info_hash=short&peer_id=pppppppppppppppppppp&port=1",
-                            "info_hash=hhhhhhhhhhhhhhhhhhhh&peer_id=pppppppppppppppppppp&port=0",
-                            "info_hash=xxxxxxxxxxxxxxxxxxxx&peer_id=pppppppppppppppppppp&port=1"})
-        EXPECT_NE(ask(bad)->find("failure reason"), nullptr) << bad;
 }
 
 }  // namespace api

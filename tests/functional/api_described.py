@@ -54,7 +54,7 @@ node.get("/v1/state/wallets")
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "key": "S001", "transaction": transaction, "wallet": alice.id}
-# Only a lost transaction has disclosures.  The stream of events does not end, and listeners.py checks it.
+# records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")
 UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS}
 for (method, path), operation in description.operations.items():

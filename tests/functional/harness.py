@@ -57,6 +57,12 @@ def api_description():
     return ApiDescription(json.loads(jotchain("openapi")))
 
 
+def check_event(name, data):
+    """Fails unless the OpenAPI document allows this server-sent event."""
+    if not MEASURES_TIMES:
+        api_description().check_event(name, data)
+
+
 def check_answer(method, url, response, body):
     """Fails unless the OpenAPI document allows this answer.  Scripts that measure times skip this."""
     if not MEASURES_TIMES:

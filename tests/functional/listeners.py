@@ -6,7 +6,7 @@ import ssl
 import subprocess
 import time
 
-from harness import FOLDER, MEASURES_TIMES, api_description
+from harness import FOLDER, check_event, MEASURES_TIMES, api_description
 
 FILES_MAX = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
 resource.setrlimit(resource.RLIMIT_NOFILE, (FILES_MAX, FILES_MAX))
@@ -49,6 +49,7 @@ class Listener:
             self.last_id = fields.get("id", self.last_id)
             if "data" in fields:
                 data = json.loads(fields["data"])
+                check_event(fields["event"], data)
                 check_event(fields["event"], data)
                 events.append((fields["event"], data))
                 if fields["event"] == name and members.items() <= data.items():

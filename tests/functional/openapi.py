@@ -45,6 +45,9 @@ class ApiDescription:
         assert error is None, f"{what} does not match src/api/openapi/schemas.json at {error.json_path}: " \
                               f"{error.message:.1000}\n{json.dumps(value):.4000}"
 
+    def check_event(self, name, data):
+        self.check_value(self.document["components"]["schemas"]["EventStream"]["x-events"][name], data, f"The event {name}")
+
     def find_response(self, key, status, what):
         responses = self.operations[key]["responses"] if key else {}
         assert str(status) in responses or status >= 400, f"{what} is missing in src/api/openapi/operations.json."

@@ -54,6 +54,7 @@ second.kill()  # after a restart, the node still knows the lost transaction
 second.start(link=founder.magnet)
 assert second.get(f"/v1/transactions/{lost}")["status"] == "lost"
 wait_for("the node to show private values again", lambda: second.status()["private"]["is_current"])
+assert second.get(f"/v1/disclosures/{lost}", signed_in=True)["disclosures"]
 output = second.cli("resubmit", "--node", reader.api, code=1)  # another node could lie
 assert "It says that these actions were lost" in output and "register_student" in output, output
 output = second.cli("resubmit")
