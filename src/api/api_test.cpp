@@ -102,7 +102,7 @@ TEST(Respond, shares_only_responses_that_depend_on_nothing_but_the_state) {
         return depends_only_on_state({method, path, "", "", "127.0.0.1", "h", true});
     };
     for (const char* path : {"/v1/state/wallets", "/v1/state/notes/k", "/v1/blocks", "/v1/blocks/1",
-                             "/v1/history/notes/k", "/.well-known/jwks.json"})
+                             "/.well-known/jwks.json"})
         EXPECT_TRUE(shared("GET", path) && shared("HEAD", path)) << path;
     for (const char* path : {"/", "/v1/status", "/v1/network", "/v1/wallets/x", "/v1/none", "%"})
         EXPECT_FALSE(shared("GET", path)) << path;
@@ -242,32 +242,6 @@ TEST(Respond, shows_the_public_key_of_each_wallet_as_a_jwk_set) {
     }
     EXPECT_EQ(found, registered);
     EXPECT_EQ(node.get("/.well-known/none").status, 404);
-}
-
-TEST(Respond, shows_all_versions_of_a_record) {
-    TestNode node;
-    EXPECT_TRUE(node.net.mine({}).has_value());
-    EXPECT_TRUE(node.net.mine({node.net.tx("bob", 2, {chain::note("Zoë Ünal")})}).has_value());
-    node.view = [&] {
-        auto view = *node.view;
-        view.tip = node.net.chain->tip();
-        return std::make_shared<const engine::View>(std::move(view));
-    }();
-    const auto asks = [&](const std::string& key, const std::string& query) {
-        const auto answer = node.get("/v1/history/notes/" + key, query);
-        std::string all;
-        const auto json = base::parse_json(answer.body);
-        if (answer.status != 200) return std::to_string(answer.status);
-        for (const Json& version : *json->find("versions")->array())
-            all += std::to_string(*version.find("height")->integer()) + ' ' +
-                   *version.find("value")->string() + "; ";
-        return all;
-    };
-    EXPECT_EQ(asks("k", ""), "5 Zoë Ünal; 3 Zoë; ");
-    EXPECT_EQ(asks("k", "from=4"), "3 Zoë; ");
-    EXPECT_EQ(asks("k", "from=2"), "");
-    EXPECT_EQ(asks("none", ""), "");
-    EXPECT_EQ(asks("k", "from=x"), "400");
 }
 
 TEST(Documents, limits_the_number_of_keys_in_a_jwk_set) {

@@ -4,7 +4,7 @@ page.  `fetch` compares the answers with the document, and the last part shows t
 import json
 import re
 
-from harness import api_description, course, fetch, fetch_torrent, student, wait_for
+from harness import TESTS, api_description, course, fetch, fetch_torrent, student, wait_for
 from signin import Wallet, call, create_network_with
 
 alice = Wallet("alice")
@@ -67,6 +67,11 @@ for (method, path), operation in description.operations.items():
         wait_for(url, lambda: fetch(url, headers={"Authorization": f"Bearer {node.api_key()}"})[0] != 503)
 missing = description.operations.keys() - description.succeeded - UNTESTED
 assert not missing, f"Add a request that succeeds to this test: {missing}"
+
+examples = re.findall(r'"\$API(/.*)"', (TESTS.parent / "docs/API.md").read_text())
+assert examples
+for path in examples:
+    assert node.get(path, signed_in=True).get("records") != [], path
 
 # Errors have stable codes, and their pages are on the node, whatever `Host` says.
 for code, path, body in [("not_found", "/v1/errors/..%2Fapi.key", None), ("bad_request", "/v1/blocks?count=0", None),

@@ -1,15 +1,33 @@
 """Wallets with the keys of tests/keys.  They sign with clients/python, which is much faster than a command."""
+import contextlib
+import io
 import json
 
-from harness import FOLDER, TESTS, fetch, wait_for
+from harness import FOLDER, TESTS, check_answer, fetch, wait_for
 import jotchain
 from compose import Signer
 from jotchain.disclosures import join_sd_jwt
+from jotchain.transport import Transport
+
+
+class CheckedTransport(Transport):
+    """Compares the successful answers with the OpenAPI document."""
+
+    @contextlib.contextmanager
+    def open(self, path, query=None, body=None, token=None, timeout_seconds=None):
+        with super().open(path, query, body, token, timeout_seconds) as response:
+            if response.headers["Content-Type"] == "application/json":
+                answer = response.read()
+                check_answer("GET" if body is None else "POST", path, response, answer)
+                response.read = io.BytesIO(answer).read
+            yield response
 
 
 def client_of(node, retry_seconds=300):
     """Returns a client that also waits for a node on a busy machine."""
-    return jotchain.Client(node.api, timeout_seconds=300, retry_seconds=retry_seconds)
+    client = jotchain.Client(node.api)
+    client.transport = CheckedTransport(node.api, timeout_seconds=300, retry_seconds=retry_seconds)
+    return client
 
 
 class Key(jotchain.Wallet):
