@@ -3,6 +3,7 @@ jot_module(base      PURE HOT                                        LINKS OpenS
 jot_module(jose      PURE HOT USES base                              LINKS OpenSSL::Crypto)
 jot_module(oisc      PURE HOT USES base)
 jot_module(wire      PURE     USES base)
+jot_module(csv       PURE     USES base)
 jot_module(contract  PURE HOT USES base oisc)
 jot_module(ledger    PURE HOT USES base jose contract                TESTS_USE chain testnet)
 jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE contract testnet)

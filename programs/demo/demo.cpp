@@ -20,6 +20,7 @@
 #include "programs/demo/actions.hpp"
 #include "programs/demo/peer.hpp"
 #include "programs/demo/tamper.hpp"
+#include "programs/dev/sample.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -78,7 +79,9 @@ class Demo {
         join_fourth_peer();
         show_private_values();
         compare_peers();
-        if (options_.keep) leave_running();
+        if (!options_.keep) return;
+        add_sample();
+        leave_running();
     }
 
   private:
@@ -453,6 +456,14 @@ class Demo {
             {{"blocks", std::move(blocks)}, {"peers", std::move(peers)}, {"refused", refusals_}});
     }
 
+    void add_sample() const {
+        step(10, "Peer 1 imports the records of a small university");
+        CommonOptions common;
+        common.home = peers_[0].home;
+        common.node_url = peers_[0].api;
+        line("   " + import_sample(common, *peers_[0].signer));
+    }
+
     void leave_running() {
         line("\n   The nodes continue to run:");
         std::string processes;
@@ -468,6 +479,8 @@ class Demo {
         line("     " + program + " state students --home " + home);
         line("     " + program + " submit --home " + home + " --passphrase-file " + home +
              "/passphrase '" + base::write_json(vote_action()) + "'");
+        line("     " + program + " export students --in enrolments --where course=CS101 --home " +
+             home);
         line("     aria2c " + peers_[0].api + "/v1/torrents/" +
              std::filesystem::path{chain::segment_name(0)}.stem().string() + ".v1.torrent");
         line("   To stop the nodes: kill" + processes);

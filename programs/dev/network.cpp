@@ -160,6 +160,7 @@ void DevNetwork::start_node() {
         false);
     const auto ready = node_->wait_for("ready", std::chrono::seconds{60});
     url_ = "http://127.0.0.1:" + std::to_string(number_of(ready, "api"));
+    common_.node_url = url_;  // $JOTCHAIN_NODE may name the node of a real network
 }
 
 std::vector<std::string> DevNetwork::take_warnings() {

@@ -220,6 +220,10 @@ std::expected<Json, std::string> ArgumentField::parse(std::string_view text) con
     return value;
 }
 
+void ArgumentField::set_in(Json& action, Json value) const {
+    set_field_value(action, steps, std::move(value));
+}
+
 ArgumentFields::ArgumentFields(std::string action, const Json& params)
     : action_{std::move(action)} {
     auto schema = contract::Schema::parse(params);

@@ -25,6 +25,8 @@ struct ArgumentField {
     [[nodiscard]] std::string describe() const;
     /// Converts the text to the type of the field, and checks its limits.  A list is JSON.
     [[nodiscard]] std::expected<base::Json, std::string> parse(std::string_view text) const;
+    /// Sets the field in an action, without checking the value.
+    void set_in(base::Json& action, base::Json value) const;
 };
 
 /// All fields of one function.

@@ -175,6 +175,7 @@ assert len(miners) >= 2, miners
 
 # With --keep, the nodes continue to run, and aria2c can download the segment as the demo says.
 assert len(peers) == 4, run.stdout
+assert "Imported 40 courses, 480 students" in run.stdout, run.stdout
 address = re.search(r"aria2c (http://\S+)", run.stdout)[1]
 output = download_with_aria2(address, FOLDER / "aria2")
 assert (FOLDER / "aria2/blocks-000000.txt").read_text().splitlines() == lines[:lines.index(next(

@@ -16,7 +16,8 @@ void add_demo(CommandLine& line) {
     command.add_text("--folder DIR", options.folder,
                      "directory for the data directories of the nodes; replaces the files of an "
                      "earlier demo");
-    command.add_flag("--keep", options.keep, "let the nodes continue to run");
+    command.add_flag("--keep", options.keep,
+                     "import sample data, and let the nodes continue to run");
     command.add_flag("--trace", options.trace, "write a detailed log of each node to its node.log");
     command.add_flag("--json", options.json, "print the result as one JSON document");
     command.set_action([&options] { run_demo(options); });

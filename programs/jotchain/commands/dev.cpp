@@ -14,6 +14,7 @@
 #include "ledger/tx.hpp"
 #include "node/logger.hpp"
 #include "programs/dev/network.hpp"
+#include "programs/dev/sample.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
@@ -36,6 +37,7 @@ constexpr int kBlockSeconds = 20;
 struct DevOptions {
     std::vector<std::string> files;
     DevNetworkOptions network;
+    bool sample = false;
     bool json = false;
 };
 
@@ -60,6 +62,11 @@ class DevSession {
           log_{options.json ? node::Logger::Style::json : node::Logger::Style::text},
           signer_{open_wallet(network.common())} {
         for (const auto& file : options.files) files_.push_back({file, read_text(file), {}});
+    }
+
+    void add_sample() const {
+        log_.write("importing", "Importing the sample data.");
+        log_.write("imported", import_sample(network_.common(), *signer_));
     }
 
     void print_instructions() const {
@@ -233,6 +240,7 @@ void run_dev(const DevOptions& options) {
     DevNetwork network{options.network};
     if (!network.start(signals)) return;
     DevSession session{options, network};
+    if (options.sample) session.add_sample();
     session.print_instructions();
     while (!signals.wait(kPollInterval)) session.poll_files();
     session.print_end();
@@ -256,6 +264,7 @@ void add_dev(CommandLine& line) {
     command.add_text(
         "--home DIR", options.network.home,
         "new data directory, which remains (default: a temporary one, which is deleted)");
+    command.add_flag("--sample", options.sample, "begin with the records of a small university");
     command.add_flag("--keep", options.network.keep, "do not delete the temporary data directory");
     command.add_number("--api-port PORT", options.network.api_port, {0, 65'535},
                        "port of the HTTP API and the web page (default: any free port)");

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/import.hpp"
+
+#include <fmt/core.h>
+#include <termios.h>
+#include <unistd.h>
+
+#include <chrono>
+#include <filesystem>
+#include <iostream>
+
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+#include "programs/tables/import_report.hpp"
+#include "programs/tables/private_file.hpp"
+
+namespace programs {
+
+namespace {
+
+struct TableImportOptions {
+    CommonOptions common;
+    ImportSettings settings;
+    std::string file;
+    std::string result;
+    bool yes = false;
+    bool dry_run = false;
+    bool final = false;
+};
+
+csv::Table read_table_file(const std::string& path) {
+    if (!std::filesystem::is_regular_file(path))
+        throw UsageError{path + " is not a file. Pass the name of a CSV file."};
+    if (std::filesystem::file_size(path) > csv::kFileBytesMax)
+        throw UsageError{fmt::format("{} has more than {} MiB. Split it into several files.", path,
+                                     csv::kFileBytesMax >> 20)};
+    auto table = csv::read_table(read_text(path));
+    if (!table) throw UsageError{path + ": " + table.error()};
+    return std::move(*table);
+}
+
+std::string choose_result_path(const TableImportOptions& options) {
+    if (options.result.empty())
+        return std::filesystem::path{options.file}.replace_extension(".result.csv");
+    if (std::error_code ignored; std::filesystem::equivalent(options.file, options.result, ignored))
+        throw UsageError{"--result would replace the file that is imported. Choose another name."};
+    return options.result;
+}
+
+void confirm_import(std::int64_t rows) {
+    ::tcflush(STDIN_FILENO, TCIFLUSH);  // a yes that was typed before the preview does not count
+    std::cerr << "Save " << rows << (rows == 1 ? " row" : " rows") << "? [y/N] ";
+    std::string answer;
+    if (!std::getline(std::cin, answer))
+        throw UsageError{"There was no answer, so nothing was saved. In a script, pass --yes."};
+    if (answer != "y" && answer != "Y" && answer != "yes")
+        throw RefusedError{"The answer was not yes, so nothing was saved."};
+}
+
+class ImportCommand {
+  public:
+    explicit ImportCommand(const TableImportOptions& options)
+        : options_{options},
+          table_{read_table_file(options.file)},
+          result_{choose_result_path(options)},
+          job_{options.common, options.settings, table_, {result_ + ".journal", !options.dry_run}} {
+    }
+
+    void run() {
+        const auto signer = open_wallet(options_.common);
+        job_.check(*signer, make_progress("Checked"));
+        if (!options_.common.json) report_.print_preview();
+        if (!options_.dry_run) save(*signer);
+        if (options_.common.json) print_json(report_.to_json());
+        if (report_.count(RowStatus::faulty) > 0) throw ExitCode{1};
+    }
+
+  private:
+    using Timer = std::chrono::steady_clock;
+
+    void say(const std::string& line) const {
+        if (!options_.common.json) print(line);
+    }
+    /// The result prints at most one line per second.
+    RowProgress make_progress(const char* verb) const {
+        return [this, verb, last = Timer::now()](std::size_t done, std::size_t all) mutable {
+            if (done == all || Timer::now() - last < std::chrono::seconds{1}) return;
+            last = Timer::now();
+            say(fmt::format("{} {} of {} rows.", verb, done, all));
+        };
+    }
+    [[nodiscard]] std::int64_t count_changes() const {
+        return report_.count(RowStatus::added) + report_.count(RowStatus::corrected);
+    }
+    void write_result() const { write_private_file(result_, report_.write_result()); }
+
+    void save(jose::Signer& signer) {
+        const auto planned = count_changes();
+        if (planned > 0 && !options_.yes) confirm_import(planned);
+        write_result();  // fails before anything is sent, and replaces an outdated result
+        try {
+            send(signer);
+        } catch (const std::exception&) {
+            write_result();
+            print_error(
+                "note: The import is not complete. Run the same command again to continue.");
+            throw;
+        }
+        write_result();
+        if (count_changes() < planned && !options_.common.json)
+            report_.print_rows(RowStatus::faulty);
+        say("Result: " + report_.describe_counts() + ". " + result_ + " lists each row.");
+    }
+    void send(jose::Signer& signer) {
+        const auto begin = Timer::now();
+        const auto say_time = [&](const char* state) {
+            const std::chrono::duration<double> elapsed = Timer::now() - begin;
+            if (count_changes() > 0)
+                say(fmt::format("The rows are {} after {:.1f} s.", state, elapsed.count()));
+        };
+        if (count_changes() > 0) say("The rows are being sent.");
+        job_.send(signer, make_progress("Sent"));
+        say_time("in blocks");
+        if (!options_.final) return;
+        job_.wait_until_all_final();
+        say_time("final");
+    }
+
+    const TableImportOptions& options_;
+    csv::Table table_;
+    std::string result_;
+    Import job_;
+    ImportReport report_{table_, job_};
+};
+
+}  // namespace
+
+void add_import(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "import",
+         .summary = "Submit an action for each row of a CSV file.",
+         .details =
+             "The first row names the columns. The command checks all rows, shows a preview and "
+             "asks once. It leaves out faulty rows, and then ends with exit code 1. After an "
+             "interruption or a correction of the file, run it again: it recognises what is saved.",
+         .example = "jotchain import students.csv --action register_student"});
+    auto& options = command.make_options<TableImportOptions>();
+    command.add_text("file", options.file, "CSV file in UTF-8, UTF-16 or Windows-1252").required();
+    command.add_text("--action NAME", options.settings.action, "action for each row").required();
+    command.add_list("--map COLUMN=FIELD", options.settings.maps,
+                     "column whose name is not that of its field; COLUMN= ignores it. Repeat the "
+                     "option for each column.");
+    command.add_text(
+        "--correct-with NAME", options.settings.correction,
+        "action for rows that exist with other values (default: update_X for register_X or add_X)");
+    command.add_text("--result FILE", options.result,
+                     "file for the receipts (default: NAME.result.csv for NAME.csv)");
+    command.add_flag("--dry-run", options.dry_run, "only show the preview");
+    command.add_flag("--yes", options.yes, "do not ask");
+    command.add_flag("--final", options.final, "also wait until all rows are final");
+    command.add_number("--wait SECONDS", options.settings.wait_seconds, {1, 1'000'000},
+                       "maximum time to wait for a block, and for its finality");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { ImportCommand{options}.run(); });
+}
+
+}  // namespace programs

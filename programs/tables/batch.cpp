@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/batch.hpp"
+
+#include <chrono>
+#include <thread>
+
+#include "ledger/limits.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+namespace {
+
+constexpr std::size_t kTokenBytesWithoutActions = 1'280;  // with the longest signature
+constexpr std::size_t kBatchBodyBytesMax = 128 * 1024;    // SPEC 11, Limits
+
+}  // namespace
+
+std::expected<SealedAction, std::string> SealedAction::seal(const contract::Schema& schema,
+                                                            const base::Json& plain) {
+    SealedAction sealed;
+    auto action =
+        contract::seal(schema.document(), plain, wallet::random_bytes, sealed.disclosures);
+    if (!action) return std::unexpected{std::string{RefusedError{action.error()}.what()}};
+    sealed.action = std::move(*action);
+    if (!ActionBatch{}.add(sealed))
+        return std::unexpected{"The row is too long for a transaction. Shorten its values."};
+    return sealed;
+}
+
+bool ActionBatch::add(const SealedAction& sealed, std::int64_t gas) {
+    const auto action_bytes = action_bytes_ + base::write_json(sealed.action).size() + 1;
+    auto disclosure_bytes = disclosure_bytes_;
+    for (const auto& disclosure : sealed.disclosures)
+        disclosure_bytes += disclosure.text.size() + 1;
+    const auto token_bytes = kTokenBytesWithoutActions + action_bytes * 4 / 3;
+    const auto token_gas =
+        ledger::kTxGas + ledger::kTokenByteGas * static_cast<std::int64_t>(token_bytes);
+    if (actions_.size() == ledger::kActionsMax || token_bytes > ledger::kEntryBytesMax ||
+        token_bytes + disclosure_bytes > kBatchBodyBytesMax ||
+        (!actions_.empty() && gas > gas_max_ - token_gas - gas_))
+        return false;
+    actions_.push_back(sealed.action);
+    disclosures_.insert(disclosures_.end(), sealed.disclosures.begin(), sealed.disclosures.end());
+    action_bytes_ = action_bytes;
+    disclosure_bytes_ = disclosure_bytes;
+    gas_ += gas;
+    return true;
+}
+
+node::HttpReply post_with_retries(std::string url, const std::string& path,
+                                  const node::HttpBody& body, int seconds) {
+    if (url.ends_with('/')) url.pop_back();
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
+    for (;;) {
+        auto reply = node::http_request("POST", url + path, body);
+        if ((reply.status != 429 && reply.status != 503) ||
+            std::chrono::steady_clock::now() > deadline)
+            return reply;
+        std::this_thread::sleep_for(std::chrono::milliseconds{500});
+    }
+}
+
+}  // namespace programs

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <expected>
+#include <string>
+#include <vector>
+
+#include "contract/disclosure.hpp"
+#include "contract/schema.hpp"
+#include "node/http_client.hpp"
+
+namespace programs {
+
+/// An action whose private values are replaced by digests.
+struct SealedAction {
+    base::Json action;
+    std::vector<contract::Disclosure> disclosures;
+
+    /// Uses new salts each time.  The error says why no transaction can contain the action.
+    static std::expected<SealedAction, std::string> seal(const contract::Schema& schema,
+                                                         const base::Json& plain);
+};
+
+/// Collects as many actions as fit into one transaction and one request.
+class ActionBatch {
+  public:
+    explicit ActionBatch(std::int64_t gas_max = INT64_MAX) : gas_max_{gas_max} {}
+    /// Returns false if the action does not fit.  The first result of `seal` always fits.
+    bool add(const SealedAction& sealed, std::int64_t gas = 0);
+
+    [[nodiscard]] const base::Json::Array& actions() const { return actions_; }
+    [[nodiscard]] const std::vector<contract::Disclosure>& disclosures() const {
+        return disclosures_;
+    }
+
+  private:
+    base::Json::Array actions_;
+    std::vector<contract::Disclosure> disclosures_;
+    std::size_t action_bytes_ = 0;
+    std::size_t disclosure_bytes_ = 0;
+    std::int64_t gas_ = 0;
+    std::int64_t gas_max_;
+};
+
+/// Sends a POST request.  Repeats it for up to `seconds` while the node is busy or its pool is
+/// full.
+node::HttpReply post_with_retries(std::string url, const std::string& path,
+                                  const node::HttpBody& body, int seconds);
+
+}  // namespace programs

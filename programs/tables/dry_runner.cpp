@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/dry_runner.hpp"
+
+#include "ledger/limits.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/node_reply.hpp"
+#include "programs/jotchain/private_values.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+constexpr int kDryRunRetrySeconds = 120;
+constexpr std::int64_t kEmptyTokenBytesMin = 600;
+
+ActionEffect read_action_effect(const Json& action, const Json& result) {
+    if (text_of(result, "status") != "applied") return {text_of(result, "message")};
+    // The node has charged the action for a token of its own.
+    const auto token_bytes = kEmptyTokenBytesMin + std::ssize(base::write_json(action)) * 4 / 3;
+    ActionEffect effect{
+        std::nullopt, {}, number_of(result, "gas") - ledger::kTokenByteGas * token_bytes};
+    for (const Json& change : list_of(result, "changes")) {
+        const Json* before = change.find("before");
+        const Json* after = change.find("after");
+        effect.changes.push_back({text_of(change, "collection"), text_of(change, "key"),
+                                  before ? *before : Json{}, after ? *after : Json{}});
+    }
+    return effect;
+}
+
+/// Leaves out actions at the end if the node finds the dry run too expensive.
+std::vector<ActionEffect> request_effects(const std::string& url, const std::string& wallet,
+                                          Json::Array actions) {
+    const auto body =
+        base::write_json(Json::object({{"actions", actions}, {"each", true}, {"wallet", wallet}}));
+    const auto reply =
+        post_with_retries(url, "/v1/dry-run", {"application/json", body}, kDryRunRetrySeconds);
+    if (reply.status == 413 && actions.size() > 1) {
+        actions.resize(actions.size() / 2);
+        return request_effects(url, wallet, std::move(actions));
+    }
+    const auto answer = read_reply(reply);
+    const auto& results = list_of(answer, "results");
+    if (results.size() != actions.size())
+        throw RefusedError{"The dry run of the node has a wrong number of results."};
+    std::vector<ActionEffect> effects;
+    for (std::size_t i = 0; i < actions.size(); ++i)
+        effects.push_back(read_action_effect(actions[i], results[i]));
+    return effects;
+}
+
+/// `stored` and `shown` are the two forms of a ListedRecord, or of a part of it.
+void collect_plain_values(const Json& stored, const Json& shown,
+                          std::map<std::string, Json>& values) {
+    if (const auto* digest = contract::digest_in(stored)) {
+        if (!shown.find("...")) values[*digest] = shown;
+    } else if (const auto* members = stored.members()) {
+        for (const auto& [name, member] : *members)
+            collect_plain_values(member, member_of(shown, name), values);
+    } else if (stored.array() && shown.array()) {
+        for (std::size_t i = 0; i < stored.array()->size(); ++i)
+            collect_plain_values(stored.array()->at(i), shown.array()->at(i), values);
+    }
+}
+
+}  // namespace
+
+Json request_own_wallet(const std::string& url, const jose::Signer& signer) {
+    return get(url, "/v1/wallets/" + base::text(signer.key().id()));
+}
+
+DryRunner::DryRunner(CommonOptions common, jose::Signer& signer, contract::Schema schema)
+    : common_{std::move(common)},
+      signer_{signer},
+      wallet_{text_of(request_own_wallet(node_url(common_), signer), "id")},
+      schema_{std::move(schema)} {}
+
+RecordReader& DryRunner::reader(const std::string& collection) {
+    if (!readers_.contains(collection))
+        readers_.try_emplace(collection, common_, request_collection(node_url(common_), collection),
+                             &signer_);
+    return readers_.at(collection);
+}
+
+std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
+    std::vector<ActionEffect> effects;
+    while (effects.size() < actions.size()) {
+        ActionBatch batch;
+        for (auto i = effects.size(); i < actions.size(); ++i) {
+            const auto sealed = SealedAction::seal(schema_, actions[i]);
+            if (!sealed && batch.actions().empty()) effects.push_back({sealed.error()});
+            if (!sealed || !batch.add(*sealed)) break;
+        }
+        if (batch.actions().empty()) continue;
+        for (auto& effect : run_batch(batch)) effects.push_back(std::move(effect));
+    }
+    return effects;
+}
+
+std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
+    auto effects = request_effects(node_url(common_), wallet_, batch.actions());
+    auto values = read_replaced_values(effects);
+    for (const auto& disclosure : batch.disclosures()) values[disclosure.digest] = disclosure.value;
+    const auto open = [&values](const std::string& digest) -> std::optional<Json> {
+        if (const auto found = values.find(digest); found != values.end()) return found->second;
+        return std::nullopt;
+    };
+    for (auto& effect : effects)
+        for (auto& change : effect.changes) {
+            change.before = contract::reveal(change.before, open);
+            change.after = contract::reveal(change.after, open);
+        }
+    return effects;
+}
+
+DryRunner::PlainValues DryRunner::read_replaced_values(const std::vector<ActionEffect>& effects) {
+    std::map<std::string, RecordSelection> selections;
+    for (const auto& effect : effects)
+        for (const auto& change : effect.changes)
+            if (has_digests(change.before))
+                selections[change.collection].keys.push_back(change.key);
+    PlainValues values;
+    for (const auto& [collection, selection] : selections)
+        if (reader(collection).can_read_private())
+            reader(collection).read(selection, [&values](const ListedRecord& record) {
+                collect_plain_values(record.stored, record.value, values);
+            });
+    return values;
+}
+
+}  // namespace programs

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "programs/jotchain/records.hpp"
+#include "programs/tables/batch.hpp"
+
+namespace programs {
+
+/// What an action would do.
+struct ActionEffect {
+    struct Change {
+        std::string collection;
+        std::string key;
+        base::Json before;  // null if the record does not exist
+        base::Json after;
+    };
+    std::optional<std::string> refusal;
+    std::vector<Change> changes = {};
+    std::int64_t gas = 0;  // without that for the bytes of the token
+};
+
+/// Asks a node what actions would do.  The node gets only the digests of private arguments.
+class DryRunner {
+  public:
+    DryRunner(CommonOptions common, jose::Signer& signer, contract::Schema schema);
+
+    /// Returns the effect of each action, with the private values that the user may read.  An
+    /// action sees the changes of those before it, as far as they fit into one transaction.
+    std::vector<ActionEffect> run(const base::Json::Array& actions);
+    RecordReader& reader(const std::string& collection);
+
+  private:
+    using PlainValues = std::map<std::string, base::Json>;  // by digest
+
+    /// Returns the effects of at least the first action.
+    std::vector<ActionEffect> run_batch(const ActionBatch& batch);
+    PlainValues read_replaced_values(const std::vector<ActionEffect>& effects);
+
+    CommonOptions common_;
+    jose::Signer& signer_;
+    std::string wallet_;
+    contract::Schema schema_;
+    std::map<std::string, RecordReader> readers_;
+};
+
+/// Returns the node's description of the wallet that has this key.
+base::Json request_own_wallet(const std::string& url, const jose::Signer& signer);
+
+}  // namespace programs

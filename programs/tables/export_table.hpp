@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <set>
+#include <string>
+#include <vector>
+
+#include "programs/jotchain/records.hpp"
+
+namespace programs {
+
+/// The records of an export as rows and columns.  A nested member is a column such as
+/// `metadata.artist`, and a record without members is the column `value`.
+class ExportTable {
+  public:
+    explicit ExportTable(ListedCollection collection) : collection_{std::move(collection)} {}
+    void add(const ListedRecord& record);
+
+    /// Returns `wanted`, or all columns that the user may read if it is empty.  Throws UsageError
+    /// for an unknown column, and RefusedError for one that the user may not read.
+    [[nodiscard]] std::vector<std::string> choose_columns(std::vector<std::string> wanted) const;
+    [[nodiscard]] std::string write_csv(const std::vector<std::string>& columns,
+                                        char separator) const;
+    [[nodiscard]] base::Json to_json(const std::vector<std::string>& columns) const;
+    [[nodiscard]] std::size_t size() const { return rows_.size(); }
+    [[nodiscard]] bool has_private_values() const { return has_private_values_; }
+
+  private:
+    void add_cells(const std::string& column, const base::Json& value);
+
+    ListedCollection collection_;
+    std::vector<base::Json> rows_;  // objects whose members are the columns
+    std::set<std::string> columns_;
+    std::set<std::string> unreadable_columns_;
+    bool has_private_values_ = false;
+};
+
+}  // namespace programs

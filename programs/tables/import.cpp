@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/import.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <thread>
+
+#include "ledger/limits.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "programs/tables/record_search.hpp"
+#include "programs/tables/row_checker.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+void check_import_role(const std::string& action, const Json& function, const Json& wallet) {
+    std::string needed;
+    for (const auto& role : texts_of(function, "roles")) {
+        if (std::ranges::count(texts_of(wallet, "roles"), role) > 0) return;
+        needed += (needed.empty() ? "" : " or ") + role;
+    }
+    if (!needed.empty())
+        throw RefusedError{action + " needs the role " + needed +
+                           ". Ask an admin for it, or choose another wallet with --wallet."};
+}
+
+/// Returns 0 unless the transaction is in the chain and was applied.
+std::int64_t request_applied_height(const std::string& url, const std::string& id) {
+    const auto found = find(url, "/v1/transactions/" + id);
+    if (!found || text_of(*found, "status") != "in_block" || found->find("failure")) return 0;
+    return number_of(*found, "height");
+}
+
+void check_in_parts(RowChecker checker, const RowList& rows, const RowProgress& progress) {
+    for (std::size_t done = 0; done < rows.size();) {
+        RowList part;
+        while (done < rows.size() && part.size() < ledger::kActionsMax)
+            part.push_back(rows[done++]);
+        checker.check(part);
+        if (progress) progress(done, rows.size());
+    }
+}
+
+}  // namespace
+
+Import::Import(CommonOptions common, ImportSettings settings, const csv::Table& table,
+               ImportJournal journal)
+    : common_{std::move(common)},
+      url_{node_url(common_)},
+      settings_{std::move(settings)},
+      columns_{ArgumentFields::request(url_, settings_.action), table.header, settings_.maps},
+      journal_{std::move(journal)} {
+    find_correction();
+    for (const auto& row : table.rows) rows_.push_back(columns_.read(row));
+}
+
+void Import::find_correction() {
+    const Json& params = columns_.fields().schema().document();
+    if (const auto& name = settings_.correction; !name.empty()) {
+        if (name == settings_.action ||
+            ArgumentFields::request(url_, name).schema().document() != params)
+            throw UsageError{"--correct-with needs another action with the same fields as " +
+                             settings_.action + '.'};
+        return;
+    }
+    for (const std::string_view verb : {"add_", "create_", "generate_", "issue_", "register_"}) {
+        if (!settings_.action.starts_with(verb)) continue;
+        const auto name = "update_" + settings_.action.substr(verb.size());
+        const auto function = find(url_, "/v1/functions/" + name);
+        if (function && member_of(*function, "params") == params) settings_.correction = name;
+    }
+}
+
+void Import::check(jose::Signer& signer, const RowProgress& progress) {
+    const auto wallet = request_own_wallet(url_, signer);
+    const auto function = get(url_, "/v1/functions/" + settings_.action);
+    check_import_role(settings_.action, function, wallet);
+    wait_for_pending(text_of(wallet, "id"));
+    const auto is_valid = [](const ImportRow& row) { return row.status != RowStatus::faulty; };
+    for (auto* row : select_rows(is_valid))
+        row->fingerprint =
+            base::hex(base::sha256(text_of(wallet, "id") + base::write_json(row->action)));
+    refuse_duplicates(&ImportRow::fingerprint);
+
+    const auto valid = select_rows(is_valid);
+    DryRunner runner{common_, signer, columns_.fields().schema()};
+    check_in_parts({runner, columns_, settings_.correction}, valid, progress);
+    const auto collections = texts_of(function, "collections");
+    auto unknown = valid;
+    for (const auto& collection : collections) {
+        std::erase_if(unknown,
+                      [](const auto* row) { return row->is_unsaved() || !row->record.empty(); });
+        if (!unknown.empty())
+            RecordSearch{runner.reader(collection), unknown}.mark_unchanged(settings_.action);
+    }
+    for (auto* row : valid) {
+        // A function without collections is called for its events.
+        if (collections.empty() && is_valid(*row)) row->status = RowStatus::added;
+        if (row->is_unsaved() && !row->empty_field.empty())
+            row->set_status(RowStatus::faulty, row->empty_field + " is missing.");
+    }
+    recognise_sent_rows(valid);
+    refuse_duplicates(&ImportRow::record);
+}
+
+void Import::wait_for_pending(const std::string& wallet) {
+    const auto deadline =
+        std::chrono::steady_clock::now() + std::chrono::seconds{settings_.wait_seconds};
+    for (bool is_first = true;; is_first = false) {
+        const auto last = find(url_, "/v1/state/seqs/" + wallet);
+        seq_ = number_of(get(url_, "/v1/wallets/" + wallet), "next_seq");
+        if (seq_ - 1 == (last ? number_of(*last, "seq") : 0)) return;
+        if (std::chrono::steady_clock::now() > deadline)
+            throw RefusedError{"Earlier transactions of this wallet are still pending, so the rows "
+                               "cannot be checked. `jotchain status` shows why."};
+        if (is_first)
+            print_error("note: The import waits for pending transactions of this wallet.");
+        std::this_thread::sleep_for(std::chrono::milliseconds{200});
+    }
+}
+
+void Import::recognise_sent_rows(const RowList& rows) {
+    std::map<std::string, std::int64_t> heights;
+    for (auto* row : rows) {
+        if (row->only_assigns) continue;
+        for (const auto& sent : journal_.find(*row)) {
+            const auto& id = sent.transaction;
+            if (!heights.contains(id)) heights[id] = request_applied_height(url_, id);
+            if (heights[id] == 0) continue;
+            row->receipt = {id, sent.action, heights[id]};
+            row->set_status(RowStatus::unchanged, "An earlier run has saved this row.");
+        }
+    }
+}
+
+void Import::refuse_duplicates(std::string ImportRow::*identity) {
+    std::map<std::string, int> first_rows;
+    for (auto& row : rows_) {
+        if ((row.*identity).empty()) continue;
+        if (const auto first = first_rows.find(row.*identity); first != first_rows.end())
+            row.set_status(RowStatus::faulty,
+                           (row.record.empty() ? "The same values are" : row.record + " is") +
+                               " also in row " + std::to_string(first->second) + '.');
+        else if (row.status != RowStatus::faulty)
+            first_rows.emplace(row.*identity, row.number);
+    }
+}
+
+RowList Import::select_rows(const std::function<bool(const ImportRow&)>& condition) {
+    RowList selected;
+    for (auto& row : rows_)
+        if (condition(row)) selected.push_back(&row);
+    return selected;
+}
+
+void Import::send(jose::Signer& signer, const RowProgress& progress) {
+    const auto unsaved = select_rows(&ImportRow::is_unsaved);
+    if (unsaved.empty()) return;
+    journal_.keep_only(rows_);
+    RowSender sender{
+        {url_, columns_.fields().schema(), seq_, settings_.wait_seconds, settings_.prints_warning},
+        signer,
+        journal_};
+    sender.send(unsaved, progress);
+}
+
+void Import::wait_until_all_final() {
+    std::map<std::string, RowList> transactions;
+    for (auto& row : rows_)
+        if (row.receipt.height > 0) transactions[row.receipt.transaction].push_back(&row);
+    for (const auto& [id, rows] : transactions) {
+        const auto seconds = settings_.wait_seconds;
+        const auto found =
+            wait_until_final(url_, wait_for_block(url_, id, seconds), seconds, false);
+        for (auto* row : rows) row->receipt.height = number_of(found, "height");
+    }
+}
+
+}  // namespace programs

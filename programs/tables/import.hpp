@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Imports a table with any function of a contract.  docs/IMPORT.md describes it for users.
+//
+// The import knows nothing about students or courses.  It learns what a row means from the node:
+// 1. The schema of the function turns cells into arguments (ImportColumns).
+// 2. A dry run shows which record the row writes, and what would change (RowChecker).
+// 3. If the contract refuses the row, a record may have its values already (RecordSearch).
+// 4. An earlier run may have sent the row (ImportJournal).
+// The rows that remain are sent (RowSender).
+//
+// Dry runs do not see pending transactions.  So the check first waits until the wallet has none.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "programs/jotchain/common_options.hpp"
+#include "programs/tables/columns.hpp"
+#include "programs/tables/row_sender.hpp"
+
+namespace programs {
+
+struct ImportSettings {
+    std::string action;
+    std::string correction = {};         // empty: update_X for register_X, add_X and the like
+    std::vector<std::string> maps = {};  // COLUMN=FIELD
+    int wait_seconds = 600;              // for one block, and for its finality
+    bool prints_warning = true;          // for example, that only one node has the values
+};
+
+/// All functions can throw RefusedError and ConnectionError.
+class Import {
+  public:
+    /// Matches the columns and reads the rows.  Throws UsageError.
+    Import(CommonOptions common, ImportSettings settings, const csv::Table& table,
+           ImportJournal journal);
+
+    /// Gives each row its status, and changes nothing in the ledger.
+    void check(jose::Signer& signer, const RowProgress& progress);
+    /// Saves the new and corrected rows.  Requires: `check` was called with the same wallet.
+    void send(jose::Signer& signer, const RowProgress& progress);
+    void wait_until_all_final();
+
+    [[nodiscard]] const ImportColumns& columns() const { return columns_; }
+    /// Has one row for each row of the table.
+    [[nodiscard]] const std::vector<ImportRow>& rows() const { return rows_; }
+
+  private:
+    void find_correction();
+    void wait_for_pending(const std::string& wallet);
+    void recognise_sent_rows(const RowList& rows);
+    void refuse_duplicates(std::string ImportRow::*identity);
+    RowList select_rows(const std::function<bool(const ImportRow&)>& condition);
+
+    CommonOptions common_;
+    std::string url_;
+    ImportSettings settings_;
+    ImportColumns columns_;
+    ImportJournal journal_;
+    std::vector<ImportRow> rows_;
+    std::int64_t seq_ = 0;  // the wallet's next number when the check began
+};
+
+}  // namespace programs

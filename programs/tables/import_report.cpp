@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/import_report.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+constexpr std::array kRowStatuses{RowStatus::added, RowStatus::corrected, RowStatus::unchanged,
+                                  RowStatus::faulty};
+constexpr int kPrintedRowsMax = 20;
+
+const char* describe_row_status(RowStatus status) {
+    switch (status) {
+        case RowStatus::added: return "new";
+        case RowStatus::corrected: return "corrected";
+        case RowStatus::unchanged: return "unchanged";
+        case RowStatus::faulty: return "faulty";
+    }
+    std::unreachable();
+}
+
+std::vector<std::string> make_result_cells(const ImportRow& row) {
+    const auto& [transaction, action, height] = row.receipt;
+    return {std::to_string(row.number),
+            row.is_unsaved() ? "unconfirmed" : describe_row_status(row.status),
+            row.note,
+            row.record,
+            transaction,
+            transaction.empty() ? "" : std::to_string(action),
+            height == 0 ? "" : std::to_string(height)};
+}
+
+}  // namespace
+
+std::int64_t ImportReport::count(RowStatus status) const {
+    return std::ranges::count(job_.rows(), status, &ImportRow::status);
+}
+
+std::string ImportReport::describe_counts() const {
+    std::string text;
+    for (const auto status : kRowStatuses)
+        text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count(status),
+                            describe_row_status(status));
+    return text;
+}
+
+void ImportReport::print_preview() const {
+    const char* separators = table_.separator == ','   ? "commas"
+                             : table_.separator == ';' ? "semicolons"
+                                                       : "tabs";
+    print(fmt::format("The file is in {} and uses {}. Its columns:", table_.encoding, separators));
+    for (std::size_t column = 0; const auto& path : job_.columns().paths())
+        print(
+            fmt::format("  {:<20} {}", table_.header[column++], path.empty() ? "(ignored)" : path));
+    print_rows(RowStatus::corrected);
+    print_rows(RowStatus::faulty);
+    print("Preview: " + describe_counts() + '.');
+}
+
+void ImportReport::print_rows(RowStatus status) const {
+    int printed = 0;
+    for (const auto& row : job_.rows()) {
+        if (row.status != status) continue;
+        if (printed == 0) print(fmt::format("These rows are {}:", describe_row_status(status)));
+        if (printed == kPrintedRowsMax)
+            return print(fmt::format("  and {} more", count(status) - printed));
+        const bool names_record = status != RowStatus::faulty && !row.record.empty();
+        print(fmt::format("  row {}: {}{}", row.number, row.note,
+                          names_record ? " of " + row.record : ""));
+        ++printed;
+    }
+}
+
+Json ImportReport::to_json() const {
+    Json::Array faults;
+    for (const auto& row : job_.rows())
+        if (row.status == RowStatus::faulty)
+            faults.push_back(Json::object({{"message", row.note}, {"row", row.number}}));
+    auto json = Json::object({{"faults", std::move(faults)}});
+    for (const auto status : kRowStatuses) json.set(describe_row_status(status), count(status));
+    return json;
+}
+
+std::string ImportReport::write_result() const {
+    std::string text{csv::kByteOrderMark};
+    const auto add_line = [&](std::vector<std::string> cells, const std::vector<std::string>& own) {
+        cells.insert(cells.end(), own.begin(), own.end());
+        text += csv::write_row(cells, table_.separator);
+    };
+    add_line({"row", "result", "message", "record", "transaction", "action", "block"},
+             table_.header);
+    for (std::size_t i = 0; i < table_.rows.size(); ++i)
+        add_line(make_result_cells(job_.rows()[i]), table_.rows[i].cells);
+    return text;
+}
+
+}  // namespace programs

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+
+namespace programs {
+
+enum class RowStatus { added, corrected, unchanged, faulty };
+
+/// Says which action of which transaction has saved a row.
+struct RowReceipt {
+    std::string transaction;
+    std::int64_t action = 0;  // index in the transaction
+    std::int64_t height = 0;  // 0: no block is known yet
+};
+
+/// A row of an imported file, and what becomes of it.
+struct ImportRow {
+    int number = 0;
+    base::Json action;        // has private values in plain
+    std::string fingerprint;  // is the same for rows with the same wallet, action and values
+    /// A required private field whose cell is empty.  An export shows an erased value in this way,
+    /// so the row is faulty only if it would change something.
+    std::string empty_field;
+    RowStatus status = RowStatus::added;
+    std::string record;  // COLLECTION/KEY, if it is known
+    std::string note;    // the fault, or what is corrected
+    /// The row only writes its values to an existing record that has others.  Repeating it is safe.
+    bool only_assigns = false;
+    std::int64_t gas = 0;  // of the dry run
+    RowReceipt receipt;
+
+    void set_status(RowStatus new_status, std::string new_note) {
+        status = new_status;
+        note = std::move(new_note);
+    }
+    [[nodiscard]] bool is_unsaved() const {
+        return (status == RowStatus::added || status == RowStatus::corrected) &&
+               receipt.height == 0;
+    }
+};
+
+using RowList = std::vector<ImportRow*>;
+
+}  // namespace programs

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/private_file.hpp"
+
+#include <filesystem>
+
+#include "base/hash.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+void write_private_file(const std::string& path, std::string_view text) {
+    const auto status = std::filesystem::symlink_status(path);
+    if (std::filesystem::exists(status) && !std::filesystem::is_regular_file(status))
+        throw UsageError{path + " exists and is not a regular file. Choose another name."};
+    const auto temporary = path + '.' + base::hex(wallet::random_bytes(8));
+    try {
+        store::write_file(temporary, text, 0600);
+    } catch (const std::system_error& error) {
+        throw std::system_error{error.code(), path + " cannot be written"};
+    }
+    std::filesystem::rename(temporary, path);
+}
+
+}  // namespace programs

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/record_search.hpp"
+
+#include <algorithm>
+
+#include "programs/tables/record_comparison.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kRecordsThatCostOneRequest = 200;
+constexpr std::size_t kSearchFiltersMax = 4;
+constexpr std::size_t kSearchFilterBytesMax = 200;
+constexpr int kSearchHistoriesMax = 20;
+
+}  // namespace
+
+RecordSearch::RecordSearch(RecordReader& reader, const RowList& rows) : reader_{reader} {
+    for (const auto& member : reader_.collection().members)
+        if (!member.is_private) members_.push_back(member.name);
+    for (const auto* row : rows) {
+        const auto values = values_of_action(row->action);
+        std::erase_if(members_, [&values](const std::string& name) {
+            const Json* value = values.find(name);
+            return !value || value->members() || value->array() ||
+                   write_cell(*value).size() > kSearchFilterBytesMax;
+        });
+    }
+    if (members_.empty()) return;
+    members_.resize(std::min(members_.size(), kSearchFiltersMax));
+    for (auto* row : rows) rows_[make_filters(values_of_action(row->action))].push_back(row);
+}
+
+RecordSelection::Filters RecordSearch::make_filters(const Json& values) const {
+    RecordSelection::Filters filters;
+    for (const auto& name : members_)
+        if (const Json* value = values.find(name)) filters.emplace_back(name, write_cell(*value));
+    return filters;
+}
+
+void RecordSearch::mark_unchanged(const std::string& action) {
+    if (reader_.collection().count < kRecordsThatCostOneRequest * std::ssize(rows_))
+        read_matches({});
+    else
+        for (const auto& group : rows_) read_matches({.where = group.first});
+    const bool is_created = is_created_by(action);
+    for (const auto& [row, key] : keys_) {
+        if (row->status == RowStatus::faulty && !is_created) continue;
+        row->record = reader_.collection().name + '/' + key;
+        row->status = RowStatus::unchanged;
+    }
+}
+
+void RecordSearch::read_matches(const RecordSelection& selection) {
+    reader_.read(selection, [this](const ListedRecord& record) {
+        const auto candidates = rows_.find(make_filters(record.stored));
+        if (candidates == rows_.end()) return;
+        for (auto* row : candidates->second) {
+            const auto values = values_of_action(row->action);
+            if (is_key_from_values(record.key, values) &&
+                has_values(record.key, record.value, values))
+                keys_[row] = record.key;
+        }
+    });
+}
+
+/// Tries several records, because a history names only the first action of each transaction.
+bool RecordSearch::is_created_by(const std::string& action) {
+    auto reader = reader_;
+    reader.skip_private_values();
+    int tried = 0;
+    for (const auto& found : keys_) {
+        Json oldest;
+        reader.read_history(found.second, [&oldest](Json version) { oldest = std::move(version); });
+        if (const Json* first = oldest.find("action"); first && *first == Json{action}) return true;
+        if (++tried == kSearchHistoriesMax) break;
+    }
+    return false;
+}
+
+}  // namespace programs

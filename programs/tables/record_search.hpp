@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
+
+#include "programs/jotchain/records.hpp"
+#include "programs/tables/import_row.hpp"
+
+namespace programs {
+
+/// Finds the records that already have the values of rows.  A contract usually refuses such a row,
+/// and then the dry run names no record.
+class RecordSearch {
+  public:
+    RecordSearch(RecordReader& reader, const RowList& rows);
+
+    /// Marks each row that has a record as unchanged.  A faulty row also needs evidence that
+    /// `action` creates records of this collection.  Otherwise a refused `delete_course` would
+    /// count as done because the course exists.
+    void mark_unchanged(const std::string& action);
+
+  private:
+    /// Returns the values of `members_`.
+    [[nodiscard]] RecordSelection::Filters make_filters(const base::Json& values) const;
+    void read_matches(const RecordSelection& selection);
+    bool is_created_by(const std::string& action);
+
+    RecordReader& reader_;
+    std::vector<std::string> members_;  // the public texts and numbers that all rows have
+    std::map<RecordSelection::Filters, RowList> rows_;
+    std::map<ImportRow*, std::string> keys_;  // of the records that were found
+};
+
+}  // namespace programs

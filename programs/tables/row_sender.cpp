@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/row_sender.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+#include <utility>
+
+#include "contract/contract.hpp"
+#include "ledger/limits.hpp"
+#include "ledger/tx.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/node_reply.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+/// This is about one block.  A node executes all that remain pending again after each block.
+constexpr std::size_t kPendingOfImportMax = 64;
+constexpr int kRoundsWithoutBlockMax = 3;
+
+bool names_rule(const Json& problem, base::Fault fault) {
+    const Json* name = problem.find("name");
+    return name != nullptr && *name == Json{base::rule(fault).name};
+}
+
+}  // namespace
+
+RowSender::RowSender(Settings settings, jose::Signer& signer, ImportJournal& journal)
+    : settings_{std::move(settings)}, signer_{signer}, journal_{journal} {
+    const auto network = get(settings_.url, "/v1/network");
+    network_ = parse_network_id(text_of(network, "id"));
+    gas_max_ = number_of(member_of(network, "params"), "tx_gas_max");
+}
+
+void RowSender::send(const RowList& rows, const RowProgress& progress) {
+    queue_.assign(rows.begin(), rows.end());
+    for (int idle_rounds = 0; !queue_.empty();) {
+        if (idle_rounds == kRoundsWithoutBlockMax)
+            throw RefusedError{"The node loses the transactions. `jotchain status` shows why."};
+        const auto first_seq = settings_.seq;
+        while (!queue_.empty() && pending_.size() < kPendingOfImportMax && submit_next()) continue;
+        RowList again;
+        for (const auto& sent : std::exchange(pending_, {}))
+            std::ranges::copy(await(sent), std::back_inserter(again));
+        queue_.insert(queue_.begin(), again.begin(), again.end());
+        idle_rounds = settings_.seq == first_seq ? idle_rounds + 1 : 0;
+        if (progress) progress(rows.size() - queue_.size(), rows.size());
+    }
+}
+
+std::string RowSender::sign(const ActionBatch& batch) const {
+    const auto time = now();
+    const ledger::TxFields fields{network_,
+                                  settings_.seq + std::ssize(pending_),
+                                  time,
+                                  {time.seconds + ledger::kTxLifetimeMax},
+                                  batch.actions()};
+    return jose::sign_token(signer_, jose::Typ::transaction, ledger::tx_payload(fields));
+}
+
+bool RowSender::submit_next() {
+    ActionBatch batch{gas_max_};
+    Sent sent;
+    for (auto* row : queue_) {
+        if (!batch.add(SealedAction::seal(settings_.schema, row->action).value(), row->gas)) break;
+        sent.rows.push_back(row);
+    }
+    const auto token = sign(batch);
+    sent.id = base::hex(base::sha256(token));
+    journal_.add(sent.id, sent.rows);
+    const auto reply =
+        post_with_retries(settings_.url, "/v1/tokens",
+                          {"application/jwt", contract::write_sd_jwt({token, batch.disclosures()})},
+                          settings_.wait_seconds);
+    const auto answer = base::parse_json(reply.body).value_or(Json{});
+    if (names_rule(answer, base::Fault::seq_gap)) return false;
+    if (names_rule(answer, base::Fault::seq_used))
+        throw RefusedError{"Another program has used this wallet since the rows were checked."};
+    queue_.erase(queue_.begin(), queue_.begin() + std::ssize(sent.rows));
+    if (answer.find("failure")) {
+        const auto again = remove_failed_row(sent.rows, answer);
+        queue_.insert(queue_.begin(), again.begin(), again.end());
+        return true;
+    }
+    if (read_reply(reply).find("warning") && std::exchange(settings_.prints_warning, false))
+        print_error("warning: " + text_of(answer, "warning"));
+    for (std::int64_t index = 0; auto* row : sent.rows) row->receipt = {sent.id, index++};
+    pending_.push_back(std::move(sent));
+    return true;
+}
+
+Json RowSender::wait_for_result(const std::string& id) const {
+    const auto deadline =
+        std::chrono::steady_clock::now() + std::chrono::seconds{settings_.wait_seconds};
+    for (;;) {
+        auto found = get(settings_.url, "/v1/transactions/" + id);
+        const auto status = text_of(found, "status");
+        if (status == "lost" || (status == "in_block" && flag_of(found, "shared"))) return found;
+        if (std::chrono::steady_clock::now() > deadline)
+            throw RefusedError{"No block that other members have contains the rows after " +
+                               std::to_string(settings_.wait_seconds) +
+                               " s. `jotchain status` shows why."};
+        std::this_thread::sleep_for(std::chrono::milliseconds{100});
+    }
+}
+
+RowList RowSender::await(const Sent& sent) {
+    const auto found = wait_for_result(sent.id);
+    const bool is_lost = text_of(found, "status") == "lost";
+    if (!is_lost) ++settings_.seq;
+    if (is_lost || found.find("failure")) {
+        for (auto* row : sent.rows) row->receipt = {};
+        return is_lost ? sent.rows : remove_failed_row(sent.rows, found);
+    }
+    for (auto* row : sent.rows) row->receipt.height = number_of(found, "height");
+    return {};
+}
+
+RowList RowSender::remove_failed_row(RowList rows, const Json& answer) {
+    const Json& failure = member_of(answer, "failure");
+    const auto index = number_of(failure, "action");
+    if (index < 0 || index >= std::ssize(rows))
+        throw RefusedError{"The node reports a failure of an action that was not sent."};
+    const auto failed = rows.begin() + index;
+    const auto status = number_of(member_of(answer, "receipt"), "status");
+    if (index > 0 && status == std::to_underlying(contract::Status::out_of_gas)) {
+        (*failed)->gas = gas_max_;  // the rows before it used the gas, so it is sent alone
+        return rows;
+    }
+    (*failed)->set_status(RowStatus::faulty, text_of(failure, "message"));
+    rows.erase(failed);
+    return rows;
+}
+
+}  // namespace programs

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <deque>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "jose/jws.hpp"
+#include "programs/tables/batch.hpp"
+#include "programs/tables/import_journal.hpp"
+
+namespace programs {
+
+/// Gets how many of all rows a step has finished.  It may be empty.
+using RowProgress = std::function<void(std::size_t done, std::size_t all)>;
+
+/// Sends rows in as few transactions as possible.  A row that the contract refuses becomes faulty,
+/// and the other rows of its transaction are sent again.
+class RowSender {
+  public:
+    struct Settings {
+        std::string url;
+        contract::Schema schema;
+        /// The wallet's next number at the time when the rows were checked.  The sender never asks
+        /// for a newer one.  So the node refuses to continue after a transaction that the check has
+        /// not seen, such as the last one of an import that was killed.
+        std::int64_t seq = 0;
+        int wait_seconds = 0;
+        bool prints_warning = true;  // the first one of the node
+    };
+    RowSender(Settings settings, jose::Signer& signer, ImportJournal& journal);
+
+    /// Returns when each row is faulty or in a block.  Throws RefusedError and ConnectionError.
+    void send(const RowList& rows, const RowProgress& progress);
+
+  private:
+    struct Sent {
+        std::string id;
+        RowList rows;
+    };
+    /// Signs and submits the first rows of the queue.  Returns false if the pending transactions
+    /// must be awaited first.
+    bool submit_next();
+    std::string sign(const ActionBatch& batch) const;
+    /// Waits for the block.  Returns the rows that must be sent again.
+    RowList await(const Sent& sent);
+    base::Json wait_for_result(const std::string& id) const;
+    /// `answer` has the receipt of a failed transaction.  Returns the rows that must be sent again.
+    RowList remove_failed_row(RowList rows, const base::Json& answer);
+
+    Settings settings_;
+    jose::Signer& signer_;
+    ImportJournal& journal_;
+    base::NetworkId network_;
+    std::int64_t gas_max_ = 0;
+    std::deque<ImportRow*> queue_;
+    std::vector<Sent> pending_;
+};
+
+}  // namespace programs

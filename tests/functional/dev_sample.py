@@ -1,0 +1,42 @@
+"""`jotchain dev --sample` begins with a small university, and the exports of docs/IMPORT.md work with it."""
+import atexit
+import json
+import os
+import re
+import subprocess
+
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, jotchain
+from sheets import Sheet, parse
+
+HOME = FOLDER / "dev"
+os.chdir(FOLDER)
+# The sample data must not go to the node that the environment names.
+dev = subprocess.Popen([JOTCHAIN, "dev", "--sample", "--json", "--home", HOME, "--wallet", "bob"], text=True,
+                       env={**ENV, "JOTCHAIN_NODE": "http://127.0.0.1:1"}, stdout=subprocess.PIPE)
+atexit.register(dev.kill)  # its node ends with it
+assert any(json.loads(line)["event"] == "ready" for line in dev.stdout)
+
+
+def export(*arguments):
+    return parse(jotchain("export", *arguments, "--home", HOME))
+
+
+students = export("students")
+assert len({student["name"] for student in students}) == 480 and all(student["born"] for student in students)
+assert len({student["department"] for student in students}) == 8
+assert [len(export(name)) for name in ("courses", "enrolments", "grades")] == [40, 1440, 864]
+assert "closed" not in export("proposals")[0]
+for command in re.findall(r"\| `jotchain export (.*)` \|", (TESTS.parent / "docs/IMPORT.md").read_text()):
+    assert export(*command.split()) or " -o " in command or " --at " in command, command
+
+PASSPHRASE = "--passphrase-file", HOME / "passphrase"
+tokens = Sheet(HOME, "tokens", "generate_nft", *PASSPHRASE)
+export("nfts", "-o", tokens.file)
+tokens.expect(unchanged=1)
+# For a few rows, the import does not read the whole collection.
+enrolments = Sheet(HOME, "enrolments", "enrol_student", *PASSPHRASE)
+export("enrolments", "--where", "student=S1001", "-o", enrolments.file)
+enrolments.expect(unchanged=3)
+assert "needs the role admin or registrar" in enrolments.run("--wallet", "bob", code=1).stderr
+dev.terminate()
+assert dev.wait() == 0
