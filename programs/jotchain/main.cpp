@@ -56,7 +56,7 @@ int fail(const std::exception& error, int exit_code) {
 }
 
 /// Returns the exit code, which errors.hpp explains.
-int run(int argc, char** argv) {
+int run_command_line(int argc, char** argv) {
     if (argc == 1) {
         print_error(kFirstSteps);
         return 2;
@@ -89,5 +89,5 @@ int run(int argc, char** argv) {
 
 int main(int argc, char** argv) {
     std::signal(SIGPIPE, SIG_IGN);  // a client that disconnects must not end the node
-    return programs::run(argc, argv);
+    return programs::run_command_line(argc, argv);
 }
