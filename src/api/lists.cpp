@@ -94,6 +94,8 @@ Response answer_records(const RecordQuery& query, Queries& queries, const engine
     }
     auto list = Json::object();
     list.set("records", std::move(records));
+    if (!page->unknown_member.empty())
+        list.set("warning", "No record has the member `" + page->unknown_member + "`.");
     if (page->total) list.set("total", *page->total);
     if (!page->next.empty()) list.set("next", page->next);
     if (reader) list.set("private", reader->items());

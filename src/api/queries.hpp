@@ -51,6 +51,7 @@ struct RecordPage {
     std::vector<Row> rows = {};
     std::optional<std::int64_t> total = {};  // of all pages; not known for an earlier height
     std::string next = {};                   // empty on the last page
+    std::string unknown_member = {};         // one that the query names, but no record has
 };
 
 struct TransactionRow {

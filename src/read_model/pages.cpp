@@ -223,7 +223,8 @@ std::optional<std::string> refuse_member(const Collection& collection, const Rec
     if (!collection.members.contains(member) && collection.members.size() >= kMembersMax)
         return "Only the members that /v1/collections lists can be used to sort or filter.";
     if (!collection.is_private(member)) return std::nullopt;
-    if (query.at) return '`' + member + "` is private, so it cannot filter an earlier height.";
+    if (query.at && !collection.members.at(member).is_public)
+        return '`' + member + "` is private, so it cannot filter an earlier height.";
     if (collection.private_terms != nullptr) return std::nullopt;
     return '`' + member + "` is private. To sort or filter by it, sign in and use /v1/private/" +
            query.collection + '.';

@@ -93,6 +93,9 @@ void PrivateIndex::update(Database& database, const chain::ValidBlockPtr& block,
     }
     const std::pair counts{values->count, values->missing};
     if (block == block_ && counts == values_) return;
+    const auto members = database.find_integer("SELECT count(*) FROM members WHERE is_private");
+    if (members != private_members_) collections_.clear();  // the records lack its sort keys
+    private_members_ = members;
     const auto wallet = ledger::find_wallet_by_key(view.tip->state, values->key);
     for (auto row = database.query("SELECT id, name FROM collections"); row.next();) {
         const auto id = row.integer(0);

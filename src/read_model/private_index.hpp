@@ -34,6 +34,7 @@ class PrivateIndex {
 
   private:
     std::map<std::int64_t, PrivateCollection> collections_;
+    std::optional<std::int64_t> private_members_;  // how many all collections had
     chain::ValidBlockPtr block_;
     std::pair<std::int64_t, std::int64_t> values_;  // how many the node had, and how many it lacked
 };

@@ -40,7 +40,10 @@ struct Lists : testing::Test {
         values.is_current = true;
         Json::Array actions{
             net.set_roles("founder", {"admin", "miner", "witness", "reads_people"})};
-        const auto contract = lang::compile(kContract);
+        register_contract(kContract, actions);
+    }
+    void register_contract(const char* source, Json::Array actions = {}) {
+        const auto contract = lang::compile(source);
         for (const auto& action : contract.value().actions) {
             auto payload = lang::payload(action, "");
             payload.set("iat", 0);
@@ -230,6 +233,20 @@ TEST_F(Lists, have_a_version_for_each_transaction_and_the_reason_of_a_refusal) {
             reader.list_versions({"wallets", refused[0].wallet}, INT64_MAX, 10).back().height.value,
             0);
     });
+}
+
+TEST_F(Lists, filter_by_a_member_that_another_contract_has_made_private) {
+    mine({{put("a", "Köln", 1, "Yan")}});
+    EXPECT_EQ(search_privately("koeln"), Texts{"a"});
+    register_contract(R"(version 1;
+type Person { town: private string; }
+collection people: Person;
+action hide(town: private string(1..20)) { people["b"] = { town }; })");
+    mine({{Json::object({{"action", "hide"}, {"town", *put("", "", 0, "Köln").find("name")}})}});
+    api::RecordQuery query{.collection = "people", .filters = {{"town", "Köln"}}};
+    EXPECT_EQ(list(query), Texts{"a"});
+    query.reads_private = true;
+    EXPECT_EQ(list(query), (Texts{"a", "b"}));
 }
 
 // Threat: private-search

@@ -37,7 +37,9 @@ std::vector<api::CollectionInfo> Reader::list_collections() {
     while (row.next()) {
         collections.push_back({row.text(0), row.integer(1)});
         for (const auto& [name, member] : read_members(database_, row.integer(2)))
-            if (!name.empty()) collections.back().members.push_back({name, member.is_private});
+            if (!name.empty())
+                collections.back().members.push_back(
+                    {name, member.is_private && !member.is_public});
     }
     return collections;
 }
@@ -51,9 +53,13 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     const auto id =
         database_.find_integer("SELECT id FROM collections WHERE name = ?", {query.collection})
             .value_or(0);
-    auto page =
-        read_page({database_, id, query.reads_private ? private_index_.find(id) : nullptr}, query);
+    const Collection collection{database_, id,
+                                query.reads_private ? private_index_.find(id) : nullptr};
+    auto page = read_page(collection, query);
     if (!page) return page;
+    if (!collection.members.contains(query.sort)) page->unknown_member = query.sort;
+    for (const auto& filter : query.filters)
+        if (!collection.members.contains(filter.member)) page->unknown_member = filter.member;
     for (const auto& row : page->rows)
         if (block->state.get({query.collection, row.key}) != row.text)
             throw DamagedFile{"a record differs from the chain"};

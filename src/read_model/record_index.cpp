@@ -12,9 +12,11 @@ namespace read_model {
 Members read_members(Database& database, std::int64_t collection) {
     Members members;
     auto row = database.query(
-        "SELECT name, id, is_private, is_sorted FROM members WHERE collection = ?", {collection});
+        "SELECT name, id, is_private, is_public, is_sorted FROM members WHERE collection = ?",
+        {collection});
     while (row.next())
-        members[row.text(0)] = {row.integer(1), row.integer(2) != 0, row.integer(3) != 0};
+        members[row.text(0)] = {row.integer(1), row.integer(2) != 0, row.integer(3) != 0,
+                                row.integer(4) != 0};
     return members;
 }
 
@@ -88,10 +90,9 @@ RecordIndex::Terms RecordIndex::find_terms(std::int64_t collection, const std::s
                                            const std::string& text) {
     constexpr std::size_t kNameBytesMax = 64;
     const auto record = parse_members(text);
-    note_member(collection, "", false);
+    note_member(collection, "", key);
     for (const auto& [name, value] : *record.members())
-        if (!name.empty() && name.size() <= kNameBytesMax)
-            note_member(collection, name, contract::digest_in(value) != nullptr);
+        if (!name.empty() && name.size() <= kNameBytesMax) note_member(collection, name, value);
     Terms terms;
     for (const auto& [name, member] : members_of(collection))
         if (member.is_sorted)
@@ -107,7 +108,8 @@ Members& RecordIndex::members_of(std::int64_t collection) {
     return members;
 }
 
-void RecordIndex::note_member(std::int64_t collection, const std::string& name, bool is_private) {
+void RecordIndex::note_member(std::int64_t collection, const std::string& name,
+                              const base::Json& value) {
     auto& members = members_of(collection);
     if (!members.contains(name)) {
         if (members.size() >= kMembersMax) return;
@@ -116,9 +118,12 @@ void RecordIndex::note_member(std::int64_t collection, const std::string& name, 
         members = read_members(database_, collection);
     }
     auto& member = members.at(name);
-    if (!is_private || member.is_private) return;
-    database_.run("UPDATE members SET is_private = 1 WHERE id = ?", {member.id});
-    member.is_private = true;
+    const bool is_erased = value.array() != nullptr && value.array()->empty();
+    auto& was_seen = contract::digest_in(value) ? member.is_private : member.is_public;
+    if (was_seen || is_erased) return;
+    was_seen = true;
+    database_.run("UPDATE members SET is_private = ?, is_public = ? WHERE id = ?",
+                  {member.is_private ? 1 : 0, member.is_public ? 1 : 0, member.id});
 }
 
 }  // namespace read_model

@@ -13,6 +13,7 @@ namespace read_model {
 struct Member {
     std::int64_t id = 0;
     bool is_private = false;
+    bool is_public = false;  // contracts can differ, so a member can be both
     bool is_sorted = false;
 };
 using Members = std::map<std::string, Member>;
@@ -45,7 +46,7 @@ class RecordIndex {
     void write_sort_keys();
     Terms find_terms(std::int64_t collection, const std::string& key, const std::string& text);
     Members& members_of(std::int64_t collection);
-    void note_member(std::int64_t collection, const std::string& name, bool is_private);
+    void note_member(std::int64_t collection, const std::string& name, const base::Json& value);
 
     Database& database_;
     std::map<std::int64_t, Members> members_;  // by collection

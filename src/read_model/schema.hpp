@@ -62,7 +62,8 @@ CREATE TABLE members (
     id         INTEGER PRIMARY KEY,
     collection INTEGER NOT NULL,
     name       TEXT NOT NULL,        -- the empty name stands for the key
-    is_private INTEGER NOT NULL DEFAULT 0,
+    is_private INTEGER NOT NULL DEFAULT 0,  -- a record has had a digest there
+    is_public  INTEGER NOT NULL DEFAULT 0,  -- a record has had a plain value there
     is_sorted  INTEGER NOT NULL,     -- it has rows in sort_keys
     UNIQUE (collection, name)
 );

@@ -70,7 +70,8 @@ RecordIds find_word(const Collection& collection, const std::string& word, bool 
 std::int64_t Collection::first_record() const { return id * kRecordsPerCollection; }
 
 bool Collection::is_private(const std::string& member) const {
-    return members.contains(member) && members.at(member).is_private;
+    return members.contains(member) && members.at(member).is_private &&
+           (private_terms != nullptr || !members.at(member).is_public);
 }
 
 std::int64_t Collection::sorted_member(const std::string& member) const {

@@ -22,6 +22,7 @@ struct Collection {
     Members members = read_members(database, id);
 
     [[nodiscard]] std::int64_t first_record() const;
+    /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;
     /// Returns the id of an existing member.  Throws SortKeysMissing.
     [[nodiscard]] std::int64_t sorted_member(const std::string& member) const;

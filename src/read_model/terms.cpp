@@ -23,14 +23,17 @@ bool is_digest_or_id(const std::string& text) {
 
 void append_text(const std::string& text, std::string& words) {
     if (is_digest_or_id(text)) return;
-    auto part = text.substr(0, kWordsBytesMax);
+    const auto part = text.substr(0, kWordsBytesMax);
     words += ' ' + fold(part);
-    // `obrien` finds O'Brien too.
-    const auto size = part.size();
-    for (const std::string_view apostrophe : {"'", "’"})
-        for (auto at = part.find(apostrophe); at != part.npos; at = part.find(apostrophe, at))
-            part.erase(at, apostrophe.size());
-    if (part.size() < size) words += ' ' + fold(part);
+    // `obrien` finds O'Brien too, and `mueller` finds Müller.
+    static constexpr std::pair<std::string_view, std::string_view> kSpellings[] = {
+        {"'", ""},   {"’", ""},   {"ä", "ae"}, {"ö", "oe"},
+        {"ü", "ue"}, {"Ä", "ae"}, {"Ö", "oe"}, {"Ü", "ue"}};
+    auto other = part;
+    for (const auto& [from, to] : kSpellings)
+        for (auto at = other.find(from); at != other.npos; at = other.find(from, at))
+            other.replace(at, from.size(), to);
+    if (other != part) words += ' ' + fold(other);
 }
 
 }  // namespace

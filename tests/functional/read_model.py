@@ -67,6 +67,7 @@ for query, message in {"sort=name": "is private", "where.name=x": "is private", 
                        "q=%ff": "UTF-8", "at=1&q=x": "cannot be combined"}.items():
     status, problem = ask(f"records/students?{query}")
     assert status == 400 and message in problem["detail"], (query, problem)
+assert "`dept`" in get("records/students?where.dept=CS")["warning"]
 assert fetch(node.api + "/v1/private/students/S001/history")[0] == 401
 assert {one["name"]: one["count"] for one in get("collections")["collections"]}["students"] == 3
 
