@@ -48,6 +48,7 @@ if(JOT_TESTS)
 endif()
 
 include(cmake/modules.cmake)
+add_subdirectory(web)
 add_subdirectory(src)
 add_subdirectory(programs)
 include(packaging/package.cmake)

@@ -33,8 +33,9 @@ endif()
 target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 # The web page is part of the program: page.cpp tells the assembler to include these files.
 set(web ${PROJECT_SOURCE_DIR}/web)
-set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web}"
-    OBJECT_DEPENDS "${web}/index.html;${web}/page.css;${web}/page.js")
+add_dependencies(node web)
+set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web};-Wa,-I${PROJECT_BINARY_DIR}/web"
+    OBJECT_DEPENDS "${web}/index.html;${PROJECT_BINARY_DIR}/web/app.pack")
 # The same holds for the parts of the OpenAPI document and for the explanations of errors.
 file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
 set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"

@@ -91,9 +91,8 @@ TEST(Respond, leaves_the_page_and_the_tracker_to_the_node) {
     const auto get = [&](const std::string& path) {
         return node.send({"GET", path, "", "", "127.0.0.1", "h", true});
     };
-    EXPECT_EQ(std::get<PageFile>(get("/")), PageFile::html);
-    EXPECT_EQ(std::get<PageFile>(get("/page.css")), PageFile::css);
-    EXPECT_EQ(std::get<PageFile>(get("/page.js")), PageFile::js);
+    EXPECT_EQ(std::get<PageFile>(get("/")).name, "index.html");
+    EXPECT_EQ(std::get<PageFile>(get("/app/main.js")).name, "main.js");
     EXPECT_TRUE(std::holds_alternative<TrackerRequest>(get("/announce")));
 }
 

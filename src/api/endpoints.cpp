@@ -108,10 +108,9 @@ Response get_jwks(const ChainRequest& request) {
 
 // ---- the node ----
 
-template <PageFile file>
-Outcome get_page(const NodeRequest&) {
-    return file;
-}
+Outcome get_page(const NodeRequest&) { return PageFile{"index.html"}; }
+Outcome get_style_sheet(const NodeRequest&) { return PageFile{"main.css"}; }
+Outcome get_script(const NodeRequest& request) { return PageFile{request.path.at("script")}; }
 
 template <LoginRequest request>
 Outcome ask_logins(const NodeRequest&) {
@@ -223,11 +222,10 @@ Outcome export_blocks(const NodeRequest& request) {
 using enum Access;
 
 constexpr std::array kEndpoints{
-    Endpoint{"GET", "/", get_page<PageFile::html>, anyone, "Returns the web page."},
-    Endpoint{"GET", "/page.css", get_page<PageFile::css>, anyone,
+    Endpoint{"GET", "/", get_page, anyone, "Returns the web page."},
+    Endpoint{"GET", "/app/main.css", get_style_sheet, anyone,
              "Returns the style sheet of the web page."},
-    Endpoint{"GET", "/page.js", get_page<PageFile::js>, anyone,
-             "Returns the script of the web page."},
+    Endpoint{"GET", "/app/{script}", get_script, anyone, "Returns a script of the web page."},
     Endpoint{"GET", "/healthz", get_health, anyone, "Returns `ok` if the node answers requests."},
     Endpoint{"GET", "/v1/openapi.json", get_openapi, anyone, "Describes this API in OpenAPI 3.1."},
     Endpoint{"GET", "/v1/errors/{code}", get_error_page, anyone,

@@ -44,7 +44,9 @@ struct SeededFile {
     std::string name;
 };
 /// A file of the web page.  The module `node` contains their text.
-enum class PageFile : std::uint8_t { html, css, js };
+struct PageFile {
+    std::string name;  // as the client has sent it
+};
 /// A request to the BitTorrent tracker (api/tracker.hpp), whose state the module `node` keeps.
 struct TrackerRequest {};
 

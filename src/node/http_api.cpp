@@ -117,7 +117,7 @@ struct HttpApi::Impl {
                         reply_with_file(seeded_file_path(options.home, file.name), request.range));
                 },
                 [&](api::EventRequest& what) { respond(events.open(request, std::move(what))); },
-                [&](api::PageFile file) { respond(page(file, request.if_none_match)); },
+                [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
                 [&](api::TrackerRequest) { respond(announce(request)); }},
             outcome);
     }

@@ -1,35 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/page.hpp"
 
+#include <map>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "base/hash.hpp"
 
-// The assembler includes the files from `web/`, which src/CMakeLists.txt adds to its search path.
+// src/CMakeLists.txt adds the folders of these files to the search path of the assembler.
 asm(R"(
     .pushsection .rodata
     jot_page_html:
     .incbin "index.html"
-    jot_page_html_end:
-    jot_page_css:
-    .incbin "page.css"
-    jot_page_css_end:
-    jot_page_js:
-    .incbin "page.js"
-    jot_page_js_end:
+    jot_page_pack:
+    .incbin "app.pack"
+    jot_page_end:
     .byte 0
     .popsection
-    .globl jot_page_html, jot_page_html_end, jot_page_css, jot_page_css_end
-    .globl jot_page_js, jot_page_js_end
-    .hidden jot_page_html, jot_page_html_end, jot_page_css, jot_page_css_end
-    .hidden jot_page_js, jot_page_js_end
+    .globl jot_page_html, jot_page_pack, jot_page_end
+    .hidden jot_page_html, jot_page_pack, jot_page_end
 )");
-extern "C" {
-extern const char jot_page_html[], jot_page_html_end[], jot_page_css[], jot_page_css_end[],
-    jot_page_js[], jot_page_js_end[];
-}
+extern "C" const char jot_page_html[], jot_page_pack[], jot_page_end[];
 
 namespace node {
 
@@ -40,24 +31,24 @@ constexpr std::string_view kPolicy =
     "img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
 struct File {
-    std::string_view type;
-    std::string_view text;
-    std::string etag;
-
-    File(std::string_view t, const char* begin, const char* end)
-        : type{t}, text{begin, end}, etag{'"' + base::hex(base::sha256(text)) + '"'} {}
+    std::string type;
+    std::string_view bytes;
+    bool is_compressed = true;
+    std::string etag = '"' + base::hex(base::sha256(bytes)) + '"';
 };
 
-const File& content_of(api::PageFile file) {
-    static const File html{"text/html; charset=utf-8", jot_page_html, jot_page_html_end};
-    static const File css{"text/css; charset=utf-8", jot_page_css, jot_page_css_end};
-    static const File js{"text/javascript; charset=utf-8", jot_page_js, jot_page_js_end};
-    switch (file) {
-        case api::PageFile::html: return html;
-        case api::PageFile::css: return css;
-        case api::PageFile::js: return js;
+/// The script web/bundle describes the format of the pack.
+std::map<std::string, File> read_page_files() {
+    std::map<std::string, File> files{
+        {"index.html", {"text/html", {jot_page_html, jot_page_pack}, false}}};
+    for (std::string_view rest{jot_page_pack, jot_page_end}; !rest.empty();) {
+        const std::string line{rest.substr(0, rest.find('\n') + 1)};
+        const auto name = line.substr(0, line.find(' '));
+        const auto bytes = rest.substr(line.size(), std::stoul(line.substr(name.size())));
+        files.emplace(name, File{name.ends_with(".css") ? "text/css" : "text/javascript", bytes});
+        rest.remove_prefix(line.size() + bytes.size());
     }
-    std::unreachable();
+    return files;
 }
 
 /// Whether If-None-Match is `*` or a list that contains the tag, which may be marked as weak (RFC
@@ -68,15 +59,20 @@ bool matches(std::string_view if_none_match, std::string_view etag) {
 
 }  // namespace
 
-api::Response page(api::PageFile file, std::string_view if_none_match) {
-    const File& content = content_of(file);
-    return {matches(if_none_match, content.etag) ? 304 : 200,
-            std::string{content.type},
-            std::string{content.text},
-            {{"ETag", content.etag},
-             {"Cache-Control", "no-cache"},
-             {"Content-Security-Policy", std::string{kPolicy}},
-             {"Referrer-Policy", "no-referrer"}}};
+api::Response page(const std::string& name, std::string_view if_none_match) {
+    static const auto kFiles = read_page_files();
+    if (!kFiles.contains(name))
+        return api::problem(404, "Not Found", "The web application has no such file.");
+    const File& file = kFiles.at(name);
+    api::Response response{matches(if_none_match, file.etag) ? 304 : 200,
+                           file.type + "; charset=utf-8",
+                           std::string{file.bytes},
+                           {{"ETag", file.etag},
+                            {"Cache-Control", "no-cache"},
+                            {"Content-Security-Policy", std::string{kPolicy}},
+                            {"Referrer-Policy", "no-referrer"}}};
+    if (file.is_compressed) response.headers.emplace_back("Content-Encoding", "gzip");
+    return response;
 }
 
 }  // namespace node

@@ -9,8 +9,6 @@
 
 namespace node {
 
-using api::PageFile;
-
 namespace {
 
 std::string file(const std::string& name) {
@@ -26,21 +24,15 @@ std::map<std::string, std::string> headers(const api::Response& response) {
 
 }  // namespace
 
-TEST(Page, serves_the_files_of_the_source_tree) {
-    for (const auto& [which, name, type] :
-         {std::tuple{PageFile::html, "index.html", "text/html; charset=utf-8"},
-          std::tuple{PageFile::css, "page.css", "text/css; charset=utf-8"},
-          std::tuple{PageFile::js, "page.js", "text/javascript; charset=utf-8"}}) {
-        const auto response = page(which, "");
-        EXPECT_EQ(response.status, 200) << name;
-        EXPECT_EQ(response.type, type);
-        ASSERT_FALSE(response.body.empty()) << name;
-        EXPECT_EQ(response.body, file(name));
-    }
+TEST(Page, serves_only_the_files_of_the_application) {
+    EXPECT_EQ(page("index.html", "").body, file("index.html"));
+    EXPECT_EQ(page("main.css", "").type, "text/css; charset=utf-8");
+    EXPECT_TRUE(page("main.js", "").body.starts_with("\x1f\x8b"));
+    EXPECT_EQ(page("../api.key", "").status, 404);
 }
 
 TEST(Page, forbids_the_browser_to_load_from_other_sites_and_to_run_inline_scripts) {
-    auto sent = headers(page(PageFile::html, ""));
+    auto sent = headers(page("index.html", ""));
     const auto& policy = sent["Content-Security-Policy"];
     EXPECT_TRUE(policy.starts_with("default-src 'none'; "));
     EXPECT_FALSE(policy.contains("unsafe"));
@@ -49,11 +41,11 @@ TEST(Page, forbids_the_browser_to_load_from_other_sites_and_to_run_inline_script
 }
 
 TEST(Page, is_not_sent_again_to_a_client_that_has_it) {
-    const auto etag = headers(page(PageFile::js, ""))["ETag"];
-    EXPECT_EQ(page(PageFile::js, etag).status, 304);
-    EXPECT_EQ(page(PageFile::js, "\"other\", W/" + etag).status, 304);
-    EXPECT_EQ(page(PageFile::js, "\"other\"").status, 200);
-    EXPECT_EQ(page(PageFile::css, etag).status, 200);
+    const auto etag = headers(page("main.js", ""))["ETag"];
+    EXPECT_EQ(page("main.js", etag).status, 304);
+    EXPECT_EQ(page("main.js", "\"other\", W/" + etag).status, 304);
+    EXPECT_EQ(page("main.js", "\"other\"").status, 200);
+    EXPECT_EQ(page("main.css", etag).status, 200);
 }
 
 }  // namespace node

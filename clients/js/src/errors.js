@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** @import {Failure, Problem} from "./types.js" */
+/** @import {Accepted, Failure, Problem} from "./types.js" */
 
 /** The base of all errors of this library. */
 export class JotchainError extends Error {}
@@ -60,11 +60,12 @@ export class RefusedError extends JotchainError {
 
 /** The result of a transaction is not known yet.  It can still take effect. */
 export class UnconfirmedError extends JotchainError {
-  /** @param {string} id @param {unknown} [cause] */
-  constructor(id, cause) {
+  /** @param {string} id @param {unknown} [cause] @param {Accepted["resend"]} [resend] */
+  constructor(id, cause, resend) {
     super(`The node has not confirmed transaction ${id}, but it can still take effect. ` +
       "Follow it before you submit its actions again.", {cause});
     this.id = id;
+    this.resend = resend;
   }
 }
 

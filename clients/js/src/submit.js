@@ -62,8 +62,10 @@ export async function sealActions(client, actions) {
  */
 async function sendTransaction(client, token, disclosures) {
   const id = await hashText(token);
+  const resend = () => sendTransaction(client, token, disclosures);
   try {
-    return {...await client.request("/v1/tokens", {body: joinSdJwt(token, disclosures)}), id};
+    const answer = await client.request("/v1/tokens", {body: joinSdJwt(token, disclosures)});
+    return {...answer, id, resend};
   } catch (error) {
     const problem = error instanceof ApiError ? error.problem : undefined;
     if (problem?.failure) throw new RefusedError(problem.failure);
@@ -72,8 +74,8 @@ async function sendTransaction(client, token, disclosures) {
     // A request that was repeated can find that its first copy has used the number.
     if (!isUncertain && problem?.name !== "seq_used") throw error;
     const found = await client.transport.request(apiPath("transactions", id)).catch(() => {});
-    if (found) return {id, private: found.private};
-    throw isUncertain ? new UnconfirmedError(id, error) : error;
+    if (found) return {id, private: found.private, resend};
+    throw isUncertain ? new UnconfirmedError(id, error, resend) : error;
   }
 }
 

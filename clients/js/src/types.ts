@@ -63,6 +63,8 @@ export interface SubmitOptions extends Abortable {
 }
 export interface Accepted {
   id: string; warning?: string; private?: "saved" | "only_here"; proposed?: true;
+  /** Sends the same token again, which is always safe.  Only a `Wallet` offers this. */
+  resend?: () => Promise<Accepted>;
 }
 
 // ---- transactions ----

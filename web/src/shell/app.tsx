@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+import {useErrorBoundary, useLayoutEffect, useRef} from "preact/hooks";
+import {describeError} from "../state/errors";
+import {network} from "../state/network";
+import {useQuery} from "../state/query";
+import {linkTo, route} from "../state/router";
+import {walletId} from "../state/session";
+import {language, t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Button, Loaded, Note, NotFound} from "../ui/basics";
+import {openDialog} from "../ui/sheet";
+import {Toast, Warnings} from "./changes";
+import {Brand, PhoneTabs, Sidebar, isMenuOpen} from "./navigation";
+import {PAGES} from "./pages";
+
+/** A record of an unexpected shape can break one page, but not the application. */
+function Content({name, args}: {name: string; args: string[]}) {
+  const [error] = useErrorBoundary(console.error);
+  const page = useQuery([], async () => await PAGES.get(name)?.load() ?? NotFound);
+  if (error) return <Note kind="bad" title={describeError(error)}/>;
+  return <Loaded query={page}>{(Page) => <Page args={args}/>}</Loaded>;
+}
+
+function Layout() {
+  const [name, ...args] = route.value;
+  const address = linkTo(...route.value);
+  const main = useRef<HTMLElement>(null);
+  const focusContent = () => main.current!.focus({preventScroll: true});
+  useLayoutEffect(() => {
+    // Browsers keep titles, so the title does not name a person.
+    const label = Object.entries(t.navigation).find(([page]) => page === name)?.[1];
+    document.title = `${label ?? labelOf(name)} · ${network.value.name}`;
+    isMenuOpen.value = false;
+    scrollTo(0, 0);
+    focusContent();
+  }, [address]);
+  const hasNavigation = !PAGES.get(name)?.isBare;
+  return <div data-page={name} data-menu={isMenuOpen.value || undefined}>
+    {hasNavigation && <>
+      <Button class="skip" onClick={focusContent}>{t.navigation.skip}</Button>
+      <header class="bar"><Brand/></header>
+      <Sidebar/>
+    </>}
+    <main ref={main} tabIndex={-1}>
+      <Warnings/>
+      <Content key={address} name={name} args={args}/>
+    </main>
+    {hasNavigation && <PhoneTabs/>}
+    {openDialog.value}
+    <Toast/>
+  </div>;
+}
+
+export const App = () => <Layout key={`${walletId.value} ${language.value}`}/>;

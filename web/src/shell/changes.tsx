@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// How the user's own changes stand: their page, the message at the bottom, and warnings.
+import {useEffect, useState} from "preact/hooks";
+import {changes, hasUnsentChanges} from "../state/changes";
+import {offlineSince} from "../state/events";
+import {finalHeight, me, status} from "../state/network";
+import {useQuery} from "../state/query";
+import {linkToRecord} from "../state/router";
+import {client, walletId} from "../state/session";
+import {t} from "../texts";
+import {asSentence, formatClock, formatTime, labelOf} from "../texts/format";
+import {Empty, Heading, Loaded, Note} from "../ui/basics";
+import {Badge} from "../ui/values";
+
+type ItemProps = Parameters<typeof Badge>[0] &
+  {title: string; link?: string; note?: string; time: number};
+
+const Item = ({title, link, note, state, time}: ItemProps) => <li>
+  <div><a href={link}>{title}</a><p class="hint">{note}</p></div>
+  <span class="under"><Badge state={state}/>{formatTime(time)}</span>
+</li>;
+
+export function ChangesPage() {
+  const wallet = walletId.value;
+  const earlier = useQuery([":transaction"], async (signal) =>
+    wallet ? (await client.transactions({wallet, signal})).transactions : []);
+  const shown = new Set(changes.value.map((change) => change.accepted.value?.id));
+  return <>
+    <Heading title={t.changes.title}/>
+    <ul class="feed">{changes.value.map(({description, note, state, time}) =>
+      <Item {...description} note={note.value} state={state.value} time={time}/>)}
+    </ul>
+    <Loaded query={earlier}>{(rows) => rows.length + shown.size === 0
+      ? <Empty icon="check" title={t.changes.none}/>
+      : <ul class="feed">{rows.filter(({id}) => !shown.has(id)).map((row) => <Item
+          title={labelOf(row.action) + (row.actions > 1 ? ` (${row.actions})` : "")}
+          link={row.records[0] && linkToRecord(row.records[0].collection, row.records[0].key)}
+          note={row.refusal && asSentence(row.refusal)} time={row.iat}
+          state={row.refusal ? "refused" : row.height > finalHeight.value ? "saved" : "final"}/>)}
+        </ul>}
+    </Loaded>
+  </>;
+}
+
+/** Tells the state of the newest change for some seconds. */
+export function Toast() {
+  const change = changes.value.at(0);
+  const state = change?.state.value;
+  const [isShown, setShown] = useState(false);
+  useEffect(() => {
+    setShown(true);
+    if (state === "waiting") return;
+    const timer = setTimeout(setShown, state === "refused" ? 20_000 : 5_000, false);
+    return () => clearTimeout(timer);
+  }, [change, state]);
+  return <div class="toast" role="status">
+    {isShown && state && <p><Badge state={state}/> {change.note.value}</p>}
+  </div>;
+}
+
+export const Warnings = () => <div role="status">
+  {offlineSince.value &&
+    <Note kind="warn" title={t.changes.offline(formatClock(offlineSince.value))}>
+      {me.value && t.changes.offlineAdvice}
+    </Note>}
+  {!me.value && hasUnsentChanges.value && <Note kind="warn" title={t.changes.unsent}/>}
+  {!!status.value.private?.only_here && changes.value.some(({state}) => state.value === "alone") &&
+    <Note kind="warn" title={t.changes.alone}>{t.changes.aloneAdvice}</Note>}
+</div>;

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+import {signal} from "@preact/signals";
+import {type ChangeState, changes} from "../state/changes";
+import {attention, collections, hasRole, me, network} from "../state/network";
+import {linkTo, route} from "../state/router";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Avatar, Icon} from "../ui/basics";
+import {Badge} from "../ui/values";
+
+/** On a phone, the navigation covers the page while this is true. */
+export const isMenuOpen = signal(false);
+
+/** The collections that have their own pages, with their icons. */
+const OWN_PAGES = new Map([["students", "student"], ["certificates", "paper"],
+  ["courses", "course"], ["proposals", "vote"], ["nfts", "token"]]);
+/** The collections that those pages show too. */
+const SHOWN_ELSEWHERE = ["enrolled", "enrolments", "grades", "votes"];
+
+type LinkProps = {to: string[]; icon: string; label: string; count?: number};
+
+function Link({to, icon, label, count}: LinkProps) {
+  const isCurrent = to.every((part, index) => route.value[index] === part);
+  return <a href={linkTo(...to)} aria-current={isCurrent ? "page" : undefined}>
+    <Icon name={icon}/>{label}{!!count && <span class="count">{count}</span>}
+  </a>;
+}
+
+const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
+  {title && <p class="title">{title}</p>}
+  <ul>{links.map((link) => <li><Link {...link}/></li>)}</ul>
+</>;
+
+const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number) =>
+  ({to: [page], icon, label: t.navigation[page], count});
+
+const collectionLinks = (): LinkProps[] => [
+  ...[...OWN_PAGES].filter(([name]) => collections.value.includes(name))
+    .map(([name, icon]) => ({to: [name], icon, label: labelOf(name)})),
+  ...collections.value.filter((name) => !OWN_PAGES.has(name) && !SHOWN_ELSEWHERE.includes(name))
+    .map((name) => ({to: ["records", name], icon: "table", label: labelOf(name)})),
+];
+
+export const Brand = () =>
+  <a class="brand" href="#home"><i class="mark" aria-hidden="true"/>{network.value.name}</a>;
+
+function Account() {
+  if (!me.value) return <>
+    <Link {...pageLink("settings", "settings")}/>
+    <Link to={["sign-in"]} icon="lock" label={t.common.signIn}/>
+  </>;
+  const states: ChangeState[] = ["refused", "waiting", "alone", "saved"];
+  const worst = states.find((state) => changes.value.some((one) => one.state.value === state));
+  return <>
+    <a href="#changes">
+      <Badge state={worst ?? "final"}>
+        {worst ? `${t.changes.title}: ${t.states[worst]}` : t.changes.allFinal}
+      </Badge>
+    </a>
+    <a href="#settings">
+      <Avatar name={me.value.name}/>
+      <span>{me.value.name}<small>{t.navigation.settings}</small></span>
+    </a>
+  </>;
+}
+
+export function Sidebar() {
+  const {changes: proposed, join_requests: requests} = attention.value;
+  return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
+    <Brand/>
+    <Group links={[pageLink("home", "home")]}/>
+    <Group title={t.navigation.records} links={collectionLinks()}/>
+    <Group title={t.navigation.work} links={[pageLink("import", "import"),
+      pageLink("functions", "function"), pageLink("guide", "course")]}/>
+    <Group title={t.navigation.network} links={[
+      pageLink("members", "members", hasRole("admin") ? requests.length : 0),
+      pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
+      pageLink("network", "network")]}/>
+    <div class="me"><Account/></div>
+  </nav>;
+}
+
+export const PhoneTabs = () => <nav class="tabs" aria-label={t.navigation.shortcuts}>
+  {[pageLink("home", "home"), ...collectionLinks().slice(0, 3)].map((link) => <Link {...link}/>)}
+  <button aria-expanded={isMenuOpen.value} onClick={() => isMenuOpen.value = !isMenuOpen.value}>
+    <Icon name="more"/>{t.navigation.more}
+  </button>
+</nav>;

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// The pages, by the first part of their address.  Those that few people need are loaded on demand.
+import type {ComponentType} from "preact";
+import type {PageProps} from "../state/router";
+import {ChangesPage} from "./changes";
+
+export type Page = {
+  load: () => ComponentType<PageProps> | Promise<ComponentType<PageProps>>;
+  /** The page has no navigation. */
+  isBare?: boolean;
+};
+
+export const PAGES = new Map<string, Page>([
+  ["changes", {load: () => ChangesPage}],
+]);

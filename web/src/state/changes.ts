@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+// Sends what the user saves, and follows it until it is final.
+//
+// Changes are sent in order.  While the node does not answer, they wait in this tab.  If it is not
+// known whether a transaction has arrived, the same token is sent again, so it cannot count twice.
+import {computed, effect, signal} from "@preact/signals";
+import {ApiError, NetworkError, SignedOutError, UnconfirmedError} from "jotchain";
+import type {Accepted, Action, RecordName, Transaction} from "jotchain/types";
+import {t} from "../texts";
+import {asSentence} from "../texts/format";
+import {describeError} from "./errors";
+import {keepRunning, markOffline, notify, offlineSince} from "./events";
+import {client, walletId} from "./session";
+
+export type ChangeState = "waiting" | "saved" | "alone" | "final" | "refused";
+export type Description = {
+  /** What was done, for "Your changes". */
+  title: string;
+  link?: string;
+  /** The records that show the badge of this change. */
+  records?: RecordName[];
+};
+
+const SLOW_MS = 120_000;
+
+/** Waits until a condition of signals is true. */
+export async function waitUntil(condition: () => unknown) {
+  let stop = () => {};
+  await new Promise<void>((resolve) => stop = effect(() => void (condition() && resolve())));
+  stop();
+}
+
+/** One transaction of the user. */
+export class Change {
+  readonly wallet = walletId.value;
+  readonly time = Date.now() / 1000;
+  readonly state = signal<ChangeState>("waiting");
+  /** Explains the state, for example why the change was refused. */
+  readonly note = signal("");
+  readonly accepted = signal<Accepted | undefined>(undefined);
+  transaction?: Transaction;
+  /** Why the node has not accepted it. */
+  error?: unknown;
+
+  constructor(readonly description: Description) {}
+
+  /** Waits for a block.  Returns false if the change is refused instead. */
+  async waitUntilSaved() {
+    await waitUntil(() => this.state.value !== "waiting");
+    return this.state.value !== "refused";
+  }
+
+  async send(actions: Action[]) {
+    let attempt = () => client.submit(actions, {orPropose: true});
+    while (!this.accepted.value) {
+      if (offlineSince.value) this.note.value = t.changes.kept;
+      await waitUntil(() => !offlineSince.value && walletId.value === this.wallet);
+      const hasKey = client.signer?.hasKey;
+      this.note.value = hasKey ? "" : t.changes.inTerminal;
+      try {
+        this.accepted.value = await attempt();
+      } catch (error) {
+        if (error instanceof UnconfirmedError && error.resend) attempt = error.resend;
+        else if (!hasKey || !(error instanceof NetworkError || error instanceof SignedOutError))
+          return this.#refuse(describeError(this.error = error));
+        markOffline();
+      }
+    }
+    this.note.value = this.accepted.value.proposed ? t.changes.proposed : "";
+    this.#follow(this.accepted.value);
+  }
+
+  async #follow({id, resend}: Accepted) {
+    const stop = keepRunning([":transaction", ":block", ":final", id], async () => {
+      try {
+        this.#update(await client.request(`/v1/transactions/${id}`));
+      } catch (error) {
+        if (!(error instanceof ApiError && error.status === 404)) return;
+        // A node that was killed has forgotten its pending transactions.
+        if (!resend) return this.#refuse(t.errors.token_expired);
+        await resend().catch((refusal) => mayPassLater(refusal) || this.#refuse(describeError(refusal)));
+      }
+    });
+    const timer = setTimeout(() => {
+      if (!this.transaction?.final) this.note.value = t.changes.slow;
+    }, SLOW_MS);
+    await waitUntil(() => !this.isOpen);
+    clearTimeout(timer);
+    stop();
+  }
+
+  get isOpen() {
+    return this.state.value !== "final" && this.state.value !== "refused";
+  }
+
+  #update(transaction: Transaction) {
+    const {id, status, shared, final, failure, reason} = this.transaction = transaction;
+    if (status === "lost" || (failure && shared))
+      return this.#refuse(asSentence(failure?.message ?? reason ?? t.states.refused));
+    // No event says that a second node has received the block.
+    if (status === "in_block" && !shared) setTimeout(notify, 500, [id]);
+    const state = !shared ? "waiting"
+      : transaction.private === "only_here" ? "alone" : final ? "final" : "saved";
+    if (state !== this.state.value && !this.accepted.value?.proposed)
+      this.note.value = state === "waiting" ? t.changes.again : "";
+    this.state.value = state;
+  }
+
+  #refuse(reason: string) {
+    this.note.value = reason;
+    this.state.value = "refused";
+  }
+}
+
+const mayPassLater = (error: unknown) => error instanceof UnconfirmedError ||
+  error instanceof SignedOutError || (error instanceof ApiError && error.code === "seq_gap");
+
+const all = signal<Change[]>([]);
+const queues = new Map<string | undefined, Promise<void>>();  // by wallet
+
+/** The changes of the user in this tab, the newest first. */
+export const changes = computed(() => all.value.filter(({wallet}) => wallet === walletId.value));
+const isUnsent = (change: Change) => change.isOpen && !change.accepted.value;
+export const hasUnsentChanges = computed(() => all.value.some(isUnsent));
+export const hasOpenChanges = computed(() => changes.value.some((change) => change.isOpen));
+
+export const findChange = (collection: string, key: string) => changes.value.find(({description}) =>
+  description.records?.some((record) => record.collection === collection && record.key === key));
+
+/**
+ * Saves the actions as one transaction, or proposes them if more admins must approve.  Returns when
+ * the node has accepted it, or does not answer.  Throws if the node refuses it at once.
+ */
+export async function save(actions: Action | Action[], description: Description) {
+  if (!walletId.value) throw new SignedOutError();
+  const change = new Change(description);
+  all.value = [change, ...all.value];
+  const previous = queues.get(change.wallet) ?? Promise.resolve();
+  queues.set(change.wallet, previous.then(() => change.send([actions].flat())));
+  await waitUntil(() => !isUnsent(change) || offlineSince.value);
+  if (!change.error) return change;
+  all.value = all.value.filter((other) => other !== change);
+  throw change.error;
+}
+
+// Titles can contain names, so only what must still be sent outlasts a session.
+walletId.subscribe(() => all.value = all.peek().filter(isUnsent));
+addEventListener("beforeunload", (event) => hasUnsentChanges.value && event.preventDefault());

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads records, with their private values if the user may read them.
+import type {ListOptions, Page, PageOptions, PrivateItem, Row} from "jotchain/types";
+import {mayRead} from "./network";
+import {client} from "./session";
+
+/** Says by digest why the node has not revealed a value to a reader. */
+export const missingValues = new Map<string, PrivateItem>();
+
+function noteMissing<T extends Page>(page: T) {
+  for (const [digest, item] of Object.entries(page.private ?? {})) missingValues.set(digest, item);
+  return page;
+}
+
+export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
+  client.list<V>(collection, {private: mayRead(collection), ...options}).then(noteMissing);
+
+export const listVersions = <V>(collection: string, key: string, options: PageOptions = {}) =>
+  client.history<V>(collection, key, {private: mayRead(collection), ...options}).then(noteMissing);
+
+/** Reads all pages.  Use it only where a filter limits their number, or for an export. */
+export async function listAllRecords<V>(collection: string, options: ListOptions = {}) {
+  const rows: Row<V>[] = [];
+  let after: string | undefined;
+  do {
+    const page = await listRecords<V>(collection, {...options, limit: 1000, after});
+    rows.push(...page.records);
+    after = page.next;
+  } while (after);
+  return rows;
+}
+
+/** Returns those of the records that exist, by key. */
+export async function readRecords<V>(collection: string, keys: string[], options?: ListOptions) {
+  const KEYS_MAX = 200, QUERY_BYTES_MAX = 6000;
+  const rows = new Map<string, Row<V>>();
+  for (const rest = [...new Set(keys)]; rest.length > 0;) {
+    const key: string[] = [];
+    for (let bytes = 0; rest.length > 0 && key.length < KEYS_MAX && bytes < QUERY_BYTES_MAX;) {
+      key.push(rest.pop()!);
+      bytes += encodeURIComponent(key.at(-1)!).length;
+    }
+    for (const row of await listAllRecords<V>(collection, {...options, key})) rows.set(row.key, row);
+  }
+  return rows;
+}
+
+export const readRecord = async <V>(collection: string, key: string, options?: ListOptions) =>
+  (await readRecords<V>(collection, [key], options)).get(key) ?? null;

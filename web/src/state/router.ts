@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// The address of a page is #PAGE/ARGUMENT/….  Browsers keep addresses, so none may contain a
+// private value.
+import {signal} from "@preact/signals";
+import {useLayoutEffect} from "preact/hooks";
+
+export type PageProps = {args: string[]};
+
+function readAddress() {
+  try {
+    return (location.hash.slice(1) || "home").split("/").map(decodeURIComponent);
+  } catch {
+    return ["invalid"];
+  }
+}
+
+export const route = signal(readAddress());
+export const linkTo = (...parts: (string | number)[]) =>
+  "#" + parts.map(encodeURIComponent).join("/");
+export const navigate = (link: string) => void (location.hash = link);
+
+/** The page that shows a record best. */
+export function linkToRecord(collection: string, key: string) {
+  const hasPage = ["students", "courses", "certificates"].includes(collection);
+  return hasPage ? linkTo(collection, key) : linkTo("records", collection, key);
+}
+
+let leaveQuestion: string | false = false;
+
+/** While there is a question, the user must confirm it to leave the page. */
+export function useLeaveWarning(question: string | false) {
+  useLayoutEffect(() => {
+    leaveQuestion = question;
+    return () => void (leaveQuestion = false);
+  }, [question]);
+}
+
+addEventListener("beforeunload", (event) => leaveQuestion && event.preventDefault());
+addEventListener("hashchange", ({oldURL}) => {
+  if (leaveQuestion && !confirm(leaveQuestion)) history.pushState(null, "", oldURL);
+  else route.value = readAddress();
+});

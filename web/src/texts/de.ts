@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+import type english from "./en";
+
+const texts: typeof english = {
+  locale: "de",
+  labels: {
+    id: "ID", name: "Name", born: "Geburtsdatum", department: "Fachbereich", capacity: "Plätze",
+    student: "Person", course: "Kurs", grade: "Note", description: "Beschreibung", by: "Von",
+    students: "Studierende", courses: "Kurse", grades: "Noten", enrolments: "Belegungen",
+    certificates: "Zeugnisse", proposals: "Abstimmungen", votes: "Stimmen", nfts: "Tokens",
+    register_student: "Person einschreiben", update_student: "Person korrigieren",
+    erase_student: "Namen löschen", add_course: "Kurs anlegen", update_course: "Kurs korrigieren",
+    enrol_student: "Kurs belegen", issue_grade: "Note eintragen", erase_grade: "Note löschen",
+    generate_nft: "Token erzeugen", transfer_nft: "Token weitergeben", vote_proposal: "Abstimmen",
+    close_proposal: "Abstimmung schließen",
+  },
+
+  common: {
+    save: "Speichern",
+    cancel: "Abbrechen",
+    close: "Schließen",
+    back: "Zurück",
+    copy: "Kopieren",
+    copied: "Kopiert",
+    search: "Suchen",
+    print: "Drucken",
+    export: "Exportieren",
+    open: "Öffnen",
+    yes: "Ja",
+    no: "Nein",
+    loading: "Wird geladen",
+    retry: "Erneut versuchen",
+    signIn: "Anmelden",
+    qrCode: "QR-Code",
+    nothingChanged: "Es wurde nichts geändert.",
+    notFound: "Diese Seite gibt es nicht",
+    checkAddress: "Vielleicht ist die Adresse falsch geschrieben.",
+  },
+
+  navigation: {
+    main: "Hauptmenü",
+    shortcuts: "Schnellzugriff",
+    skip: "Zum Inhalt springen",
+    more: "Mehr",
+    home: "Start",
+    records: "Register",
+    work: "Arbeit",
+    import: "Import",
+    functions: "Funktionen",
+    members: "Mitglieder",
+    approvals: "Freigaben",
+    network: "Netzwerk",
+    guide: "Anleitung",
+    settings: "Einstellungen",
+  },
+
+  errors: {
+    noAnswer: "Der Knoten antwortet nicht.",
+    busy: "Der Knoten ist ausgelastet. Versuchen Sie es gleich noch einmal.",
+    signedOut: "Sie sind nicht angemeldet.",
+    token_expired: "Das war zu lange unterwegs. Speichern Sie es noch einmal.",
+    token_not_yet_valid: "Die Uhr dieses Computers geht vor. Stellen Sie sie richtig.",
+    unknown_action: "Das ist in diesem Netzwerk nicht mehr möglich.",
+    missing_role: "Dafür fehlt Ihnen die Rolle. Ein Admin kann sie Ihnen geben.",
+    seq_used: "Ihr Wallet hat gerade anderswo gespeichert. Versuchen Sie es erneut.",
+  },
+
+  states: {
+    waiting: "Wartet",
+    saved: "Gespeichert",
+    alone: "Gespeichert, Namen nur auf diesem Computer",
+    final: "Endgültig",
+    refused: "Abgelehnt",
+  },
+
+  changes: {
+    title: "Ihre Änderungen",
+    allFinal: "Alle Änderungen sind endgültig",
+    none: "Sie haben noch nichts geändert",
+    kept: "In diesem Tab aufbewahrt. Es wird gesendet, sobald der Knoten antwortet.",
+    again: "Das Netzwerk nimmt das erneut auf. Sie müssen nichts tun.",
+    slow: "Das ist noch nicht endgültig. Die Seite Netzwerk nennt den Grund.",
+    proposed: "Es gilt, sobald genug Admins es freigegeben haben.",
+    inTerminal: "Bestätigen Sie es im Terminal.",
+    offline: (time) => `Der Knoten antwortet seit ${time} nicht.`,
+    offlineAdvice: "Was Sie speichern, bleibt in diesem Tab und wird später gesendet.",
+    unsent: "Einige Änderungen sind nicht gesendet. Melden Sie sich dazu wieder an.",
+    alone: "Einige Namen oder Noten liegen nur auf diesem Computer.",
+    aloneAdvice: "Lassen Sie ihn an. Sie werden kopiert, sobald ein berechtigtes Büro antwortet.",
+  },
+
+  private: {
+    hidden: "verborgen",
+    deleted: "gelöscht",
+    notDelivered: (by) => `von ${by} noch nicht geliefert`,
+    hiddenTitle: (collection) => `${collection}: Private Werte sind für Sie verborgen.`,
+    askAdmin: (admins) => `Um sie zu lesen, fragen Sie einen Admin: ${admins}.`,
+    nodeLacks: "Dieser Knoten darf sie nicht lesen oder ist noch nicht auf dem neuesten Stand.",
+  },
+
+  table: {
+    previous: "Zurück",
+    next: "Weiter",
+    page: "Seite",
+    range: (first, last, total) => `${first}–${last} von ${total}`,
+    empty: "Es gibt noch keine Einträge",
+    nothingFound: "Nichts gefunden",
+    clear: "Suche leeren",
+    selectPage: "Alle auf dieser Seite auswählen",
+    select: (key) => `${key} auswählen`,
+    selectNone: "Auswahl aufheben",
+    selected: (count) => `${count} ausgewählt`,
+  },
+
+  home: {
+  },
+
+  campus: {
+  },
+
+  forms: {
+  },
+
+  records: {
+  },
+
+  import: {
+  },
+
+  account: {
+  },
+
+  members: {
+  },
+
+  certificates: {
+  },
+
+  network: {
+  },
+
+  guide: {
+  },
+};
+export default texts;

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// All texts of the application, in English.
+
+const texts = {
+  locale: "en-GB",
+  /** For names on the ledger.  Others are shown with spaces and a capital. */
+  labels: {
+    id: "ID", born: "Date of birth", proposals: "Votes", votes: "Votes cast", nfts: "Tokens",
+    generate_nft: "Make a token", transfer_nft: "Hand on a token", vote_proposal: "Vote",
+  } as Record<string, string>,
+
+  common: {
+    save: "Save",
+    cancel: "Cancel",
+    close: "Close",
+    back: "Back",
+    copy: "Copy",
+    copied: "Copied",
+    search: "Search",
+    print: "Print",
+    export: "Export",
+    open: "Open",
+    yes: "Yes",
+    no: "No",
+    loading: "Loading",
+    retry: "Try again",
+    signIn: "Sign in",
+    qrCode: "QR code",
+    nothingChanged: "Nothing was changed.",
+    notFound: "This page does not exist",
+    checkAddress: "The address may have been typed wrongly.",
+  },
+
+  navigation: {
+    main: "Main",
+    shortcuts: "Shortcuts",
+    skip: "Skip to the content",
+    more: "More",
+    home: "Home",
+    records: "Records",
+    work: "Work",
+    import: "Import",
+    functions: "Functions",
+    members: "Members",
+    approvals: "Approvals",
+    network: "Network",
+    guide: "Guide",
+    settings: "Settings",
+  },
+
+  errors: {
+    noAnswer: "The node does not answer.",
+    busy: "The node is busy. Try again in a moment.",
+    signedOut: "You are not signed in.",
+    token_expired: "This took too long on its way. Save it again.",
+    token_not_yet_valid: "This computer’s clock is fast. Set it right, then try again.",
+    unknown_action: "This can no longer be done on this network.",
+    missing_role: "You do not have the role for this. An admin can give it to you.",
+    seq_used: "Your wallet has just saved something elsewhere. Try again.",
+  },
+
+  states: {
+    waiting: "Waiting",
+    saved: "Saved",
+    alone: "Saved, names only on this computer",
+    final: "Final",
+    refused: "Refused",
+  },
+
+  changes: {
+    title: "Your changes",
+    allFinal: "All changes are final",
+    none: "You have not changed anything yet",
+    kept: "Kept in this tab. It is sent as soon as the node answers.",
+    again: "The network is taking this in again. You need not do anything.",
+    slow: "This is not final yet. The page Network says why.",
+    proposed: "It takes effect when enough admins have approved it.",
+    inTerminal: "Confirm it in the terminal.",
+    offline: (time: string) => `No answer from the node since ${time}.`,
+    offlineAdvice: "What you save is kept in this tab and sent as soon as it answers.",
+    unsent: "Some changes were not sent. Sign in again with the same wallet to send them.",
+    alone: "Some names or grades are only on this computer.",
+    aloneAdvice: "Leave it on. They are copied when another office that may read them answers.",
+  },
+
+  private: {
+    hidden: "hidden",
+    deleted: "deleted",
+    notDelivered: (by: string) => `not delivered by ${by} yet`,
+    hiddenTitle: (collection: string) => `${collection}: private values are hidden from you.`,
+    askAdmin: (admins: string) => `To read them, ask an admin: ${admins}.`,
+    nodeLacks: "This node may not read them, or has not caught up with another office yet.",
+  },
+
+  table: {
+    previous: "Previous",
+    next: "Next",
+    page: "Page",
+    range: (first: string, last: string, total: string) => `${first}–${last} of ${total}`,
+    empty: "There are no records yet",
+    nothingFound: "Nothing found",
+    clear: "Clear the search",
+    selectPage: "Select all on this page",
+    select: (key: string) => `Select ${key}`,
+    selectNone: "Select none",
+    selected: (count: number) => `${count} selected`,
+  },
+
+  home: {
+  },
+
+  campus: {
+  },
+
+  forms: {
+  },
+
+  records: {
+  },
+
+  import: {
+  },
+
+  account: {
+  },
+
+  members: {
+  },
+
+  certificates: {
+  },
+
+  network: {
+  },
+
+  guide: {
+  },
+};
+export default texts;

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Numbers, times and names in the chosen language.  Times are seconds since 1970.
+import {t} from ".";
+
+export const formatNumber = (number: number) => number.toLocaleString(t.locale);
+export const formatDay = (time: number) =>
+  new Date(time * 1000).toLocaleDateString(t.locale, {dateStyle: "long"});
+export const formatClock = (time: number) =>
+  new Date(time * 1000).toLocaleTimeString(t.locale, {timeStyle: "short"});
+/** Leaves out the day if it is today. */
+export const formatTime = (time: number) => formatDay(time) === formatDay(Date.now() / 1000)
+  ? formatClock(time) : `${formatDay(time)}, ${formatClock(time)}`;
+export const formatList = (items: string[], type: "conjunction" | "disjunction" = "conjunction") =>
+  new Intl.ListFormat(t.locale, {type}).format(items);
+
+const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+/** The label for the name of a function, collection, member or role: "Room bookings". */
+export const labelOf = (name: string) =>
+  Object.hasOwn(t.labels, name) ? t.labels[name] : capitalise(name.replaceAll("_", " "));
+export const asSentence = (text: string) => capitalise(text).replace(/[^.!?]$/, "$&.");

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// To add a language, translate en.ts and add a row to `LANGUAGES`.
+import {signal} from "@preact/signals";
+import en from "./en";
+
+export const LANGUAGES = [
+  {code: "en", name: "English", load: async () => en},
+  {code: "de", name: "Deutsch", load: async () => (await import("./de")).default},
+];
+
+/** The texts of the chosen language.  Do not keep them in constants of a module. */
+export let t = en;
+export const language = signal("en");
+
+/** Without a code, it takes the language that was chosen last, or that of the browser. */
+export async function chooseLanguage(code?: string) {
+  if (code) localStorage.setItem("language", code);
+  const wanted = localStorage.getItem("language") ?? navigator.language.slice(0, 2);
+  const chosen = LANGUAGES.find((one) => one.code === wanted) ?? LANGUAGES[0];
+  t = await chosen.load();
+  language.value = document.documentElement.lang = chosen.code;
+}

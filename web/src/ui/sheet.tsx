@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+import {signal} from "@preact/signals";
+import type {ComponentChildren as Children, VNode} from "preact";
+import {useLayoutEffect, useRef, useState} from "preact/hooks";
+import {describeError} from "../state/errors";
+import {route} from "../state/router";
+import {walletId} from "../state/session";
+import {t} from "../texts";
+import {Button, Note} from "./basics";
+
+/** The dialog above the page. */
+export const openDialog = signal<VNode | null>(null);
+export const showDialog = (dialog: VNode) => void (openDialog.value = dialog);
+export const closeDialog = () => void (openDialog.value = null);
+route.subscribe(closeDialog);
+walletId.subscribe(closeDialog);
+
+/** A modal dialog.  It focuses its first field, and gives the focus back at its end. */
+export function Dialog(props: {class: string; label: string; children: Children}) {
+  const element = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = element.current!;
+    dialog.showModal();
+    dialog.querySelector<HTMLElement>("input:not([readonly]), select, textarea")?.focus();
+    return () => dialog.close();
+  }, []);
+  return <dialog ref={element} class={props.class} aria-label={props.label} onCancel={closeDialog}>
+    {props.children}
+  </dialog>;
+}
+
+type SheetProps = {
+  title: string; children: Children;
+  /** The label of the main button. */
+  action?: string;
+  isDangerous?: boolean;
+  /** The sheet closes afterwards, unless this returns false or throws. */
+  onSubmit?: (form: HTMLFormElement) => unknown;
+};
+
+/** A form at the side of the page.  Pass it to `showDialog`. */
+export function Sheet({title, children, action, isDangerous, onSubmit}: SheetProps) {
+  const [refusal, setRefusal] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  async function submit(event: SubmitEvent) {
+    event.preventDefault();
+    if (isBusy) return;
+    const own = openDialog.value;
+    setBusy(true);
+    setRefusal("");
+    try {
+      const result = await onSubmit?.(event.target as HTMLFormElement);
+      if (result !== false && openDialog.value === own) closeDialog();
+    } catch (error) {
+      setRefusal(describeError(error));
+    }
+    setBusy(false);
+  }
+  return <Dialog class="sheet" label={title}>
+    <form noValidate onSubmit={submit} aria-busy={isBusy}>
+      <header>
+        <h2>{title}</h2>
+        <Button class="quiet" icon="close" label={t.common.close} onClick={closeDialog}/>
+      </header>
+      <div class="body">
+        {refusal && <Note kind="bad" title={refusal}>{t.common.nothingChanged}</Note>}
+        {children}
+      </div>
+      <footer>
+        {action && <button class={isDangerous ? "main danger" : "main"} aria-disabled={isBusy}>
+          {action}
+        </button>}
+        <Button onClick={closeDialog}>{action ? t.common.cancel : t.common.close}</Button>
+      </footer>
+    </form>
+  </Dialog>;
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Values of records, and how far they can be trusted.
+import {isSealed} from "jotchain";
+import type {ComponentChildren as Children} from "preact";
+import {type ChangeState, findChange} from "../state/changes";
+import {admins, finalHeight, hasRole, mayRead, me, members} from "../state/network";
+import {missingValues} from "../state/records";
+import {t} from "../texts";
+import {formatList, labelOf} from "../texts/format";
+import {Button, Note} from "./basics";
+
+export const Badge = ({state, children}: {state: ChangeState; children?: Children}) =>
+  <span class="state" data-state={state}><i aria-hidden="true"/>{children ?? t.states[state]}</span>;
+
+/** What is final has no badge. */
+export const HeightBadge = ({height = 0}: {height?: number}) =>
+  height > finalHeight.value ? <Badge state="saved"/> : null;
+
+/** `height` is that of the record's last change. */
+export function RecordBadge(props: {collection: string; id: string; height?: number}) {
+  const state = findChange(props.collection, props.id)?.state.value ?? "final";
+  return state === "final" ? <HeightBadge height={props.height}/> : <Badge state={state}/>;
+}
+
+function describeSealed(digest: string) {
+  const item = me.value && missingValues.get(digest);
+  if (!item) return t.private.hidden;
+  return item.missing === "deleted" ? t.private.deleted : t.private.notDelivered(item.by ?? "");
+}
+
+/** Shows any value of a record.  An erased private value is `[]`, so it needs `isPrivate`. */
+export function Value({value, isPrivate}: {value: unknown; isPrivate?: boolean}) {
+  if (isSealed(value)) return <span class="sealed">{describeSealed(value[0]["..."])}</span>;
+  if (value === undefined || value === null) return null;
+  if (typeof value === "boolean") return <>{value ? t.common.yes : t.common.no}</>;
+  if (typeof value !== "object") {
+    const member = members.value.get(String(value));
+    return <bdi title={member?.id}>{member?.name ?? String(value)}</bdi>;
+  }
+  const isList = Array.isArray(value);
+  if (isList && isPrivate && !value.length) return <span class="sealed">{t.private.deleted}</span>;
+  return <>{Object.entries(value).map(([name, part], index) =>
+    <>{index > 0 && ", "}{!isList && `${labelOf(name)}: `}<Value value={part}/></>)}</>;
+}
+
+export const listAdmins = () => formatList(admins.value.map(({name}) => name), "disjunction");
+
+/** Says why the user does not see the private values of a collection, if that is so. */
+export function HiddenNote({collection}: {collection: string}) {
+  if (mayRead(collection)) return null;
+  const title = t.private.hiddenTitle(labelOf(collection));
+  const signIn = <Button href="#sign-in">{t.common.signIn}</Button>;
+  if (!me.value) return <Note kind="lock" title={title} buttons={signIn}/>;
+  return <Note kind="lock" title={title}>
+    {hasRole(`reads_${collection}`) ? t.private.nodeLacks : t.private.askAdmin(listAdmins())}
+  </Note>;
+}
