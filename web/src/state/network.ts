@@ -19,7 +19,7 @@ export const status = signal<Status>(undefined!);
 export const functions = signal<LedgerFunction[]>([]);
 export const members = signal(new Map<string, Member>());
 export const attention = signal<Attention>(
-  {waiting: [], refused: [], changes: [], join_requests: []});
+  {height: 0, waiting: [], refused: [], changes: [], join_requests: []});
 
 export const finalHeight = computed(() => status.value.finality.final.height);
 export const me = computed(() => members.value.get(walletId.value ?? ""));
