@@ -1,24 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 import {computed, effect, signal} from "@preact/signals";
 import {render} from "preact";
+import {startSessions, watchAddress} from "./account/session";
 import {App} from "./shell/app";
 import {hasOpenChanges} from "./state/changes";
 import {listen} from "./state/events";
 import {loadNetwork} from "./state/network";
 import {walletId} from "./state/session";
-import {chooseLanguage} from "./texts";
+import {chooseLanguage, t} from "./texts";
 
 // A browser has only six connections to a node, so hidden tabs give theirs back.
 const isVisible = signal(!document.hidden);
 document.addEventListener("visibilitychange", () => isVisible.value = !document.hidden);
 const needsEvents = computed(() => isVisible.value || hasOpenChanges.value);
 
-Promise.all([chooseLanguage(), loadNetwork()]).then(() => {
-  render(<App/>, document.getElementById("app")!);
+const root = document.getElementById("app")!;
+
+async function start() {
+  await Promise.all([chooseLanguage(), startSessions().then(loadNetwork)]);
+  watchAddress();
+  render(<App/>, root);
   effect(() => {
     if (!needsEvents.value) return;
     const controller = new AbortController();
     listen(walletId.value, controller.signal);
     return () => controller.abort();
   });
-});
+}
+
+if (isSecureContext) start();
+else chooseLanguage().then(() =>
+  render(<main><p class="welcome">{t.account.insecure}</p></main>, root));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pages, by the first part of their address.  Those that few people need are loaded on demand.
 import type {ComponentType} from "preact";
+import {SignInPage} from "../account/sign_in";
 import type {PageProps} from "../state/router";
 import {ChangesPage} from "./changes";
 
@@ -11,5 +12,7 @@ export type Page = {
 };
 
 export const PAGES = new Map<string, Page>([
+  ["sign-in", {load: () => SignInPage, isBare: true}],
+  ["login", {load: () => SignInPage, isBare: true}],
   ["changes", {load: () => ChangesPage}],
 ]);

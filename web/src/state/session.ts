@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
 import {Client} from "jotchain";
+import type {Login} from "jotchain/types";
 
 /**
  * The id of the wallet that is signed in.  When it changes, all components are made again.  A module
@@ -8,7 +9,21 @@ import {Client} from "jotchain";
  */
 export const walletId = signal<string | undefined>(undefined);
 
-export const client = new Client(location.origin, {
-  timeoutSeconds: 15,
-  onLogin: (login) => void (walletId.value = login?.wallet),
-});
+/**
+ * With this access token, a session of `jotchain login --browser` continues after a reload.  It is
+ * not in a cookie, because browsers send cookies to all ports of a host.
+ */
+export const terminalToken = {
+  read: () => sessionStorage.getItem("token"),
+  write: (token?: string) =>
+    token ? sessionStorage.setItem("token", token) : sessionStorage.removeItem("token"),
+};
+
+function onLogin(login: Login | null) {
+  terminalToken.write(client.signer?.hasKey ? undefined : login?.access_token);
+  walletId.value = login?.wallet;
+}
+
+// `Client` refuses an insecure address.  The application then only explains this.
+const origin = isSecureContext ? location.origin : `https://${location.host}`;
+export const client: Client = new Client(origin, {timeoutSeconds: 15, onLogin});

@@ -128,6 +128,33 @@ const texts: typeof english = {
   },
 
   account: {
+    openWallet: "Öffnen Sie Ihr Wallet",
+    file: "Wallet-Datei",
+    passphrase: "Passphrase",
+    remember: "Verschlüsselte Datei auf diesem Computer merken",
+    remembered: "Auf diesem Computer gemerkt",
+    otherFile: "Andere Datei",
+    staysHere: "Ihr Wallet verlässt diesen Computer nie. Liegt es in einem HSM, starten Sie",
+    haveNone: "Ich habe kein Wallet",
+    lost: "Wallet verloren",
+    signedInAs: (name) => `Angemeldet als ${name}`,
+    toOffice: "Zur Startseite",
+    signOut: "Abmelden",
+    chooseFile: "Wählen Sie Ihre Wallet-Datei.",
+    wrongPassphrase: "Diese Passphrase öffnet das Wallet nicht.",
+    noWallet: "Diese Datei ist kein Wallet.",
+    inHsm: "Diese Datei enthält keinen Schlüssel. Nutzen Sie für ein HSM den Befehl unten.",
+    replaced: "Dieser Schlüssel wurde ersetzt. Öffnen Sie Ihre neuere Wallet-Datei.",
+    revoked: (day, admins) => `Ihr Wallet wurde am ${day} gesperrt. Fragen Sie ${admins}.`,
+    wrongClock: (minutes, isFast) => `Die Uhr dieses Computers geht ${minutes} Minuten ` +
+      `${isFast ? "vor" : "nach"}. Stellen Sie sie richtig und versuchen Sie es erneut.`,
+    insecure: "Dieser Browser kann nur über https signieren. Fragen Sie den Betreiber des Knotens.",
+    notices: {
+      idle: "Sie wurden abgemeldet, weil die Seite eine Weile nicht benutzt wurde.",
+      ended: "Ihre Sitzung ist beendet. Melden Sie sich erneut an.",
+      linkUsed: "Dieser Link ist abgelaufen oder schon benutzt. Starten Sie den Befehl erneut.",
+      signOutFirst: "Um diesen Link zu nutzen, melden Sie sich ab und öffnen Sie ihn erneut.",
+    },
   },
 
   members: {

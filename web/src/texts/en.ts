@@ -122,6 +122,34 @@ const texts = {
   },
 
   account: {
+    openWallet: "Open your wallet",
+    file: "Wallet file",
+    passphrase: "Passphrase",
+    remember: "Remember the locked file on this computer",
+    remembered: "Remembered on this computer",
+    otherFile: "Another file",
+    staysHere: "Your wallet is opened on this computer and never leaves it. If it is in an HSM, run",
+    haveNone: "I have no wallet",
+    lost: "I lost my wallet",
+    signedInAs: (name: string) => `Signed in as ${name}`,
+    toOffice: "Go to your office",
+    signOut: "Sign out",
+    chooseFile: "Choose your wallet file.",
+    wrongPassphrase: "This passphrase does not open the wallet.",
+    noWallet: "This file is not a wallet.",
+    inHsm: "This file contains no key. For a wallet in an HSM, use the command below.",
+    replaced: "This key was replaced. Open your newer wallet file.",
+    revoked: (day: string, admins: string) =>
+      `Your wallet was revoked on ${day}. Ask an admin: ${admins}.`,
+    wrongClock: (minutes: number, isFast: boolean) => `This computer’s clock is ${minutes} ` +
+      `minutes ${isFast ? "fast" : "slow"}. Set it right, then try again.`,
+    insecure: "This browser can only sign over https. Ask the person who runs this node.",
+    notices: {
+      idle: "You were signed out, because the page was not used for a while.",
+      ended: "Your session has ended. Sign in again.",
+      linkUsed: "This link has expired or was already used. Run the command again.",
+      signOutFirst: "To use this link, sign out and open it again.",
+    },
   },
 
   members: {

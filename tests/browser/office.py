@@ -1,0 +1,264 @@
+"""An office for the tests of the web application: three nodes, their people, and a page that is used as people use it.
+
+    nodes = start_office()
+    page = Page(Browser(), nodes[0])
+    page.sign_in(ANNA)
+    page.go("#members")
+    page.click("Invite a colleague")
+
+While you write a test, set PAGE_WAIT_SECONDS=10, so that it fails sooner.  With PAGE_SCREENSHOTS=DIR, each check of
+accessibility also saves pictures."""
+import concurrent.futures
+import functools
+import json
+import os
+import pathlib
+import sys
+import tempfile
+
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+from cryptography.hazmat.primitives.keywrap import aes_key_wrap
+
+from devtools import Tab
+from harness import ENV, FOLDER, TESTS, Node, wait_for, wait_for_peers
+from jotchain.encoding import to_base64url
+from keyfiles import derive_key
+from wallets import Wallet
+
+sys.path.append(str(TESTS / "foreign"))
+import npm  # noqa: E402
+
+PASSPHRASE = ENV["JOTCHAIN_PASSPHRASE"]
+READS = "reads_certificates,reads_grades,reads_students"
+WAIT_SECONDS = float(os.environ.get("PAGE_WAIT_SECONDS", 300))
+SCREENSHOTS = os.environ.get("PAGE_SCREENSHOTS")
+WCAG_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
+BUTTONS = "button, a[href], summary, label, input, [role=option]"
+FIELDS = "input, select, textarea"
+
+# Returns the visible element with this name, or else the first one whose name begins with it.
+FIND = """((selector, label, within) => {
+  const root = [...document.querySelectorAll("dialog[open]")].at(-1) ?? document;
+  const nameOf = (e) => (e.ariaLabel ?? e.labels?.[0]?.innerText ?? e.innerText ?? "").trim().replace(/\\s+/g, " ");
+  const isInside = (e) => !within || e.closest("tr, li, .note, fieldset, section")?.innerText.includes(within);
+  const all = [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility() && isInside(e))
+    .sort((a, b) => !!a.closest("nav") - !!b.closest("nav"));
+  const found = all.find((e) => nameOf(e) === label) ?? all.find((e) => nameOf(e).startsWith(label));
+  return found?.matches(":disabled, [aria-disabled=true]") ? undefined : found;
+})"""
+# Returns the centre of an element that nothing covers.  If the page moves before the click, the click has no effect.
+AIM = """((element) => {
+  if (!element) return;
+  element.scrollIntoView({block: "center", inline: "center", behavior: "instant"});
+  const box = element.getClientRects()[0], x = box.x + box.width / 2, y = box.y + box.height / 2;
+  if (!element.contains(document.elementFromPoint(x, y))) return;
+  window.hasMissed = true;
+  window.guardClick = (event) => {
+    window.hasMissed &&= !element.contains(event.target);
+    if (!hasMissed || !event.isTrusted) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  addEventListener("click", guardClick, true);
+  return {x, y};
+})"""
+SET_VALUE = """((field, text) => {
+  const option = [...field?.options ?? []].find(({label, value}) => label === text || value === text);
+  if (!field || (field.options && !option)) return false;
+  field.focus();
+  field.value = option?.value ?? text;
+  for (const type of ["input", "change"]) field.dispatchEvent(new Event(type, {bubbles: true}));
+  return true;
+})"""
+
+
+def encrypt_key(jwk):
+    """Returns a wallet file.  All files have the same salt, so that the slow derivation runs only once."""
+    salt, key, iv = bytes(16), os.urandom(32), os.urandom(12)
+    fields = {"alg": "PBES2-HS512+A256KW", "cty": "jwk+json", "enc": "A256GCM", "p2c": 600_000,
+              "p2s": to_base64url(salt)}
+    wrapping_key = derive_key("sha512", PASSPHRASE.encode(), fields["alg"].encode() + b"\0" + salt, fields["p2c"], 32)
+    header = to_base64url(json.dumps(fields, separators=",:").encode())
+    sealed = AESGCM(key).encrypt(iv, json.dumps(jwk, separators=",:", sort_keys=True).encode(), header.encode())
+    return ".".join([header, *map(to_base64url, (aes_key_wrap(wrapping_key, key), iv, sealed[:-16], sealed[-16:]))])
+
+
+class Person(Wallet):
+    """`submit(node, *actions)` acts for the person without a browser."""
+
+    def __init__(self, key, name, roles):
+        super().__init__(key)
+        self.name, self.roles = name, roles
+
+    @functools.cached_property
+    def home(self):
+        """A data directory that contains the wallet, for commands."""
+        key = self.signer.private.private_numbers()
+        numbers = {"d": key.d, "p": key.p, "q": key.q, "dp": key.dmp1, "dq": key.dmq1, "qi": key.iqmp}
+        secrets = {name: to_base64url(n.to_bytes((n.bit_length() + 7) // 8, "big")) for name, n in numbers.items()}
+        file = FOLDER / self.file.stem / "wallet.jwe"
+        file.parent.mkdir(0o700, exist_ok=True)
+        file.touch(0o600)
+        file.write_text(encrypt_key(self.jwk | secrets) + "\n")
+        return file.parent
+
+    @property
+    def wallet_file(self):
+        return self.home / "wallet.jwe"
+
+
+# Anna creates the network.  She is its only admin and witness, and the first node has her wallet.
+ANNA = Person("founder", "Anna Lindqvist", f"registrar,{READS}")
+IVO = Person("alice", "Ivo Petrov", f"registrar,{READS}")
+INES = Person("bob", "Ines Duarte", f"teacher,{READS}")
+WEN = Person("carol", "Wen Tanaka", "registrar")
+OFFICES = [Person("frank", "Faculty of Law", f"miner,{READS}"), Person("grace", "Archive", f"miner,{READS}")]
+
+
+def start_office(*options, people=(IVO, INES, WEN)):
+    """Returns three connected nodes that may read all private values.  The options are for `network create`.
+    Only the first node mines, so no block is replaced.  Start the others again with `start("--member", mine=False)`."""
+    first, *others = nodes = [Node(owner.home.name) for owner in (ANNA, *OFFICES)]
+    wallets = [option for person in (*people, *OFFICES) for option in person.registration(person.roles)]
+    first.cli("network", "create", "--name", "Ostervik University", "--founder", ANNA.name, "--single-admin",
+              "--difficulty", 256, "--interval", 1, *wallets, *options)
+    first.start("--alone", "--api-rate", 0)
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        list(pool.map(lambda node: node.start("--member", "--api-rate", 0, link=first.magnet, mine=False), others))
+    wait_for_peers(*nodes)
+    if missing := set(ANNA.roles.split(",")) - set(first.get(f"/v1/wallets/{ANNA.id}")["roles"]):
+        ANNA.submit(first, {"action": "set_roles", "wallet": ANNA.id, "give": sorted(missing), "take": []})
+    wait_for("the readers", lambda: all(node.status().get("private", {}).get("is_current") for node in nodes))
+    return nodes
+
+
+def find(selector, label, within):
+    return f"{FIND}(...{json.dumps([selector, label, within])})"
+
+
+class Page(Tab):
+    """The application of one node.  `within` is a text in the row, note or section that contains the element."""
+
+    def __init__(self, browser, node, address="#home", **size):
+        super().__init__(browser, **size)
+        self.node, self.clicks = node, 0
+        self.call("Emulation.setFocusEmulationEnabled", enabled=True)  # All tabs count as visible.
+        self.open(f"{node.api}/{address}")
+        self.wait("the application", "!!document.querySelector('main')")
+
+    def wait_until(self, what, condition):
+        def check():
+            self.answer_altered()
+            return condition()
+        try:
+            return wait_for(what, check, WAIT_SECONDS / 10)
+        except AssertionError:
+            print(self.text(), *self.complaints(), sep="\n")
+            raise
+
+    def wait(self, what, expression):
+        return self.wait_until(what, lambda: self.run(expression))
+
+    def text(self, selector="body"):
+        """Returns the visible text, with single spaces in place of all white space."""
+        texts = self.run(f"[...document.querySelectorAll({json.dumps(selector)})].map((e) => e.innerText).join(' ')")
+        return " ".join(texts.split())
+
+    def see(self, text, selector="body"):
+        self.wait_until(f"the text {text!r}", lambda: text in self.text(selector))
+
+    def see_no(self, text, selector="body"):
+        self.wait_until(f"the text {text!r} to disappear", lambda: text not in self.text(selector))
+
+    def go(self, address):
+        self.run(f"""new Promise((resolve) => {{
+          const before = location.hash;
+          addEventListener("hashchange", () => setTimeout(resolve), {{once: true}});
+          location.hash = {json.dumps(address)};
+          if (location.hash === before) resolve();
+        }})""")
+
+    def reload(self):
+        self.run("window.isOld = true")
+        self.call("Page.reload")
+        self.wait("the application", "!window.isOld && !!document.querySelector('main')")
+
+    def click(self, label, within=None):
+        def try_click():
+            if not (point := self.run(f"{AIM}({find(BUTTONS, label, within)})")):
+                return False
+            for kind in "mousePressed", "mouseReleased":
+                self.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **point)
+            return self.run("removeEventListener('click', window.guardClick, true), !window.hasMissed")
+        self.front()
+        self.wait_until(f"a click on {label!r}", try_click)
+        self.clicks += 1
+
+    def fill(self, label, text, within=None):
+        """Replaces the text of a field, or chooses an option.  The field keeps the focus."""
+        self.wait(f"the field {label!r}", f"{SET_VALUE}({find(FIELDS, label, within)}, {json.dumps(str(text))})")
+
+    def choose_file(self, path, selector="input[type=file]"):
+        field = f"document.querySelector({json.dumps(selector)})"
+        self.wait("the field for a file", f"!!{field}")
+        handle = self.call("Runtime.evaluate", expression=field)["result"]["objectId"]
+        self.call("DOM.setFileInputFiles", files=[str(path)], objectId=handle)
+
+    def download(self, label, within=None):
+        """Clicks, and returns the path of the file that the browser saves."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=FOLDER))
+        self.browser.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder), eventsEnabled=True)
+        start = len(self.browser.events)
+        self.click(label, within)
+
+        def is_complete():
+            self.browser.read(0)
+            return any(event["params"].get("state") == "completed" for event in self.browser.events[start:])
+        self.wait_until("the download", is_complete)
+        return self.wait_until("the file", lambda: next(folder.iterdir(), None))
+
+    def open_wallet(self, path, passphrase=PASSPHRASE):
+        self.go("#sign-in")
+        self.fill("Passphrase", passphrase)
+        self.choose_file(path)
+        self.click("Sign in")
+
+    def sign_in(self, person):
+        """Afterwards, the page is the same as before."""
+        if self.run("!!document.querySelector('.me .face')"):
+            self.go("#sign-in")
+            self.click("Sign out")
+        self.open_wallet(person.wallet_file)
+        self.see(person.name, ".me")
+
+    def sign_out(self):
+        self.go("#sign-in")
+        self.click("Sign out")
+        self.see("Open your wallet")
+        self.go("#home")
+
+    def set_theme(self, theme):
+        self.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": theme}])
+
+    def save_pictures(self, stem):
+        before = self.run("[innerWidth, innerHeight]")
+        for name, theme, size in ("dark", "dark", before), ("phone", "light", (390, 844)), ("light", "light", before):
+            self.set_theme(theme)
+            self.size(*size)
+            self.screenshot(f"{stem}_{name}.png", whole=False)
+
+    def check_accessibility(self, name=None):
+        """Checks the page or its dialog against WCAG 2.2 AA.  `name` is for the pictures."""
+        self.front()
+        if SCREENSHOTS:
+            self.save_pictures(f"{SCREENSHOTS}/{name or self.run('location.hash')[1:40].replace('/', '_')}")
+        if not self.run("!!window.axe"):
+            npm.install()
+            self.run((npm.TREE / "node_modules/axe-core/axe.min.js").read_text() + ";0")
+        options = json.dumps({"runOnly": WCAG_AA, "resultTypes": ["violations"], "preload": False})
+        for _ in range(3):  # A page that changes during the check can cause a false report.
+            violations = self.run(f"axe.run({options}).then(({{violations}}) => violations.flatMap(({{id, nodes}}) => "
+                                  "nodes.map((node) => [id, node.html, node.failureSummary])))")
+            if not violations:
+                return
+        raise AssertionError(json.dumps(violations, indent=1))

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// The parts of the pages that have no navigation.
+import type {ComponentChildren as Children} from "preact";
+import {useId, useState} from "preact/hooks";
+import {Brand} from "../shell/navigation";
+import {Note} from "../ui/basics";
+import {FieldError, explainFailure} from "./failures";
+
+export const Card = ({title, children}: {title: string; children?: Children}) =>
+  <div class="welcome"><Brand/><h1>{title}</h1>{children}</div>;
+
+type InputProps = {
+  name: string; label: string; hint?: string; type?: "password" | "file"; autocomplete?: string;
+  error?: FieldError;
+};
+
+export function Input({label, hint, error, ...rest}: InputProps) {
+  const id = useId();
+  const message = error?.field === rest.name ? error.message : "";
+  return <div class="field">
+    <label for={id}>{label}</label>
+    {hint && <p class="hint" id={`${id}-hint`}>{hint}</p>}
+    <input id={id} required aria-invalid={!!message} aria-describedby={`${id}-hint ${id}-error`}
+      {...rest as object}/>
+    <p class="error" id={`${id}-error`} role="alert">{message}</p>
+  </div>;
+}
+
+type FormProps = {
+  action: string; onSubmit: (data: FormData) => Promise<unknown>;
+  children: (error?: FieldError) => Children;
+};
+
+/** Shows a `FieldError` of `onSubmit` at its field, and other errors at the top. */
+export function CardForm({action, onSubmit, children}: FormProps) {
+  const [state, setState] = useState<{isBusy?: true; error?: FieldError; failure?: string}>({});
+  async function submit(event: SubmitEvent) {
+    event.preventDefault();
+    if (state.isBusy) return;
+    const form = event.target as HTMLFormElement;
+    setState({isBusy: true});
+    try {
+      await onSubmit(new FormData(form));
+      setState({});
+    } catch (error) {
+      if (!(error instanceof FieldError)) return setState({failure: await explainFailure(error)});
+      setState({error});
+      form.querySelector<HTMLElement>(`[name=${error.field}]`)?.focus();
+    }
+  }
+  return <form noValidate method="post" onSubmit={submit}>
+    {state.failure && <Note kind="bad" title={state.failure}/>}
+    {children(state.error)}
+    <button class="main" aria-disabled={state.isBusy}>{action}{state.isBusy && "…"}</button>
+  </form>;
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+import {idleMinutes} from "./preferences";
+
+const CHECK_MS = 1000;
+const USE_EVENTS = ["pointerdown", "pointermove", "click", "keydown", "input", "wheel"];
+
+// The first clock can be set back, and the second one stops while the computer sleeps.
+const readClocks = () => [Date.now(), performance.now()];
+
+/** Calls `onIdle` repeatedly while nobody has used the page for the chosen time. */
+export function watchIdleTime(onIdle: () => void) {
+  let lastUse = readClocks();
+  function check() {
+    const limitMs = 60_000 * Number(idleMinutes.value);
+    if (!readClocks().every((now, index) => now - lastUse[index] < limitMs)) onIdle();
+  }
+  function noteUse() {
+    check();  // The key that wakes the computer can arrive before the next timer.
+    lastUse = readClocks();
+  }
+  setInterval(check, CHECK_MS);
+  document.addEventListener("visibilitychange", check);
+  for (const type of USE_EVENTS) addEventListener(type, noteUse, {capture: true, passive: true});
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Begins and ends sessions.  A key is only in the memory of this tab, so a reload forgets it.
+import {signal} from "@preact/signals";
+import {ApiError, TerminalSigner, type Wallet} from "jotchain";
+import type {Signer} from "jotchain/types";
+import {linkTo, route} from "../state/router";
+import {client, terminalToken, walletId} from "../state/session";
+import {watchIdleTime} from "./idle";
+
+/** Why the sign-in page is shown. */
+export const notice = signal<"idle" | "ended" | "linkUsed" | "signOutFirst" | undefined>(undefined);
+/** An open wallet whose key the network does not know yet. */
+export const applicant = signal<Wallet | undefined>(undefined);
+
+let returnAddress = "#home";
+
+export async function signIn(signer: Signer) {
+  await client.signIn(signer);
+  notice.value = applicant.value = undefined;
+  location.replace(returnAddress);
+}
+
+export function signOut(reason?: "idle") {
+  client.signOut().catch(() => {});  // The token expires if the node cannot revoke it.
+  notice.value = reason;
+}
+
+/** Uses the link of `jotchain login --browser`, and removes its code from the address. */
+async function signInWithCode(code: string) {
+  location.replace("#sign-in");
+  // Otherwise another member's link could send what the user types to that member's terminal.
+  if (walletId.peek()) return void (notice.value = "signOutFirst");
+  await signIn(new TerminalSigner({code}))
+    .catch((error) => notice.value = error instanceof ApiError ? "linkUsed" : "ended");
+}
+
+function followAddress([page, ...args]: string[]) {
+  if (page === "login") signInWithCode(args[0] ?? "");
+  else if (page !== "sign-in" && page !== "welcome") returnAddress = linkTo(page, ...args);
+}
+
+function showSignInAfterSessions() {
+  let wasSignedIn = false;
+  walletId.subscribe((wallet) => {
+    if (wasSignedIn && !wallet) {
+      notice.value = "ended";
+      location.replace("#sign-in");
+    }
+    wasSignedIn = !!wallet;
+  });
+}
+
+/** Call this once, before the first request. */
+export async function startSessions() {
+  const token = terminalToken.read();
+  if (token) await client.signIn(new TerminalSigner({token})).catch(() => {});
+  showSignInAfterSessions();
+  watchIdleTime(() => {
+    applicant.value = undefined;
+    if (walletId.value) signOut("idle");
+  });
+}
+
+/** Call this once, when the network is loaded. */
+export const watchAddress = () => route.subscribe(followAddress);

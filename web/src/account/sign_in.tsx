@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+import {ApiError, InputError, WrongPassphraseError, openWallet} from "jotchain";
+import {nameOf} from "../state/network";
+import {navigate} from "../state/router";
+import {client, walletId} from "../state/session";
+import {t} from "../texts";
+import {formatDay} from "../texts/format";
+import {Button, Icon, Note} from "../ui/basics";
+import {listAdmins} from "../ui/values";
+import {Card, CardForm, Input} from "./card";
+import {FieldError, readBlockTime} from "./failures";
+import {forgetFile, rememberedFile, rememberedName} from "./preferences";
+import {applicant, notice, signIn, signOut} from "./session";
+
+/** This is more than any wallet file has. */
+const READ_BYTES_MAX = 100_000;
+
+function refuseFile(error: unknown): never {
+  if (error instanceof WrongPassphraseError)
+    throw new FieldError("passphrase", t.account.wrongPassphrase);
+  forgetFile();
+  throw new FieldError("file", error instanceof InputError ? t.account.inHsm : t.account.noWallet);
+}
+
+/** Returns the member that has or had this key. */
+export async function findOwner(keyId: string) {
+  try {
+    return await client.member(keyId);
+  } catch (error) {
+    if (!(error instanceof ApiError && error.status === 404)) throw error;
+  }
+}
+
+async function submit(data: FormData) {
+  const file = data.get("file") as File | null;
+  if (file?.name === "") throw new FieldError("file", t.account.chooseFile);
+  const text = await file?.slice(0, READ_BYTES_MAX).text() ?? rememberedFile.value;
+  const wallet = await openWallet(text, String(data.get("passphrase"))).catch(refuseFile);
+  const owner = await findOwner(wallet.keyId);
+  if (!owner) {
+    applicant.value = wallet;
+    return navigate("#welcome/join");
+  }
+  if (owner.revoked)
+    throw new Error(t.account.revoked(formatDay(await readBlockTime(owner.revoked)), listAdmins()));
+  if (owner.kid !== wallet.keyId) throw new Error(t.account.replaced);
+  await signIn(wallet);
+  if (!data.has("remember")) return;
+  rememberedFile.value = text;
+  rememberedName.value = owner.name;
+}
+
+const RememberedWallet = () => <ul class="todo"><li>
+  <Icon name="lock"/>
+  <div><strong>{rememberedName.value}</strong><p>{t.account.remembered}</p></div>
+  <Button onClick={forgetFile}>{t.account.otherFile}</Button>
+</li></ul>;
+
+export function SignInPage() {
+  const warning = notice.value &&
+    <div role="alert"><Note kind="warn" title={t.account.notices[notice.value]}/></div>;
+  if (walletId.value) return <Card title={t.account.signedInAs(nameOf(walletId.value))}>
+    {warning}
+    <Button class="main" href="#home">{t.account.toOffice}</Button>
+    <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>
+  </Card>;
+  const isRemembered = !!rememberedFile.value;
+  return <Card title={t.account.openWallet}>
+    {warning}
+    <CardForm action={t.common.signIn} onSubmit={submit}>{(error) => <>
+      {isRemembered ? <RememberedWallet/>
+        : <Input name="file" type="file" label={t.account.file} error={error}/>}
+      <Input name="passphrase" type="password" autocomplete="current-password"
+        label={t.account.passphrase} error={error}/>
+      {!isRemembered && <label class="tickbox">
+        <input type="checkbox" name="remember"/>{t.account.remember}
+      </label>}
+    </>}</CardForm>
+    <p class="under">{t.account.staysHere} <code>jotchain login --browser</code></p>
+    <footer>
+      <a href="#welcome">{t.account.haveNone}</a><a href="#welcome/lost">{t.account.lost}</a>
+    </footer>
+  </Card>;
+}
