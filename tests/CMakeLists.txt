@@ -39,7 +39,7 @@ jot_check(difficulty_oracle ${python} ${root}/tests/vectors/difficulty_oracle.py
     --check ${root}/tests/vectors/difficulty.txt)
 
 # The gas that the tests of the built-in contracts use; `jotchain contract gas FILE --write` accepts a change.
-foreach(contract campus nfts proposals)
+foreach(contract campus certificates nfts proposals)
     jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
 endforeach()
 

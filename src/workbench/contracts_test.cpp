@@ -14,7 +14,7 @@ namespace workbench {
 
 namespace {
 
-const std::vector<std::string> kFiles{"campus", "nfts", "proposals"};
+const std::vector<std::string> kFiles{"campus", "certificates", "nfts", "proposals"};
 
 std::string read(const std::string& path) {
     std::ifstream in{JOT_SOURCE_DIR "/" + path};

@@ -55,7 +55,7 @@ refused(foreign, jwt.PyJWKClientError)
 
 rows = [re.split(" {2,}", line) for line in founder.cli("wallet", "list").splitlines()]
 ids = {n: json.loads(n.cli("wallet", "show", "--json"))["id"] for n in (founder, second)}
-assert sorted(rows) == sorted([[ids[founder], "founder", "admin,miner,reads_grades,reads_students,witness",
+assert sorted(rows) == sorted([[ids[founder], "founder", "admin,miner,reads_certificates,reads_grades,reads_students,witness",
                                 "is in the list of witnesses"],
                                [ids[second], "peer 2", "miner,registrar"]]), rows
 printed = founder.cli("wallet", "list", "--jwks")

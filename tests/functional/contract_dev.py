@@ -122,7 +122,8 @@ subprocess.run([JOTCHAIN, "contract", "new", "notes"], cwd=FOLDER, env=ENV, chec
 dev = Dev(FILE, "notes.jot", "--wallet", "lena=librarian", "--wallet", "bob", "--wallet",
           "carl=clerk,reader").ready()
 assert [(w["name"], w["roles"]) for w in dev.facts["wallets"]] == [
-    ("admin", ["admin", "miner", "reads_grades", "reads_students", "witness"]), ("lena", ["librarian"]), ("bob", []),
+    ("admin", ["admin", "miner", "reads_certificates", "reads_grades", "reads_students", "witness"]),
+    ("lena", ["librarian"]), ("bob", []),
     ("carl", ["clerk", "reader"])], dev.facts
 ids = {w["name"]: w["id"] for w in dev.facts["wallets"]}
 assert all(pathlib.Path(w["file"]).is_file() for w in dev.facts["wallets"])

@@ -24,6 +24,9 @@ export class SignedOutError extends JotchainError {}
 /** The node had accepted a transaction, but it is no longer valid. */
 export class LostError extends JotchainError {}
 
+/** A certificate needs a record that is not final yet.  The same call succeeds later. */
+export class NotFinalError extends JotchainError {}
+
 /** An argument does not match the schema of its function. */
 export class ArgumentError extends InputError {
   /** The index of the action in its transaction. */

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 export * from "./actions.js";
+export * from "./certificate_picture.js";
+export * from "./certificate_status.js";
+export * from "./certificates.js";
+export * from "./check_certificate.js";
 export {Client} from "./client.js";
 export {createProof} from "./create_proof.js";
+export {isSiteUrl, isTranscript, verifyCredential} from "./credential.js";
 export {isSealed} from "./disclosures.js";
 export {
   ApiError, ArgumentError, CertificateError, InputError, JotchainError, LostError, NetworkError,
-  RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongPassphraseError,
+  NotFinalError, RefusedError, SignedOutError, UnconfirmedError, VerificationError,
+  WrongPassphraseError,
 } from "./errors.js";
 export {watchEvents} from "./events.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";

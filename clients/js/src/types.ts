@@ -225,3 +225,63 @@ export interface Proof {
   records?: (RecordProof & {path: string[]; shared: number})[];
   receipt?: {index: number; line: Receipt; path: string[]; entry?: string; entry_path: string[]};
 }
+
+// ---- certificates (docs/CERTIFICATES.md) ----
+
+/** The record `certificate_site/site`. */
+export interface CertificateSite {
+  url: string; name: string; pins: BlockName[];
+  published?: {height: number; time: number; by: string};
+}
+/** A record of `certificates`.  A withdrawal replaces its private values by `[]`. */
+export interface CertificateRecord {
+  id: string; student: string; courses: string[]; transcript: boolean; proven: number;
+  kid: string; sha256: string; parts: number; replaces?: string; replaced_by?: string;
+  state: "incomplete" | "issued" | "withdrawn";
+  issued_at: number; issued_by: string; withdrawn_at?: number; withdrawn_by?: string;
+  shows: {name: string; grades: string[]} | Sealed | [];
+  file: string | Sealed | []; key: string | Sealed | []; credential: (string | Sealed)[];
+}
+export interface CertificateRequest {
+  student: string;
+  /** By default, the certificate shows all grades of the student. */
+  courses?: string[];
+  /** The id of a certificate that is withdrawn when the new one is complete. */
+  replaces?: string;
+}
+/** What a certificate says.  The paper must show exactly this. */
+export interface CertificateFacts {
+  /** The signer states these.  `gradesRecorded` includes the grades that are not shown. */
+  id: string; time: number; gradesRecorded: number;
+  /** All other members come from the final records after this block. */
+  height: number;
+  site: {url: string; name: string};
+  signer: {name: string; jwk: PublicKey};
+  student: {id: string; name: string; department: string};
+  grades: {course: string; name: string; grade: string}[];
+}
+/** `input` is the text to sign: the header and the payload of the credential. */
+export interface CertificateDraft { facts: CertificateFacts; input: string; replaces?: string }
+export interface SignedCertificate {
+  id: string; facts: CertificateFacts; credential: string; link: string;
+  /** Submit each of these, in this order.  Only a long credential needs more than one. */
+  transactions: Action[][];
+}
+/** Without `course`, it is about the name.  `now` is missing if it was erased or not delivered. */
+export interface Correction { course?: string; then: string; now?: string }
+export interface CertificateTrust { network: string; pins: BlockName[] }
+/** The file `site.json` of a web site, and access to its other files. */
+export interface PublishedSite extends CertificateTrust {
+  name: string; url: string;
+  /** Returns undefined if the file does not exist, and throws if the site does not answer. */
+  read(path: string): Promise<string | undefined>;
+}
+export interface Check {
+  verdict: "genuine" | "part" | "outdated" | "offline" | "withdrawn" | "unlisted" | "forged" |
+    "foreign" | "unreadable" | "unreachable";
+  /** Only the first four verdicts have facts. */
+  facts?: CertificateFacts;
+  withdrawnAt?: number;
+  /** The credential to which a link leads. */
+  credential?: string;
+}

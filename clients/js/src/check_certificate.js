@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gives the verdict on a certificate, with the files that `jotchain site` writes.
+//
+// A valid signature is not enough.  A former registrar still has a key and an old proof of the
+// role, and could sign a withdrawn certificate again under a new id.  So a certificate is genuine
+// only if the site lists the hash of exactly this credential.
+/** @import * as T from "./types.js" */
+import {isText, isTranscript, verifyCredential} from "./credential.js";
+import {fromBase64url, hashText, toBytes} from "./encoding.js";
+import {verify} from "./errors.js";
+
+const LINK = /#([0-9a-f-]{36})\.([\w-]{22})\.([\w-]{43})$/;
+
+/** Returns the payload of any JWT, without verifying it. @param {any} token */
+function readClaims(token) {
+  try {
+    return Object(JSON.parse(new TextDecoder().decode(fromBase64url(token.split(".")[1]))));
+  } catch {
+    return {};
+  }
+}
+
+/** @param {string} credential @param {T.PublishedSite} site @returns {T.Check} */
+function explainFailure(credential, {network, name, url}) {
+  const {issuer, ledgerProof, credentialSubject} = readClaims(credential);
+  if (!credentialSubject) return {verdict: "unreadable"};
+  const claimsToBeOurs = readClaims(ledgerProof).network === network || issuer?.name === name ||
+    (isText(issuer?.id) && issuer.id.startsWith(`${url}/`));
+  return {verdict: claimsToBeOurs ? "forged" : "foreign"};
+}
+
+/** Throws if the file is missing. @param {T.PublishedSite} site @param {string} path */
+const readList = async (site, path) => JSON.parse(await site.read(path) ?? "");
+
+/** @param {T.PublishedSite} site @param {string} id @returns {Promise<T.Check | undefined>} */
+async function findWithdrawal(site, id) {
+  /** @type {{id: string, revokedAt: number}[]} */
+  const list = (await readList(site, "withdrawn.json")).revokedCredential;
+  const found = list.find((one) => one.id === id);
+  return found && {verdict: "withdrawn", withdrawnAt: found.revokedAt};
+}
+
+/**
+ * @param {T.PublishedSite} site @param {string} credential @param {T.CertificateFacts} facts
+ * @returns {Promise<T.Check>}
+ */
+async function findStatus(site, credential, facts) {
+  const withdrawal = await findWithdrawal(site, facts.id);
+  if (withdrawal) return withdrawal;
+  const hash = await hashText(credential);
+  const issued = await readList(site, `issued-${hash[0]}.json`);
+  if (issued[facts.id] !== hash) return {verdict: "unlisted"};
+  const {outdated} = await readList(site, "outdated.json");
+  if (outdated.includes(facts.id)) return {verdict: "outdated", facts};
+  return {verdict: isTranscript(facts) ? "genuine" : "part", facts};
+}
+
+/** @param {string} credential @param {T.PublishedSite} site @returns {Promise<T.Check>} */
+export async function checkCertificate(credential, site) {
+  const facts = await verifyCredential(credential, site).catch(() => undefined);
+  if (!facts) return explainFailure(credential, site);
+  return findStatus(site, credential, facts).catch(() => ({verdict: "offline", facts}));
+}
+
+/** @param {string} jwe @param {string} secret @param {string} id */
+async function decryptCredential(jwe, secret, id) {
+  const [header, , iv, ciphertext, tag] = jwe.trim().split(".");
+  const key =
+    await crypto.subtle.importKey("raw", fromBase64url(secret), "AES-GCM", false, ["decrypt"]);
+  const credential = new TextDecoder().decode(await crypto.subtle.decrypt(
+    {name: "AES-GCM", iv: fromBase64url(iv), additionalData: toBytes(header)},
+    key, toBytes(fromBase64url(ciphertext), fromBase64url(tag))));
+  verify(readClaims(credential).id === id, "The file contains another certificate.");
+  return credential;
+}
+
+/**
+ * Checks the link of a QR code.  Only the part after `#` counts, so no other server is asked.
+ * @param {string} link @param {T.PublishedSite} site @returns {Promise<T.Check>}
+ */
+export async function checkCertificateLink(link, site) {
+  const [, uuid, file, key] = LINK.exec(link) ?? [];
+  if (!key) return {verdict: "unreadable"};
+  const id = `urn:uuid:${uuid}`;
+  try {
+    const withdrawal = await findWithdrawal(site, id);
+    if (withdrawal) return withdrawal;
+    const jwe = await site.read(`certificate-${await hashText(`${id}.${file}`)}.jwe`);
+    // Some servers send a page instead of the status 404.
+    if (!jwe?.startsWith("eyJ")) return {verdict: "unlisted"};
+    const credential = await decryptCredential(jwe, key, id).catch(() => undefined);
+    if (!credential) return {verdict: "forged"};
+    return {...await checkCertificate(credential, site), credential};
+  } catch {
+    return {verdict: "unreachable"};
+  }
+}
