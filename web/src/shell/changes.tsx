@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the user's own changes stand: their page, the message at the bottom, and warnings.
 import {useEffect, useState} from "preact/hooks";
-import {changes, hasUnsentChanges} from "../state/changes";
+import {type Change, changes, hasUnsentChanges} from "../state/changes";
 import {offlineSince} from "../state/events";
 import {finalHeight, me, status} from "../state/network";
 import {useQuery} from "../state/query";
@@ -9,7 +9,7 @@ import {linkToRecord} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import {asSentence, formatClock, formatTime, labelOf} from "../texts/format";
-import {Empty, Heading, Loaded, Note} from "../ui/basics";
+import {Button, Empty, Heading, Loaded, Note} from "../ui/basics";
 import {Badge} from "../ui/values";
 
 type ItemProps = Parameters<typeof Badge>[0] &
@@ -58,7 +58,17 @@ export function Toast() {
   </div>;
 }
 
+const ChangeWarnings = ({change: {warnings}}: {change: Change}) => <>
+  {warnings.value.map((warning) => <Note kind="warn" title={warning.title} buttons={<>
+    <Button href={warning.link}>{t.common.open}</Button>
+    <Button onClick={() => warnings.value = warnings.value.filter((other) => other !== warning)}>
+      {t.common.close}
+    </Button>
+  </>}>{warning.details}</Note>)}
+</>;
+
 export const Warnings = () => <div role="status">
+  {changes.value.map((change) => <ChangeWarnings change={change}/>)}
   {offlineSince.value &&
     <Note kind="warn" title={t.changes.offline(formatClock(offlineSince.value))}>
       {me.value && t.changes.offlineAdvice}

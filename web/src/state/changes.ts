@@ -6,6 +6,7 @@
 import {computed, effect, signal} from "@preact/signals";
 import {ApiError, NetworkError, SignedOutError, UnconfirmedError} from "jotchain";
 import type {Accepted, Action, RecordName, Transaction} from "jotchain/types";
+import type {ComponentChildren} from "preact";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 import {describeError} from "./errors";
@@ -21,13 +22,42 @@ export type Description = {
   records?: RecordName[];
 };
 
+/** Something that the user should check although the change is saved. */
+export type Warning = {title: string; details: ComponentChildren; link: string};
+type MakeActions = () => Promise<Action[]>;
+
 const SLOW_MS = 120_000;
+const PROBE_INTERVAL_MS = 2000;
+const PROBE_TIMEOUT_SECONDS = 8;
 
 /** Waits until a condition of signals is true. */
 export async function waitUntil(condition: () => unknown) {
   let stop = () => {};
   await new Promise<void>((resolve) => stop = effect(() => void (condition() && resolve())));
   stop();
+}
+
+/** Tells a slow request from a silent node, long before the request itself gives up. */
+function probeNode() {
+  client.transport.request("/v1/status", {timeoutSeconds: PROBE_TIMEOUT_SECONDS, retrySeconds: 0})
+    .catch((error) => error instanceof NetworkError && markOffline());
+}
+
+/** Returns the result of the task, or undefined as soon as the node does not answer. */
+export async function unlessOffline<T>(task: () => Promise<T>) {
+  if (offlineSince.value) return;
+  const isDone = signal(false);
+  const timer = setInterval(probeNode, PROBE_INTERVAL_MS);
+  try {
+    return await Promise.race([task(), waitUntil(() => offlineSince.value || isDone.value)]) ??
+      undefined;
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    markOffline();
+  } finally {
+    clearInterval(timer);
+    isDone.value = true;
+  }
 }
 
 /** One transaction of the user. */
@@ -38,6 +68,7 @@ export class Change {
   /** Explains the state, for example why the change was refused. */
   readonly note = signal("");
   readonly accepted = signal<Accepted | undefined>(undefined);
+  readonly warnings = signal<Warning[]>([]);
   transaction?: Transaction;
   /** Why the node has not accepted it. */
   error?: unknown;
@@ -50,8 +81,12 @@ export class Change {
     return this.state.value !== "refused";
   }
 
-  async send(actions: Action[]) {
-    let attempt = () => client.submit(actions, {orPropose: true});
+  async send(makeActions: MakeActions) {
+    let attempt = async () => {
+      const actions = await makeActions();
+      if (walletId.value !== this.wallet) throw new SignedOutError();
+      return client.submit(actions, {orPropose: true});
+    };
     while (!this.accepted.value) {
       if (offlineSince.value) this.note.value = t.changes.kept;
       await waitUntil(() => !offlineSince.value && walletId.value === this.wallet);
@@ -130,14 +165,17 @@ export const findChange = (collection: string, key: string) => changes.value.fin
 /**
  * Saves the actions as one transaction, or proposes them if more admins must approve.  Returns when
  * the node has accepted it, or does not answer.  Throws if the node refuses it at once.
+ * A function in place of the actions is called just before they are signed.
  */
-export async function save(actions: Action | Action[], description: Description) {
+export async function save(actions: Action | Action[] | MakeActions, description: Description) {
   if (!walletId.value) throw new SignedOutError();
   const change = new Change(description);
   all.value = [change, ...all.value];
+  const makeActions = typeof actions === "function" ? actions : async () => [actions].flat();
   const previous = queues.get(change.wallet) ?? Promise.resolve();
-  queues.set(change.wallet, previous.then(() => change.send([actions].flat())));
-  await waitUntil(() => !isUnsent(change) || offlineSince.value);
+  queues.set(change.wallet, previous.then(() => change.send(makeActions)));
+  await unlessOffline(() => waitUntil(() => !isUnsent(change)));
+  if (isUnsent(change)) change.note.value = t.changes.kept;
   if (!change.error) return change;
   all.value = all.value.filter((other) => other !== change);
   throw change.error;

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the user has entered in a form, as a tree in the shape of the schema.
+import {signal} from "@preact/signals";
+import {isSealed} from "jotchain";
+import type {Json, Schema} from "jotchain/types";
+import {t} from "../texts";
+import {formatNumber, labelOf} from "../texts/format";
+import {
+  findCollection, isDate, isEmptyList, isPrivate, memberOf, orderMembers, plainSchema,
+} from "./schema";
+
+type Place = {name?: string; isOptional?: boolean; isPrivate?: boolean};
+
+let draftCount = 0;
+
+export class Draft {
+  readonly id = `field-${++draftCount}`;
+  readonly name: string;
+  /** For a private argument, this is the schema of its plain value. */
+  readonly schema: Schema;
+  readonly isOptional: boolean;
+  readonly isPrivate: boolean;
+  /** The initial value is private, and hidden or erased.  It stays unless the user enters one. */
+  readonly isHidden: boolean;
+  readonly choices?: Json[];
+  /** The collection whose keys the field suggests. */
+  collection?: string;
+
+  /** The text of a field, or the JSON of a choice. */
+  readonly text = signal("");
+  /** The members of an object, or the items of a list. */
+  readonly parts = signal<Draft[]>([]);
+  /** Whether an object is given. */
+  readonly isIncluded = signal(true);
+  readonly error = signal("");
+
+  constructor(declared: Schema, readonly initial?: unknown, place: Place = {}) {
+    this.schema = plainSchema(declared);
+    this.name = place.name ?? "";
+    this.isOptional = !!place.isOptional;
+    this.isPrivate = place.isPrivate || isPrivate(declared);
+    this.isHidden = isPrivate(declared) &&
+      (isSealed(initial) || isEmptyList(initial) || initial === null);
+    this.choices = this.schema.const !== undefined ? [this.schema.const]
+      : this.schema.enum ?? (this.schema.type === "boolean" ? [true, false] : undefined);
+    if (this.schema.type === "string" && !this.isPrivate)
+      this.collection = findCollection(this.name);
+    this.#fill(this.isHidden ? undefined : initial);
+  }
+
+  get kind() {
+    return this.choices ? "choice" : this.schema.type ?? "object";
+  }
+
+  get label() {
+    return String(this.schema.title || labelOf(this.name).trim() || t.forms.value);
+  }
+
+  get mayBeLeftOut() {
+    return this.isOptional || this.isHidden;
+  }
+
+  get mayBeEmpty() {
+    const isSized = this.kind === "array" || (this.kind === "string" && !this.isDate);
+    return this.mayBeLeftOut || (isSized && !this.#range[0]);
+  }
+
+  get isCheckbox() {
+    return this.schema.type === "boolean" && this.choices?.length === 2 && !this.mayBeLeftOut;
+  }
+
+  get isDate() {
+    return isDate(this.name, this.schema);
+  }
+
+  /** The limits in words, for example "up to 32 characters". */
+  get limits() {
+    if (this.kind === "choice") return "";
+    if (this.isDate) return t.forms.date;
+    const [min, max] = this.#range;
+    if (this.kind === "integer") return t.forms.number(describeRange(min, max));
+    const range = describeRange(min === max || (min ?? 0) > 1 ? min : undefined, max);
+    return range && (this.kind === "array" ? t.forms.entries(range) : t.forms.characters(range));
+  }
+
+  /** The value for the action.  It is undefined for an argument that is left out. */
+  get value(): unknown {
+    if (this.#isLeftOut) return this.isHidden || this.#wasEmpty ? this.initial : undefined;
+    const text = this.text.value;
+    switch (this.kind) {
+      case "choice": return text ? JSON.parse(text) : undefined;
+      case "integer": return /^\s*-?\d+\s*$/.test(text) ? Number(text) : undefined;
+      case "array": return this.parts.value.map((item) => item.value);
+      case "object": return Object.fromEntries(this.parts.value
+        .map(({name, value}) => [name, value]).filter(([, value]) => value !== undefined));
+      default: return text === this.initial ? text : text.trim();
+    }
+  }
+
+  addItem(value?: unknown) {
+    const place = {name: this.name, isPrivate: this.isPrivate};
+    const item = new Draft(this.schema.items ?? {}, value, place);
+    this.parts.value = [...this.parts.value, item];
+    this.error.value = "";
+    return item;
+  }
+
+  /** Shows each fault at its field, and focuses the first one.  Returns true if there is none. */
+  validate() {
+    const [first] = this.#markFaults();
+    first?.focus();
+    return !first;
+  }
+
+  focus() {
+    document.getElementById(this.id)?.focus();
+  }
+
+  /** Returns the part with this path of names and indexes. */
+  find([step, ...rest]: string[]): Draft | undefined {
+    if (step === undefined) return this;
+    return this.parts.value
+      .find(({name}, index) => step === (this.kind === "array" ? String(index) : name))?.find(rest);
+  }
+
+  #fill(value: unknown) {
+    if (this.choices) {
+      if (this.isCheckbox) value ??= false;
+      if (this.choices.length === 1 && !this.mayBeLeftOut) value ??= this.choices[0];
+      this.text.value = JSON.stringify(value) ?? "";
+    } else if (this.kind === "object") {
+      this.isIncluded.value = !this.mayBeLeftOut || value !== undefined;
+      this.parts.value = orderMembers(this.schema).map(([name, schema]) =>
+        new Draft(schema, memberOf(value, name),
+          {name, isPrivate: this.isPrivate, isOptional: !this.schema.required?.includes(name)}));
+    } else if (this.kind === "array") {
+      if (Array.isArray(value)) value.forEach((item) => this.addItem(item));
+      else if (!this.mayBeEmpty) this.addItem();
+    } else if (typeof value === "string" || typeof value === "number") {
+      this.text.value = String(value);
+    }
+  }
+
+  get #range() {
+    const {minimum, minLength, minItems, maximum, maxLength, maxItems} = this.schema;
+    return [minimum ?? minLength ?? minItems, maximum ?? maxLength ?? maxItems]
+      .map((limit) => Math.abs(limit ?? Infinity) < Number.MAX_SAFE_INTEGER ? limit : undefined);
+  }
+
+  get #wasEmpty() {
+    return this.initial === "" || isEmptyList(this.initial);
+  }
+
+  get #isEmpty() {
+    if (this.kind === "object") return !this.isIncluded.value;
+    return this.kind === "array" ? !this.parts.value.length : !this.text.value.trim();
+  }
+
+  get #isLeftOut() {
+    return this.mayBeLeftOut && this.#isEmpty;
+  }
+
+  #markFaults(): Draft[] {
+    this.error.value = this.#findFault();
+    const inner = this.#isLeftOut ? [] : this.parts.value.flatMap((part) => part.#markFaults());
+    return this.error.value ? [this, ...inner] : inner;
+  }
+
+  #findFault() {
+    if (this.#isEmpty) return this.mayBeEmpty ? "" : t.forms.missing(this.label);
+    if (this.kind === "choice" || this.kind === "object") return "";
+    const {value, label, limits} = this;
+    const [min = -Infinity, max = Infinity] = this.#range;
+    const fits = (size: number) => Number.isSafeInteger(size) && size >= min && size <= max;
+    if (this.isDate) return isRealDate(String(value)) ? "" : t.forms.mustBe(label, limits);
+    if (this.kind === "integer") return fits(Number(value)) ? "" : t.forms.mustBe(label, limits);
+    const size = [...value as Iterable<unknown>].length;
+    return fits(size) ? "" : t.forms.mustHave(label, limits, size);
+  }
+}
+
+function describeRange(min?: number, max?: number) {
+  if (min === undefined) return max === undefined ? "" : t.forms.atMost(formatNumber(max));
+  if (max === undefined) return t.forms.atLeast(formatNumber(min));
+  return min === max ? t.forms.exactly(formatNumber(min))
+    : t.forms.between(formatNumber(min), formatNumber(max));
+}
+
+const isRealDate = (text: string) =>
+  /^\d{4}-\d\d-\d\d$/.test(text) && !!new Date(text).toJSON()?.startsWith(text);

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// The fields of a form for any schema.
+import type {ComponentChildren as Children} from "preact";
+import {t} from "../texts";
+import {asSentence} from "../texts/format";
+import {Button, Icon} from "../ui/basics";
+import type {Draft} from "./draft";
+import {type Control, Field} from "./field";
+import {RecordPicker, WalletPicker} from "./pickers";
+import {findWrapper, isWallet} from "./schema";
+
+export {Field};
+
+type PartProps = {draft: Draft; label: string; isFixed?: boolean};
+
+const Marks = ({draft}: {draft: Draft}) => <>
+  {draft.mayBeEmpty && !draft.isHidden && <small>{t.forms.optional} </small>}
+  {draft.isPrivate && <small><Icon name="lock"/>{t.forms.private}</small>}
+</>;
+
+function hintOf({schema, kind, collection, limits, isHidden}: Draft) {
+  const advice = kind === "string" && collection ? t.forms.search : limits;
+  return [schema.description, !isWallet(schema) && advice, isHidden && t.forms.keepHidden]
+    .filter(Boolean).map((text) => asSentence(String(text))).join(" ");
+}
+
+function describeChoice(choice: unknown) {
+  if (typeof choice === "boolean") return choice ? t.common.yes : t.common.no;
+  return choice && typeof choice === "string" ? choice : JSON.stringify(choice);
+}
+
+function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: Control}) {
+  const {schema, choices, collection} = draft;
+  const value = draft.text.value;
+  function onChange(text: string) {
+    draft.text.value = text;
+    draft.error.value = "";
+  }
+  const onInput = (event: {currentTarget: {value: string}}) => onChange(event.currentTarget.value);
+  const shared = {...control, value, "aria-required": !draft.mayBeEmpty};
+  if (choices) return <select {...shared} disabled={isFixed} onChange={onInput}>
+    <option value="">{t.forms.choose}</option>
+    {choices.map((one) => <option value={JSON.stringify(one)}>{describeChoice(one)}</option>)}
+  </select>;
+  if (isFixed) return <input {...shared} readOnly/>;
+  if (isWallet(schema)) return <WalletPicker {...{control, value, onChange}}/>;
+  if (collection) return <RecordPicker {...{control, value, onChange, collection}}/>;
+  // Browsers store what they complete, and some send the text to a server to check its spelling.
+  const typed = {...shared, onInput, autocomplete: "off", spellcheck: false};
+  const isLong = (schema.maxLength ?? 0) > 300 && !/^(id|name|title)$/.test(draft.name);
+  if (isLong || value.includes("\n")) return <textarea {...typed} rows={3}/>;
+  return <input {...typed} inputMode={(schema.minimum ?? -1) >= 0 ? "numeric" : undefined}/>;
+}
+
+const Group = ({draft, label, children}: PartProps & {children: Children}) =>
+  <fieldset class="group" id={draft.id} tabIndex={-1}>
+    <legend>{label} <Marks draft={draft}/></legend>
+    <p class="hint">{hintOf(draft)}</p>
+    <p class="error" aria-live="polite">{draft.error.value}</p>
+    {children}
+  </fieldset>;
+
+function List({draft, label}: PartProps) {
+  const items = draft.parts.value;
+  function add() {
+    const item = draft.addItem();
+    requestAnimationFrame(() => (item.parts.value[0] ?? item).focus());
+  }
+  function remove(item: Draft) {
+    draft.parts.value = items.filter((other) => other !== item);
+    draft.focus();
+  }
+  return <Group draft={draft} label={label}>
+    {items.map((item, index) => <div class="item" key={item.id}>
+      <Part draft={item} label={`${label} ${index + 1}`}/>
+      <Button class="quiet" icon="close" label={t.forms.remove(`${label} ${index + 1}`)}
+        onClick={() => remove(item)}/>
+    </div>)}
+    {items.length < (draft.schema.maxItems ?? Infinity) &&
+      <Button icon="plus" onClick={add}>{t.forms.add(label)}</Button>}
+  </Group>;
+}
+
+const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
+  {draft.parts.value.map((part) =>
+    <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>)}
+</>;
+
+function Part({draft, label, isFixed}: PartProps) {
+  if (draft.kind === "array") return <List draft={draft} label={label}/>;
+  if (draft.kind === "object") return <Group draft={draft} label={label}>
+    {draft.mayBeLeftOut && <label class="tickbox">
+      <input type="checkbox" checked={draft.isIncluded.value}
+        onChange={(event) => draft.isIncluded.value = event.currentTarget.checked}/>
+      {t.forms.include(label)}
+    </label>}
+    {draft.isIncluded.value && <Members draft={draft}/>}
+  </Group>;
+  if (draft.isCheckbox) return <label class="tickbox">
+    <input type="checkbox" id={draft.id} checked={draft.value === true} disabled={isFixed}
+      onChange={(event) => draft.text.value = String(event.currentTarget.checked)}/>
+    {label} <Marks draft={draft}/><small>{hintOf(draft)}</small>
+  </label>;
+  return <Field id={draft.id} label={label} marks={<Marks draft={draft}/>}
+    hint={!isFixed && hintOf(draft)} error={draft.error.value}>
+    {(control) => <Input {...{draft, control, isFixed}}/>}
+  </Field>;
+}
+
+/** The user cannot change the members whose names are in `fixed`. */
+export function Fields({draft, fixed}: {draft: Draft; fixed?: string[]}) {
+  const top = findWrapper(draft.schema) !== undefined && draft.parts.value[0] || draft;
+  return <div class="fields">
+    {top.choices ? <Part draft={top} label={top.label}/> : <Members draft={top} fixed={fixed}/>}
+    {top.parts.value.length > 0 && <p class="hint">{t.forms.publicAdvice}</p>}
+  </div>;
+}

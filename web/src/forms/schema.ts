@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the application concludes from schemas and names.  Any admin can register a function, so
+// members can have names such as `__proto__`.
+import {privateSchema} from "jotchain";
+import {isObject} from "jotchain/encoding";
+import type {LedgerFunction, Schema} from "jotchain/types";
+import {collections} from "../state/network";
+
+export const entriesOf = (value: unknown): [string, unknown][] =>
+  isObject(value) ? Object.entries(value) : [];
+export const memberOf = (value: unknown, name: string): unknown =>
+  isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+export const isEmptyList = (value: unknown) => Array.isArray(value) && value.length === 0;
+
+export const isPrivate = (schema: Schema) => !!schema.items?.properties?.["..."];
+
+/** The ledger does not check the schema of a private value.  Signing refuses a damaged one. */
+export function plainSchema(schema: Schema): Schema {
+  if (!isPrivate(schema)) return schema;
+  try {
+    return privateSchema(schema) ?? {type: "string"};
+  } catch {
+    return {type: "string"};
+  }
+}
+
+const hasLength = (schema: Schema, length: number) =>
+  schema.minLength === length && schema.maxLength === length;
+
+export const isWallet = (schema: Schema) => hasLength(schema, 43);
+
+/** docs/IMPORT.md defines this rule. */
+export const isDate = (name: string, schema: Schema) => schema.type === "string" &&
+  (`${schema.title} ${schema.description}`.includes("YYYY-MM-DD") ||
+    (hasLength(schema, 10) && /^(born|day|date|.*_date)$/.test(name)));
+
+/** Whether a member says who has written its record. */
+export const isAuthor = (name: string) => /(^|_)by$/.test(name);
+
+function rankName(name: string) {
+  if (name === "id" || name === "key") return 0;
+  if (/^((first_|last_)?name|title)$/.test(name)) return 1;
+  if (findCollection(name)) return 2;
+  if (/^(from|start|begin)/.test(name)) return 4;
+  if (/^(to$|until|end)/.test(name)) return 5;
+  return isAuthor(name) ? 6 : 3;
+}
+
+/** The ledger sorts members by name.  People expect what identifies a record first. */
+export const compareNames = (a: string, b: string) => rankName(a) - rankName(b);
+
+/** Simple members come before groups and lists, and required ones before optional ones. */
+export function orderMembers({properties = {}, required = []}: Schema) {
+  const rank = (name: string) => {
+    const {type} = plainSchema(properties[name]);
+    return (type === "object" || type === "array" ? 2 : 0) + (required.includes(name) ? 0 : 1);
+  };
+  return Object.entries(properties).sort(([a], [b]) => rank(a) - rank(b) || compareNames(a, b));
+}
+
+/** `student`, `student_id`, `best_student` and `students` all name the collection `students`. */
+export function findCollection(name: string) {
+  const noun = name.replace(/_ids?$/, "");
+  const plurals = [noun, `${noun}s`, `${noun}es`, noun.replace(/y$/, "ies"),
+    noun.replace(/person$/, "people")];
+  return collections.value.find((one) => plurals.includes(one)) ??
+    collections.value.find((one) => plurals.some((plural) => plural.endsWith(`_${one}`)));
+}
+
+export const createsRecord = ({name}: LedgerFunction) =>
+  /^(add|register|create|generate|new|make)(_|$)/.test(name);
+
+/** The collection that the argument `id` of a function probably refers to. */
+export const findSubject = ({name, collections: used}: LedgerFunction) =>
+  used.length === 1 ? used[0] : used.find((one) => one === findCollection(name));
+
+/** Returns the name of the only argument if it is an object, as in `update_student(student)`. */
+export function findWrapper({properties = {}, required = []}: Schema) {
+  const [name, ...others] = Object.keys(properties);
+  if (!others.length && required.length && properties[name].type === "object") return name;
+}
+
+/** Returns the name or title of a record, if the user can read one. */
+export const titleOf = (value: unknown) => [memberOf(value, "name"), memberOf(value, "title")]
+  .find((text): text is string => typeof text === "string" && text !== "");

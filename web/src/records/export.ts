@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// Writes records as CSV, with the columns and cells of `jotchain export`.
+import {isSealed} from "jotchain";
+import {canonicalJson, isObject} from "jotchain/encoding";
+import type {ListOptions, Row} from "jotchain/types";
+import {isAuthor, isEmptyList, memberOf} from "../forms/schema";
+import {mayRead} from "../state/network";
+import {listAllRecords, readRecords} from "../state/records";
+import {client} from "../state/session";
+import {downloadFile} from "../ui/basics";
+
+/** A spreadsheet may split at any separator, so a formula can begin after each of them. */
+function writeCell(cell: string) {
+  const text = /^-\d*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
+  return /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
+export const downloadCsv = (name: string, rows: string[][]) =>
+  downloadFile(name, "\ufeff" + rows.map((row) => row.map(writeCell).join() + "\n").join(""));
+
+/** Nested members get columns such as `address.town`. */
+export function flatten(value: unknown, column = ""): [string, unknown][] {
+  if (!isObject(value)) return [[column || "value", value]];
+  return Object.entries(value)
+    .flatMap(([name, member]) => flatten(member, column ? `${column}.${name}` : name));
+}
+
+function rankColumn(name: string) {
+  if (name === "key" || name === "id") return 0;
+  return name === "name" ? 1 : isAuthor(name) ? 3 : 2;
+}
+
+function toText(value: unknown, isPrivate: boolean) {
+  if (value === undefined || value === null || isSealed(value)) return "";
+  if (isPrivate && isEmptyList(value)) return "";
+  return typeof value === "string" ? value : canonicalJson(value);
+}
+
+export async function exportRows(collection: string, rows: Row<unknown>[], name = collection) {
+  const members = (await client.collections()).find((one) => one.name === collection)?.members ?? [];
+  const privateNames = members.filter((one) => one.private).map((one) => one.name);
+  const records = rows.map(({key, value}) => new Map([["key", key], ...flatten(value)]));
+  const names = new Set(rows.length ? [] : members.map((one) => one.name));
+  const unreadable = new Set<string>();
+  for (const record of records) {
+    for (const [column, value] of record) {
+      names.add(column);
+      if (isSealed(value) && !mayRead(collection)) unreadable.add(column);
+    }
+  }
+  const hasKeyAsId = rows.every(({key, value}) =>
+    memberOf(value, "id") === key && memberOf(value, "key") === undefined);
+  if (hasKeyAsId) names.delete("key");
+  const columns = [...names].filter((column) => !unreadable.has(column))
+    .sort().sort((a, b) => rankColumn(a) - rankColumn(b));
+  downloadCsv(`${name}.csv`, [columns, ...records.map((record) =>
+    columns.map((column) => toText(record.get(column), privateNames.includes(column))))]);
+}
+
+/** Downloads all records that the options select.  `key` can have any number of keys. */
+export async function exportRecords(collection: string, options: ListOptions = {}, name?: string) {
+  const {key: keys, q, where, sort} = options;
+  if (keys) {
+    const found = await readRecords(collection, keys, {q, where});
+    return exportRows(collection, keys.flatMap((key) => found.get(key) ?? []), name);
+  }
+  // The node can read all pages from one block only if it need not search or sort.
+  const isPlain = !q && !sort && !Object.keys(where ?? {}).length;
+  const selection = isPlain ? {at: (await client.list(collection, {limit: 0})).height}
+    : {q, where, sort};
+  return exportRows(collection, await listAllRecords(collection, selection), name);
+}
