@@ -15,4 +15,6 @@ export const PAGES = new Map<string, Page>([
   ["sign-in", {load: () => SignInPage, isBare: true}],
   ["login", {load: () => SignInPage, isBare: true}],
   ["changes", {load: () => ChangesPage}],
+  ["network", {load: async () => (await import("../network/page")).NetworkPage}],
+  ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

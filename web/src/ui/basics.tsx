@@ -67,14 +67,14 @@ export const Meter = (props: {count: number; max: number; children: Children}) =
     <span>{props.children}</span>
   </div>;
 
-export function Copyable({text}: {text: string}) {
+export function CopyButton({text}: {text: string}) {
   const [isCopied, setCopied] = useState(false);
   const copy = () => navigator.clipboard.writeText(text).then(() => setCopied(true));
-  return <div class="copy">
-    <code>{text}</code>
-    <Button icon="copy" onClick={copy}>{isCopied ? t.common.copied : t.common.copy}</Button>
-  </div>;
+  return <Button icon="copy" onClick={copy}>{isCopied ? t.common.copied : t.common.copy}</Button>;
 }
+
+export const Copyable = ({text}: {text: string}) =>
+  <div class="copy"><code>{text}</code><CopyButton text={text}/></div>;
 
 /** Shows grey lines, but not for a short wait. */
 export function Loading() {

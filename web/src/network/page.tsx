@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// The pages for auditors and operators: #network, and #network/block/HEIGHT or ID.
+import {useEffect} from "preact/hooks";
+import {notify} from "../state/events";
+import {status} from "../state/network";
+import {useQuery} from "../state/query";
+import type {PageProps} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
+import {Sheet, showDialog} from "../ui/sheet";
+import {BlockPage} from "./block";
+import {BlockList} from "./block_list";
+import type {NodeStatus} from "./documents";
+import {Advice, Figures, Peers, PrivateValues, ThisNode, Torrents} from "./status";
+
+const STATUS_MS = 3000;
+
+function ConnectSheet() {
+  // The link names peers and a final block, so it is read again.
+  const query = useQuery<{magnet: string; magnet_is_local: boolean}>([], () =>
+    client.request("/v1/network"));
+  return <Sheet title={t.network.connect}><Loaded query={query}>{(network) => <>
+    <p>{t.network.connectAdvice}</p>
+    <Copyable text={network.magnet}/>
+    {network.magnet_is_local &&
+      <Note kind="warn" title={t.network.localLink}>{t.network.localLinkAdvice}</Note>}
+  </>}</Loaded></Sheet>;
+}
+
+function Overview() {
+  // No event reports peers, torrents or advice.
+  useEffect(() => {
+    const refresh = () => document.hidden || notify([":status"]);
+    refresh();
+    const timer = setInterval(refresh, STATUS_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const node = status.value as NodeStatus;
+  return <>
+    <Heading title={t.navigation.network} under={t.network.audience}>
+      <Button icon="plus" onClick={() => showDialog(<ConnectSheet/>)}>{t.network.connect}</Button>
+    </Heading>
+    <Advice node={node}/>
+    <Figures node={node}/>
+    <Peers peers={node.peers}/>
+    <BlockList/>
+    <ThisNode node={node}/>
+    {node.private && <PrivateValues held={node.private}/>}
+    <Torrents torrents={node.torrents}/>
+  </>;
+}
+
+export function NetworkPage({args: [kind, name]}: PageProps) {
+  if (!kind) return <Overview/>;
+  const isBlock = kind === "block" && /^(\d{1,15}|[0-9a-f]{64})$/.test(name);
+  return isBlock ? <BlockPage name={name}/> : <NotFound/>;
+}
