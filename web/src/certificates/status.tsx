@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds certificates, and whether they still agree with the records.
+import {findOutdated} from "jotchain/certificate_status";
+import type {CertificateRecord, Correction, ListOptions, Row} from "jotchain/types";
+import {useQuery} from "../state/query";
+import {listAllRecords, listRecords, readRecords} from "../state/records";
+import {linkTo} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {formatList, labelOf} from "../texts/format";
+import {SOURCES, type Scope} from "./notices";
+
+/** A record with what lists show about it.  `holder` is the present name, or else the ID. */
+export type Certificate =
+  CertificateRecord & {holder: string; subject: string; corrections: Correction[]};
+
+const NEWEST_CHECKED = 50;
+const CHANGED_STUDENTS_CHECKED = 20;
+
+export const titleOf = (isTranscript: boolean) =>
+  isTranscript ? t.certificates.transcript : t.certificates.certificate;
+/** The beginning of the id, by which the list finds a certificate. */
+export const numberOf = (id: string) => id.replace("urn:uuid:", "").slice(0, 8);
+
+/** Returns a function that gives the name for a key, or else the key itself. */
+export async function readNames(collection: "students" | "courses", keys: string[]) {
+  const rows = await readRecords<{name: unknown}>(collection, keys);
+  return (key: string) => {
+    const name = rows.get(key)?.value.name;
+    return typeof name === "string" ? name : key;
+  };
+}
+
+export async function addStatus(rows: Row<CertificateRecord>[]): Promise<Row<Certificate>[]> {
+  const records = rows.map(({value}) => value);
+  const [outdated, nameOfStudent, nameOfCourse] = await Promise.all([
+    findOutdated(client, records),
+    readNames("students", records.map(({student}) => student)),
+    readNames("courses", records.map(({courses}) => courses[0])),
+  ]);
+  return rows.map((row) => {
+    const {id, student, courses, transcript} = row.value;
+    const subject = courses.length === 1 ? nameOfCourse(courses[0]) : titleOf(transcript);
+    const status = {subject, holder: nameOfStudent(student), corrections: outdated.get(id) ?? []};
+    return {...row, value: {...row.value, ...status}};
+  });
+}
+
+export const isOutdated = ({value}: Row<Certificate>) => value.corrections.length > 0;
+
+/** Leaves out the private values, because credentials are long. */
+const listPublic = (options: ListOptions) =>
+  listAllRecords<CertificateRecord>("certificates", {...options, private: false});
+const listOfStudent = (student: string) => listPublic({where: {student}, sort: "-issued_at"});
+
+/** Returns the certificates whose grade in this course was written again after their proof. */
+async function listRegraded(course: string) {
+  const rows = (await listPublic({q: `"${course}"`, where: {state: "issued"}}))
+    .filter(({value}) => value.courses.includes(course));
+  const gradeKey = ({value}: Row<CertificateRecord>) => `${course}/${value.student}`;
+  const grades = await readRecords("grades", rows.map(gradeKey), {private: false});
+  return rows.filter((row) => (grades.get(gradeKey(row))?.height ?? Infinity) > row.value.proven);
+}
+
+async function listChangedStudents() {
+  const {transactions} = await client.transactions({limit: 200});
+  const students = transactions.flatMap(({records}) => records).flatMap(({collection, key}) =>
+    collection === "students" ? key : collection === "grades" ? key.replace(/^.*?\//, "") : []);
+  return [...new Set(students)].slice(0, CHANGED_STUDENTS_CHECKED);
+}
+
+/** Returns the newest certificates, and those of the students whose records were changed last. */
+async function listRecent() {
+  const {records, next} = await listRecords<CertificateRecord>("certificates",
+    {where: {state: "issued"}, sort: "-issued_at", limit: NEWEST_CHECKED, private: false});
+  for (const student of next ? await listChangedStudents() : [])
+    records.push(...await listOfStudent(student));
+  return [...new Map(records.map((row) => [row.key, row])).values()];
+}
+
+/** Without a student or a course, this checks only recent work.  The list checks everything. */
+export async function describeOutdated({student, course}: Scope) {
+  const candidates =
+    student ? listOfStudent(student) : course ? listRegraded(course) : listRecent();
+  const rows = (await addStatus(await candidates)).filter(isOutdated);
+  if (rows.length === 0) return undefined;
+  const names = [...new Set(rows.map(({value}) => value.holder))];
+  const holders = names.length > 3 ? t.certificates.students(names.length) : formatList(names);
+  return {
+    title: t.certificates.outdatedCount(rows.length),
+    text: t.certificates.issuedTo(holders),
+    link: linkTo("certificates", rows.length > 1 ? "outdated" : rows[0].key),
+  };
+}
+
+export function StatePill({certificate}: {certificate: Certificate}) {
+  const {state, replaced_by: successor, corrections} = certificate;
+  const {states} = t.certificates;
+  if (state === "withdrawn")
+    return <span class="pill">{successor ? states.replaced : states.withdrawn}</span>;
+  const shown = corrections.length > 0 ? "outdated" : state;
+  return <span class="pill" data-kind={shown === "issued" ? "good" : "warn"}>{states[shown]}</span>;
+}
+
+export function CertificatesOf({student}: {student: string}) {
+  const {data: rows} = useQuery(SOURCES, () => listOfStudent(student).then(addStatus), [student]);
+  return !rows?.length ? null : <section>
+    <h2>{labelOf("certificates")}</h2>
+    <ul>{rows.map(({key, value}) => <li key={key} class="between">
+      <a href={linkTo("certificates", key)}>{value.subject}</a><StatePill certificate={value}/>
+    </li>)}</ul>
+  </section>;
+}
