@@ -99,6 +99,7 @@ const texts: typeof english = {
   },
 
   table: {
+    all: (member: string) => `${member}: alle`,
     previous: "Zurück",
     next: "Weiter",
     page: "Seite",

@@ -93,6 +93,7 @@ const texts = {
   },
 
   table: {
+    all: (member: string) => `${member}: all`,
     previous: "Previous",
     next: "Next",
     page: "Page",

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+// Lists of records.  The node searches, sorts and pages, so a collection can have any size.
+import type {ListOptions, Row} from "jotchain/types";
+import type {ComponentChildren as Children} from "preact";
+import {useState} from "preact/hooks";
+import {describeError} from "../state/errors";
+import type {Topic} from "../state/events";
+import {useQuery} from "../state/query";
+import {listRecords} from "../state/records";
+import {walletId} from "../state/session";
+import {t} from "../texts";
+import {formatNumber, labelOf} from "../texts/format";
+import {Button, Empty, Icon, Loaded, Note} from "./basics";
+import {Sheet, showDialog} from "./sheet";
+
+const PAGE_SIZE = 25;
+
+export type Column<V> = {
+  title: string;
+  cell: (row: Row<V>) => Children;
+  /** The member by which the node can sort.  The empty text stands for the key. */
+  sort?: string;
+  /** Phones do not show a column of the class "wide". */
+  class?: string;
+};
+
+type View = {q: string; filter: string; sort: string; offset: number};
+const FIRST_VIEW: View = {q: "", filter: "", sort: "", offset: 0};
+
+/** The user finds each list as it was left.  A search can contain a name, so it is not stored. */
+const lastViews = new Map<string, View>();
+walletId.subscribe(() => lastViews.clear());
+
+export function SearchField(props: {label: string; value: string; onInput: (q: string) => void}) {
+  return <label class="search">
+    <Icon name="search"/>
+    <input type="search" autocomplete="off" spellcheck={false} maxLength={200} value={props.value}
+      placeholder={props.label} aria-label={props.label}
+      onInput={(event) => props.onInput(event.currentTarget.value)}/>
+  </label>;
+}
+
+export function ExportButton({run}: {run: () => Promise<unknown>}) {
+  const [isBusy, setBusy] = useState(false);
+  async function start() {
+    if (isBusy) return;
+    setBusy(true);
+    await run().catch((error) => showDialog(
+      <Sheet title={t.common.export}><Note kind="bad" title={describeError(error)}/></Sheet>));
+    setBusy(false);
+  }
+  return <Button icon="export" onClick={start}>{t.common.export}{isBusy && "…"}</Button>;
+}
+
+type PagerProps = {offset: number; total: number; size: number; onMove: (offset: number) => void};
+
+export function Pager({offset, total, size, onMove}: PagerProps) {
+  const [page, pages] = [Math.floor(offset / size) + 1, Math.ceil(total / size)];
+  const [first, last, all] = [offset + 1, Math.min(offset + size, total), total].map(formatNumber);
+  function goTo(wanted: number) {
+    onMove(size * (Math.max(1, Math.min(pages, Math.floor(wanted) || 1)) - 1));
+  }
+  return <div class="pages">
+    <p role="status">{t.table.range(first, last, all)}</p>
+    {(pages > 1 || page > 1) && <>
+      <Button disabled={page === 1} onClick={() => goTo(page - 1)}>{t.table.previous}</Button>
+      <input key={page} class="wide" type="number" aria-label={t.table.page} defaultValue={`${page}`}
+        min={1} max={pages} onChange={(event) => goTo(event.currentTarget.valueAsNumber)}/>
+      <Button disabled={page >= pages} onClick={() => goTo(page + 1)}>{t.table.next}</Button>
+    </>}
+  </div>;
+}
+
+type Sorting = {sort: string; onSort: (sort: string) => void};
+type Selection = {keys: string[]; onChange: (keys: string[]) => void};
+
+function ColumnHeader<V>({column, sorting}: {column: Column<V>; sorting?: Sorting}) {
+  const {title, sort} = column;
+  if (!sorting || sort === undefined) return <th class={column.class}>{title}</th>;
+  const order = sorting.sort === sort ? "ascending"
+    : sorting.sort === `-${sort}` ? "descending" : undefined;
+  return <th class={column.class} aria-sort={order}>
+    <Button onClick={() => sorting.onSort(order === "ascending" ? `-${sort}` : sort)}>{title}</Button>
+  </th>;
+}
+
+function Tick({keys, label, selection}: {keys: string[]; label: string; selection: Selection}) {
+  const isTicked = keys.every((key) => selection.keys.includes(key));
+  const others = selection.keys.filter((key) => !keys.includes(key));
+  return <td class="tick">
+    <input type="checkbox" aria-label={label} checked={isTicked}
+      onChange={() => selection.onChange(isTicked ? others : [...others, ...keys])}/>
+  </td>;
+}
+
+type TableProps<V> = {
+  rows: Row<V>[]; columns: Column<V>[]; class?: string; sorting?: Sorting; selection?: Selection;
+};
+
+/** The first column names the row. */
+export function Table<V>({rows, columns, sorting, selection, ...rest}: TableProps<V>) {
+  return <table class={`records ${rest.class ?? ""}`}>
+    <thead><tr>
+      {selection &&
+        <Tick keys={rows.map(({key}) => key)} label={t.table.selectPage} selection={selection}/>}
+      {columns.map((column) => <ColumnHeader column={column} sorting={sorting}/>)}
+    </tr></thead>
+    <tbody>{rows.map((row) => <tr key={row.key}>
+      {selection && <Tick keys={[row.key]} label={t.table.select(row.key)} selection={selection}/>}
+      {columns.map((column, index) => index === 0 ? <th scope="row">{column.cell(row)}</th>
+        : <td class={column.class}>{column.cell(row)}</td>)}
+    </tr>)}</tbody>
+  </table>;
+}
+
+type FilterProps = {member: string; rows: Row<unknown>[]; value: string;
+  onChange: (value: string) => void};
+
+/** The node cannot list the values of a member, so this offers those that the list has shown. */
+function Filter({member, rows, value, onChange}: FilterProps) {
+  const [seen] = useState(new Set(value ? [value] : []));
+  for (const row of rows) {
+    const found: unknown = Object(row.value)[member];
+    if (typeof found === "string") seen.add(found);
+  }
+  return <select aria-label={labelOf(member)} value={value}
+    onChange={(event) => onChange(event.currentTarget.value)}>
+    <option value="">{t.table.all(labelOf(member))}</option>
+    {[...seen].sort().map((choice) => <option key={choice} value={choice}>{choice}</option>)}
+  </select>;
+}
+
+export type RecordTableProps<V> = {
+  collection: string;
+  columns?: Column<V>[];
+  /** Shows the rows of a page in another form than a table. */
+  children?: (rows: Row<V>[]) => Children;
+  searchLabel?: string;
+  where?: ListOptions["where"];
+  /** The order at the beginning. */
+  sort?: string;
+  /** A member with few different texts, of which the user can choose one. */
+  filter?: string;
+  /** Is shown if the collection has no records. */
+  empty?: Children;
+  /** With this, rows can be ticked.  It returns the buttons for their keys. */
+  bulk?: (keys: string[]) => Children;
+  /** Adds data from other collections to the rows of a page.  `topics` names these. */
+  extend?: (rows: Row<V>[], signal: AbortSignal) => Promise<Row<V>[]>;
+  topics?: Topic[];
+};
+
+/** Returns what the user has chosen, the function that changes it, and the page that results. */
+function useList<V>({collection, where, sort = "", filter, extend, topics}: RecordTableProps<V>) {
+  const [view, setView] = useState(lastViews.get(collection) ?? {...FIRST_VIEW, sort});
+  function change(part: Partial<View>) {
+    lastViews.set(collection, {...view, offset: 0, ...part});
+    setView(lastViews.get(collection)!);
+  }
+  const options = {q: view.q.trim() || undefined, sort: view.sort || undefined,
+    where: filter && view.filter ? {...where, [filter]: view.filter} : where};
+  const page = useQuery([collection, ...topics ?? []], async (signal) => {
+    const {records, total = 0} =
+      await listRecords<V>(collection, {...options, offset: view.offset, limit: PAGE_SIZE, signal});
+    const isFiltered = options.q || view.filter;
+    return {rows: await extend?.(records, signal) ?? records, total, isFiltered};
+  }, [options, view.offset]);
+  return {view, change, options, page};
+}
+
+export function RecordTable<V>(props: RecordTableProps<V>) {
+  const {collection, columns = [], filter, bulk} = props;
+  const {view, change, options, page} = useList(props);
+  const [ticked, setTicked] = useState<string[]>([]);
+  const exportButton = (chosen: ListOptions) => <ExportButton
+    run={async () => (await import("../records/export")).exportRecords(collection, chosen)}/>;
+  const clear = <Button onClick={() => change({q: "", filter: ""})}>{t.table.clear}</Button>;
+
+  if (page.data?.total === 0 && !page.data.isFiltered)
+    return <>{props.empty ?? <Empty icon="table" title={t.table.empty}/>}</>;
+  return <div aria-busy={page.isLoading}>
+    <div class="tools">
+      <SearchField label={props.searchLabel ?? t.common.search} value={view.q}
+        onInput={(q) => change({q})}/>
+      {filter && <Filter member={filter} rows={page.data?.rows ?? []} value={view.filter}
+        onChange={(value) => change({filter: value})}/>}
+      {exportButton(options)}
+    </div>
+    <Loaded query={page}>{({rows, total}) => total === 0
+      ? <div role="status"><Empty icon="search" title={t.table.nothingFound} buttons={clear}/></div>
+      : <>
+        {props.children?.(rows) ?? <Table rows={rows} columns={columns}
+          sorting={{sort: view.sort, onSort: (sort) => change({sort})}}
+          selection={bulk && {keys: ticked, onChange: setTicked}}/>}
+        <Pager offset={view.offset} total={total} size={PAGE_SIZE}
+          onMove={(offset) => change({offset})}/>
+      </>}
+    </Loaded>
+    {ticked.length > 0 && <div class="bulk">
+      <p role="status">{t.table.selected(ticked.length)}</p>
+      {bulk?.(ticked)}
+      {exportButton({key: ticked})}
+      <Button class="quiet" icon="close" label={t.table.selectNone} onClick={() => setTicked([])}/>
+    </div>}
+  </div>;
+}
