@@ -73,7 +73,9 @@ async function sendTransaction(client, token, disclosures) {
       hasStatus(error, 500, 502, 504);
     // A request that was repeated can find that its first copy has used the number.
     if (!isUncertain && problem?.name !== "seq_used") throw error;
-    const found = await client.transport.request(apiPath("transactions", id)).catch(() => {});
+    const found = await client.transport.request(apiPath("transactions", id)).catch((cause) => {
+      if (!hasStatus(cause, 404)) throw new UnconfirmedError(id, error, resend);
+    });
     if (found) return {id, private: found.private, resend};
     throw isUncertain ? new UnconfirmedError(id, error, resend) : error;
   }

@@ -116,6 +116,11 @@ export class Draft {
     document.getElementById(this.id)?.focus();
   }
 
+  focusFirstField() {
+    this.focus();
+    this.parts.value.at(0)?.focusFirstField();
+  }
+
   /** Returns the part with this path of names and indexes. */
   find([step, ...rest]: string[]): Draft | undefined {
     if (step === undefined) return this;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The fields of a form for any schema.
 import type {ComponentChildren as Children} from "preact";
+import {useLayoutEffect, useState} from "preact/hooks";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
@@ -62,10 +63,8 @@ const Group = ({draft, label, children}: PartProps & {children: Children}) =>
 
 function List({draft, label}: PartProps) {
   const items = draft.parts.value;
-  function add() {
-    const item = draft.addItem();
-    requestAnimationFrame(() => (item.parts.value[0] ?? item).focus());
-  }
+  const [added, setAdded] = useState<Draft>();
+  useLayoutEffect(() => added?.focusFirstField(), [added]);
   function remove(item: Draft) {
     draft.parts.value = items.filter((other) => other !== item);
     draft.focus();
@@ -77,7 +76,7 @@ function List({draft, label}: PartProps) {
         onClick={() => remove(item)}/>
     </div>)}
     {items.length < (draft.schema.maxItems ?? Infinity) &&
-      <Button icon="plus" onClick={add}>{t.forms.add(label)}</Button>}
+      <Button icon="plus" onClick={() => setAdded(draft.addItem())}>{t.forms.add(label)}</Button>}
   </Group>;
 }
 

@@ -4,7 +4,8 @@
 // Changes are sent in order.  While the node does not answer, they wait in this tab.  If it is not
 // known whether a transaction has arrived, the same token is sent again, so it cannot count twice.
 import {computed, effect, signal} from "@preact/signals";
-import {ApiError, NetworkError, SignedOutError, UnconfirmedError} from "jotchain";
+import {NetworkError, SignedOutError, UnconfirmedError} from "jotchain";
+import {hasStatus, isTemporary} from "jotchain/errors";
 import type {Accepted, Action, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
 import {t} from "../texts";
@@ -27,6 +28,7 @@ export type Warning = {title: string; details: ComponentChildren; link: string};
 type MakeActions = () => Promise<Action[]>;
 
 const SLOW_MS = 120_000;
+const RETRY_MS = 3000;
 const PROBE_INTERVAL_MS = 2000;
 const PROBE_TIMEOUT_SECONDS = 8;
 
@@ -93,10 +95,11 @@ export class Change {
       const hasKey = client.signer?.hasKey;
       this.note.value = hasKey ? "" : t.changes.inTerminal;
       try {
+        await this.#restoreEarlier();
         this.accepted.value = await attempt();
       } catch (error) {
         if (error instanceof UnconfirmedError && error.resend) attempt = error.resend;
-        else if (!hasKey || !(error instanceof NetworkError || error instanceof SignedOutError))
+        else if (!hasKey || !mayPassLater(error))
           return this.#refuse(describeError(this.error = error));
         markOffline();
       }
@@ -105,17 +108,31 @@ export class Change {
     this.#follow(this.accepted.value);
   }
 
-  async #follow({id, resend}: Accepted) {
-    const stop = keepRunning([":transaction", ":block", ":final", id], async () => {
-      try {
-        this.#update(await client.request(`/v1/transactions/${id}`));
-      } catch (error) {
-        if (!(error instanceof ApiError && error.status === 404)) return;
-        // A node that was killed has forgotten its pending transactions.
-        if (!resend) return this.#refuse(t.errors.token_expired);
-        await resend().catch((refusal) => mayPassLater(refusal) || this.#refuse(describeError(refusal)));
-      }
-    });
+  /** Reads the state from the node.  If the node has lost the transaction, it gets it again. */
+  async #refresh({id, resend}: Accepted) {
+    try {
+      this.#update(await client.transport.request(`/v1/transactions/${id}`));
+    } catch (error) {
+      if (!hasStatus(error, 404)) throw error;
+      if (!resend) return this.#refuse(t.errors.token_expired);
+      await resend().catch((refusal) => {
+        if (mayPassLater(refusal)) throw new NetworkError(refusal.message);
+        if (refusal.code !== "seq_gap") this.#refuse(describeError(refusal));
+      });
+    }
+  }
+
+  /** Otherwise this change could take the number of an earlier one that a restarted node lacks. */
+  async #restoreEarlier() {
+    for (const other of [...changes.value].reverse()) {
+      const accepted = other.accepted.value;
+      if (accepted && other.state.value === "waiting") await other.#refresh(accepted);
+    }
+  }
+
+  async #follow(accepted: Accepted) {
+    const stop = keepRunning([":transaction", ":block", ":final", accepted.id], () =>
+      this.#refresh(accepted).catch(() => setTimeout(notify, RETRY_MS, [accepted.id])));
     const timer = setTimeout(() => {
       if (!this.transaction?.final) this.note.value = t.changes.slow;
     }, SLOW_MS);
@@ -147,8 +164,8 @@ export class Change {
   }
 }
 
-const mayPassLater = (error: unknown) => error instanceof UnconfirmedError ||
-  error instanceof SignedOutError || (error instanceof ApiError && error.code === "seq_gap");
+const mayPassLater = (error: unknown) =>
+  isTemporary(error) || error instanceof UnconfirmedError || error instanceof SignedOutError;
 
 const all = signal<Change[]>([]);
 const queues = new Map<string | undefined, Promise<void>>();  // by wallet

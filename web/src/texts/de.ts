@@ -157,6 +157,19 @@ const texts: typeof english = {
     you: "Sie",
     before: "Vorher:",
     isKept: "Das bleibt erhalten.",
+    introduction: "Dies alles lässt sich in diesem Netzwerk tun. Jede Funktion hat ein Formular.",
+    searchFunctions: "Funktionen suchen",
+    function: "Funktion",
+    about: "Beschreibung",
+    whoMay: "Erlaubt für",
+    everyMember: "Alle Mitglieder",
+    version: "Version",
+    uses: "Verwendet",
+    willSign: "Was Sie signieren",
+    send: "Signieren und senden",
+    notAllowed: "Sie dürfen dies nicht verwenden",
+    needsRole: (roles, admins) =>
+      `Dafür brauchen Sie eine dieser Rollen: ${roles}. Fragen Sie ${admins}.`,
   },
 
   records: {
@@ -178,6 +191,42 @@ const texts: typeof english = {
     overwritten: (name, key) =>
       `${name} hat ${key} kurz vor Ihnen geändert, und Sie haben diese Änderung ersetzt.`,
     yourSaving: "Ihr Speichern",
+    isDeleted: "Dieser Eintrag wurde gelöscht.",
+    allData: "Alle Daten",
+    allDataAbout: (name) => `Alle Daten über ${name}`,
+    purpose: "Diese Seite hilft, wenn eine Person Auskunft oder Löschung verlangt.",
+    referring: (total) => `Einträge zu dieser Person: ${total}`,
+    possible: "Diese Einträge enthalten dieselbe ID, betreffen aber vielleicht etwas anderes",
+    exportPossible: "In den Export aufnehmen",
+    what: "Wo",
+    content: "Inhalt",
+    erasable: "Löschbar",
+    notByYou: "Nicht mit Ihren Rollen",
+    done: "Erledigt",
+    whatStays: "Was bleibt, und warum",
+    publicValues: "Die ID und andere öffentliche Werte",
+    publicValuesStay:
+      "Das Register bewahrt sie dauerhaft. Ohne die vertraulichen Werte erkennt die Person " +
+      "nur, wer eine andere Liste hat.",
+    authors: "Wer wann was geändert hat",
+    authorsStay: "Das nennt die Mitarbeitenden, nicht die Person.",
+    copies: "Gespeicherte Kopien",
+    copiesStay:
+      "Das Netzwerk kann Exporte, Sicherungen und Ausdrucke nicht löschen. Löschen Sie Ihre " +
+      "selbst.",
+    erase: "Löschen …",
+    eraseTitle: (name) => `Die Daten von ${name} löschen?`,
+    eraseEffect: (day) =>
+      `Alle Stellen entfernen die vertraulichen Werte am ${day}. Bis dahin stehen sie im ` +
+      `Verlauf, sodass Sie sie nach einem Irrtum neu eingeben können.`,
+    eraseCertificates:
+      "Der Widerruf eines Zeugnisses ist endgültig. Die Website zeigt es bis zu ihrer " +
+      "nächsten Aktualisierung als echt.",
+    untick: "Wählen Sie ab, was Sie aufbewahren müssen",
+    eraseTicked: "Daten löschen",
+    nothingTicked: "Nichts ist ausgewählt.",
+    erased: (key) => `Daten von ${key} gelöscht`,
+    partlyErased: "Nur ein Teil wurde gelöscht",
   },
 
   import: {

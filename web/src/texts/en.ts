@@ -151,6 +151,19 @@ const texts = {
     you: "you",
     before: "Before:",
     isKept: "This is kept.",
+    introduction: "These are all things that can be done on this network. Each has a form.",
+    searchFunctions: "Search functions",
+    function: "Function",
+    about: "About",
+    whoMay: "Who may use it",
+    everyMember: "Every member",
+    version: "Version",
+    uses: "Uses",
+    willSign: "What you will sign",
+    send: "Sign and send",
+    notAllowed: "You may not use this",
+    needsRole: (roles: string, admins: string) =>
+      `It needs one of these roles: ${roles}. An admin can give you one: ${admins}.`,
   },
 
   records: {
@@ -172,6 +185,40 @@ const texts = {
     overwritten: (name: string, key: string) =>
       `${name} changed ${key} just before you, and you have replaced that change.`,
     yourSaving: "You",
+    isDeleted: "This record was deleted.",
+    allData: "All data",
+    allDataAbout: (name: string) => `All data about ${name}`,
+    purpose: "Use this page when a person asks what you hold, or wants it deleted.",
+    referring: (total: string) => `Records that refer to this person: ${total}`,
+    possible: "These records have the same ID, but may be about something else",
+    exportPossible: "Include them in the export",
+    what: "Where",
+    content: "It says",
+    erasable: "Can be deleted",
+    notByYou: "Not with your roles",
+    done: "Done",
+    whatStays: "What stays, and why",
+    publicValues: "The ID and other public values",
+    publicValuesStay:
+      "The ledger keeps them permanently. Without the private values, only somebody with " +
+      "another list can tell who it was.",
+    authors: "Who changed what, and when",
+    authorsStay: "This names the staff, not the person.",
+    copies: "Copies that others saved",
+    copiesStay: "The network cannot delete exports, backups or prints. Delete those that you have.",
+    erase: "Delete…",
+    eraseTitle: (name: string) => `Delete the data of ${name}?`,
+    eraseEffect: (day: string) =>
+      `All offices remove the private values from their computers on ${day}. Until then the ` +
+      `history shows them, so you can enter them again after a mistake.`,
+    eraseCertificates:
+      "Withdrawing a certificate cannot be undone. The web site still shows it as genuine " +
+      "until its next update.",
+    untick: "Untick what you must keep",
+    eraseTicked: "Delete the data",
+    nothingTicked: "Nothing is ticked.",
+    erased: (key: string) => `Deleted data of ${key}`,
+    partlyErased: "Only a part was deleted",
   },
 
   import: {

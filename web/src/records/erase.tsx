@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {Action} from "jotchain/types";
+import {save} from "../state/changes";
+import {describeError} from "../state/errors";
+import {mayCall} from "../state/network";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Note} from "../ui/basics";
+import {Sheet, showDialog} from "../ui/sheet";
+import {deletionDay} from "./history";
+import {type Related, splitIntoParts} from "./related";
+
+type Erasure = {record: Related; action: Action; isSuggested: boolean};
+
+/** Of several actions for one record, only the first is suggested. */
+export const listAllowedErasures = (records: Related[]): Erasure[] => records.flatMap((record) =>
+  record.erasures.filter(({action}) => mayCall(action))
+    .map((action, index) => ({record, action, isSuggested: record.isCertain && index === 0})));
+
+async function erase(id: string, erasures: Erasure[]) {
+  if (!erasures.length) throw new Error(t.records.nothingTicked);
+  const description = {title: t.records.erased(id), link: location.hash};
+  // The person's own record is the last one, because other actions may need it.
+  for (const [index, part] of splitIntoParts([...erasures].reverse()).entries()) {
+    const records = part.map(({record: {collection, key}}) => ({collection, key}));
+    try {
+      await save(part.map(({action}) => action), {...description, records});
+    } catch (error) {
+      if (index === 0) throw error;
+      return showDialog(<Sheet title={t.records.partlyErased}>
+        <Note kind="bad" title={describeError(error)}/>
+      </Sheet>);
+    }
+  }
+}
+
+export function EraseSheet({id, name, erasures}: {id: string; name: string; erasures: Erasure[]}) {
+  function submit(form: HTMLFormElement) {
+    const ticked = new FormData(form);
+    return erase(id, erasures.filter((_, index) => ticked.has(`erase-${index}`)));
+  }
+  return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
+    onSubmit={submit}>
+    <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
+    {erasures.some(({record}) => record.collection === "certificates") &&
+      <p>{t.records.eraseCertificates}</p>}
+    <fieldset class="after">
+      <legend>{t.records.untick}</legend>
+      {erasures.map(({record, action, isSuggested}, index) => <label class="tickbox">
+        <input type="checkbox" name={`erase-${index}`} defaultChecked={isSuggested}/>
+        <span>{labelOf(action.action)} <small>{record.key}</small></span>
+      </label>)}
+    </fieldset>
+  </Sheet>;
+}

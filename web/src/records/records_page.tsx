@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// #records/COLLECTION and #records/COLLECTION/KEY show the records of any contract.
+import {isSealed} from "jotchain";
+import {isObject} from "jotchain/encoding";
+import type {Collection, Row} from "jotchain/types";
+import {CallSheet} from "../forms/call";
+import {CorrectSheet} from "../forms/correct";
+import {compareNames, findCollection, titleOf} from "../forms/schema";
+import {collections, mayCall, mayRead, me} from "../state/network";
+import {useQuery} from "../state/query";
+import {listVersions} from "../state/records";
+import {type PageProps, linkTo, linkToRecord} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Button, Facts, Heading, Loaded, NotFound, Note} from "../ui/basics";
+import {type Column, RecordTable} from "../ui/record_table";
+import {showDialog} from "../ui/sheet";
+import {HiddenNote, RecordBadge, Value} from "../ui/values";
+import {corrects, findKeyArgument, functionsUsing, isCorrection} from "./actions";
+import {membersOf} from "./differences";
+import {History, usePrivateMembers} from "./history";
+
+const COLUMNS_MAX = 5;
+
+/** A private value never becomes a link, because browsers keep addresses. */
+function Member({name, value, stored}: {name: string; value: unknown; stored: unknown}) {
+  const target = findCollection(name);
+  if (target && value && typeof value === "string" && value === stored)
+    return <a href={linkToRecord(target, value)}><bdi>{value}</bdi></a>;
+  if (Array.isArray(value) && !isSealed(value) && value.some(isObject))
+    return <ul>{value.map((item) => <li><Value value={item}/></li>)}</ul>;
+  return <Value value={value}/>;
+}
+
+function makeColumns(collection: string, members: Collection["members"]): Column<unknown>[] {
+  const shown = members.filter(({name}) => name !== "id")
+    .sort((a, b) => compareNames(a.name, b.name)).slice(0, COLUMNS_MAX);
+  return [
+    {title: labelOf("id"), sort: "", cell: ({key, height}) => <>
+      <a href={linkToRecord(collection, key)}><Value value={key}/></a>{" "}
+      <RecordBadge collection={collection} id={key} height={height}/>
+    </>},
+    ...shown.map(({name, private: isPrivate}, index): Column<unknown> => ({
+      title: labelOf(name), class: index > 1 ? "wide" : undefined,
+      sort: isPrivate && !mayRead(collection) ? undefined : name,
+      cell: ({value}) =>
+        <div class="excerpt"><Value value={membersOf(value).get(name)} isPrivate={isPrivate}/></div>,
+    })),
+  ];
+}
+
+function CollectionPage({collection}: {collection: string}) {
+  const query = useQuery([collection], () => client.collections());
+  const found = query.data?.find(({name}) => name === collection);
+  if (query.data && !found && !collections.value.includes(collection)) return <NotFound/>;
+  const offered = functionsUsing(collection)
+    .filter((one) => mayCall(one.name) && !findKeyArgument(one, collection) && !isCorrection(one));
+  return <>
+    <Heading title={labelOf(collection)}>
+      {offered.map(({name}) => <Button class={offered.length === 1 ? "main" : undefined}
+        onClick={() => showDialog(<CallSheet name={name}/>)}>{labelOf(name)}</Button>)}
+    </Heading>
+    {found?.members.some((member) => member.private) && <HiddenNote collection={collection}/>}
+    <Loaded query={query}>{() =>
+      <RecordTable collection={collection} columns={makeColumns(collection, found?.members ?? [])}/>}
+    </Loaded>
+  </>;
+}
+
+const RecordButtons = ({collection, row: {key, value}}: {collection: string; row: Row<unknown>}) => <>
+  {functionsUsing(collection).filter(({name}) => mayCall(name)).map((called) => {
+    const {name} = called;
+    const argument = findKeyArgument(called, collection);
+    const sheet = corrects(called, collection, value)
+      ? <CorrectSheet name={name} collection={collection} id={key} value={value}/>
+      : argument && <CallSheet name={name} values={{[argument]: key}} fixed={[argument]}/>;
+    return sheet && <Button onClick={() => showDialog(sheet)}>{labelOf(name)}</Button>;
+  })}
+</>;
+
+function RecordPage({collection, id}: {collection: string; id: string}) {
+  const query = useQuery([collection], async () => {
+    const [shown, stored] = await Promise.all(
+      [listVersions(collection, id, {limit: 1}), client.record(collection, id)]);
+    return shown.versions.length ? {...shown.versions[0], stored} : null;
+  });
+  const privateNames = usePrivateMembers(collection);
+  return <Loaded query={query}>{(newest) => {
+    if (!newest) return <NotFound/>;
+    const {value, height, stored} = newest;
+    const members = [...membersOf(value)].sort(([a], [b]) => compareNames(a, b));
+    return <>
+      <Heading title={titleOf(value) ?? id}
+        back={[linkTo("records", collection), labelOf(collection)]}
+        under={<RecordBadge collection={collection} id={id} height={height}/>}>
+        {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
+        {value !== undefined &&
+          <RecordButtons collection={collection} row={{key: id, value, height}}/>}
+      </Heading>
+      {privateNames.length > 0 && <HiddenNote collection={collection}/>}
+      <div class="split">
+        {value === undefined ? <Note kind="lock" title={t.records.isDeleted}/>
+          : <Facts rows={members.map(([name, member]) => [labelOf(name),
+            privateNames.includes(name) ? <Value value={member} isPrivate/>
+              : <Member name={name} value={member} stored={membersOf(stored).get(name)}/>])}/>}
+        <aside><History collection={collection} id={id}/></aside>
+      </div>
+    </>;
+  }}</Loaded>;
+}
+
+export function RecordsPage({args: [collection, ...key]}: PageProps) {
+  if (!collection) return <NotFound/>;
+  return key.length ? <RecordPage collection={collection} id={key.join("/")}/>
+    : <CollectionPage collection={collection}/>;
+}

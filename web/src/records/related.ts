@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the records that refer to a person, and the actions that erase them.
+import {findDigests} from "jotchain/disclosures";
+import {isObject} from "jotchain/encoding";
+import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
+import {findCollection} from "../forms/schema";
+import {functions, mayCall, members} from "../state/network";
+import {listAllRecords, readRecord, readRecords} from "../state/records";
+import {client, walletId} from "../state/session";
+import {makeCallFor} from "./actions";
+
+export type Related = RecordName & Row<unknown> & {
+  /** The record as it is on the ledger, with digests in place of private values. */
+  stored: unknown;
+  /** Is false if the record has the id in a place where it could mean something else. */
+  isCertain: boolean;
+  /** Each of these actions deletes the record or some of its private values. */
+  erasures: Action[];
+};
+
+/** Leaves enough gas for each action of a transaction or dry run. */
+const ACTIONS_PER_PART = 16;
+
+export const splitIntoParts = <T>(items: T[]) =>
+  Array.from({length: Math.ceil(items.length / ACTIONS_PER_PART)},
+    (_, part) => items.slice(part * ACTIONS_PER_PART, (part + 1) * ACTIONS_PER_PART));
+
+/** Returns the names of the members, at any depth, that have exactly this id. */
+function findMembersWith(id: string, value: unknown, name = ""): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => findMembersWith(id, item, name));
+  if (!isObject(value)) return String(value) === id ? [name] : [];
+  return Object.entries(value).flatMap(([inner, member]) => findMembersWith(id, member, inner));
+}
+
+/** The grades of the course 17 are not data of the student 17. */
+function rateReference(person: RecordName, collection: string, {key, value}: Row<unknown>) {
+  const targets = findMembersWith(person.key, value).map(findCollection);
+  if (targets.includes(person.collection)) return "certain";
+  const isInKey = collection !== person.collection && `/${key}/`.includes(`/${person.key}/`);
+  if (targets.length ? targets.includes(undefined) : isInKey) return "possible";
+}
+
+async function searchCollection(person: RecordName, collection: string, signal: AbortSignal) {
+  const isOwn = (row: Row<unknown>) => collection === person.collection && row.key === person.key;
+  // The search ignores case and punctuation, so it finds too much.
+  const rows = (await listAllRecords(collection, {q: `"${person.key}"`, signal}))
+    .filter((row) => !isOwn(row) && rateReference(person, collection, row));
+  const own = collection === person.collection && await readRecord(collection, person.key, {signal});
+  if (own) rows.unshift(own);
+  const stored = await readRecords(collection, rows.map(({key}) => key), {private: false, signal});
+  return rows.map((row): Related => ({...row, collection, stored: stored.get(row.key)?.value,
+    isCertain: isOwn(row) || rateReference(person, collection, row) === "certain", erasures: []}));
+}
+
+/** An action must not only move private values, and must not erase records of other people. */
+function erases({status, changes}: Outcome, record: Related, all: Related[]) {
+  const remaining = findDigests(changes.map(({after}) => after));
+  const erased = changes.filter(({before, after}) => findDigests(before).length
+    ? findDigests(before).some((digest) => !remaining.includes(digest)) : after === undefined)
+    .map(({collection, key}) => all.find((one) => one.collection === collection && one.key === key));
+  return status === "applied" && erased.includes(record) &&
+    erased.every((one) => one === record || one?.isCertain);
+}
+
+/** A dry run needs no signature, so it can also show what only a colleague may erase. */
+const findCaller = ({name, roles}: LedgerFunction) => mayCall(name) ? walletId.value
+  : [...members.value.values()]
+    .find((member) => !member.revoked && roles.some((role) => member.roles.includes(role)))?.id;
+
+/** The name of a function proves nothing, so a dry run shows what it would do. */
+async function addErasures(called: LedgerFunction, all: Related[], signal: AbortSignal) {
+  const wallet = findCaller(called);
+  const calls = all.flatMap((record) => {
+    const action = called.collections.includes(record.collection) && makeCallFor(called, record);
+    return wallet && action ? {record, action} : [];
+  });
+  for (const part of splitIntoParts(calls)) {
+    const {results = []} =
+      await client.dryRun(part.map(({action}) => action), {wallet, each: true, signal});
+    for (const [index, {record, action}] of part.entries())
+      if (erases(results[index], record, all)) record.erasures.push(action);
+  }
+}
+
+/** The person's own record comes first, unless it was deleted. */
+export async function findRelated(person: RecordName, signal: AbortSignal) {
+  const collections = (await client.collections()).filter(({protocol}) => !protocol)
+    .sort((a, b) => Number(b.name === person.collection) - Number(a.name === person.collection));
+  const records =
+    (await Promise.all(collections.map(({name}) => searchCollection(person, name, signal)))).flat();
+  for (const called of functions.value) await addErasures(called, records, signal);
+  return {collections, records};
+}
