@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <chrono>
 #include <set>
 #include <span>
 
@@ -159,6 +160,28 @@ Json convert_field_text(std::string_view text, const std::string& type) {
     return is_number ? Json{number} : Json{text};
 }
 
+bool is_date_field(const ArgumentField& field) {
+    const Json& schema = field.schema;
+    if (text_of(schema, "type") != "string") return false;
+    for (const char* hint : {"description", "title"})
+        if (schema.find(hint) && text_of(schema, hint).contains("YYYY-MM-DD")) return true;
+    const auto& name = field.steps.back();
+    return schema_limit(schema, "minLength", 0) == 10 &&
+           schema_limit(schema, "maxLength", 0) == 10 &&
+           (name == "born" || name == "day" || name == "date" || name.ends_with("_date"));
+}
+
+bool is_calendar_date(std::string_view text) {
+    const auto fits = [](char c, char form) {
+        return form == '-' ? c == '-' : c >= '0' && c <= '9';
+    };
+    if (!std::ranges::equal(text, std::string_view{"YYYY-MM-DD"}, fits)) return false;
+    const auto number_at = [text](std::size_t at) {
+        return std::stoi(std::string{text.substr(at)});
+    };
+    return (std::chrono::year{number_at(0)} / number_at(5) / number_at(8)).ok();
+}
+
 void set_field_value(Json& object, std::span<const std::string> steps, Json value) {
     if (steps.size() == 1) return object.set(steps.front(), std::move(value));
     const Json* existing = object.find(steps.front());
@@ -203,11 +226,16 @@ std::string quote_shell_word(const std::string& text) {
 
 }  // namespace
 
-std::string ArgumentField::describe() const { return describe_schema(schema); }
+std::string ArgumentField::describe() const {
+    return is_date_field(*this) ? "a date as YYYY-MM-DD" : describe_schema(schema);
+}
 
 std::expected<Json, std::string> ArgumentField::parse(std::string_view text) const {
     if (!base::is_utf8(text) || text.contains('\0'))
         return std::unexpected{path + " is not valid text in UTF-8."};
+    if (is_date_field(*this) && !is_calendar_date(text))
+        return std::unexpected{path + " must be a date that exists, written as YYYY-MM-DD. For "
+                                      "example, 3 April 2004 is 2004-04-03."};
     const auto type = text_of(schema, "type");
     auto value = convert_field_text(text, type);
     try {

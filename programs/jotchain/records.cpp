@@ -5,6 +5,7 @@
 #include <set>
 
 #include "api/request.hpp"
+#include "base/hash.hpp"
 #include "base/nearest.hpp"
 #include "contract/contract.hpp"
 #include "programs/jotchain/client.hpp"
@@ -55,6 +56,35 @@ std::string suggest_listed_name(const std::string& typed, const std::vector<std:
     for (const auto& name : known) text += (text.empty() ? " Use one of these: " : ", ") + name;
     return text.empty() ? text : text + '.';
 }
+
+/// Notices that a node repeats itself, so that its list would never end.
+class PagingProgress {
+  public:
+    /// Throws RefusedError.
+    void check(const Json& page, const std::string& cursor) {
+        const auto known = items_.size();
+        for (const auto& member : members_of(page))
+            if (const auto* items = member.value.array())
+                for (const Json& item : *items) items_.insert(identify(item));
+        idle_pages_ = items_.size() == known ? idle_pages_ + 1 : 0;
+        if (!cursors_.insert(cursor).second || idle_pages_ == kIdlePagesMax)
+            throw RefusedError{"The node repeats its pages, so the list would never end. Try "
+                               "again, or use another node."};
+    }
+
+  private:
+    /// An honest node sends an empty page only after it has searched 10,000 records.
+    static constexpr int kIdlePagesMax = 1'000;
+
+    static std::string identify(const Json& item) {
+        const Json* key = item.find("key");
+        return key ? base::write_json(*key) : base::hex(base::sha256(base::write_json(item)));
+    }
+
+    std::set<std::string> cursors_;
+    std::set<std::string> items_;
+    int idle_pages_ = 0;  // consecutive pages without a new item
+};
 
 }  // namespace
 
@@ -109,14 +139,14 @@ RecordSelection::Filters parse_where_options(const std::vector<std::string>& opt
 }
 
 void for_each_page(const std::function<Json(const std::string&)>& request) {
+    PagingProgress progress;
     for (std::string after;;) {
         const auto page = request(after);
         const Json* next = page.find("next");
         if (next == nullptr) return;
-        auto following =
+        after =
             "&after=" + percent_encode(next->string() ? *next->string() : base::write_json(*next));
-        if (following == after) throw RefusedError{"The node has sent the same page twice."};
-        after = std::move(following);
+        progress.check(page, after);
     }
 }
 
@@ -183,11 +213,13 @@ void RecordReader::read(const RecordSelection& selection,
 std::int64_t RecordReader::read_pages(const std::string& query, std::int64_t limit,
                                       const std::function<void(ListedRecord)>& visit) {
     std::int64_t count = 0;
+    std::set<std::string> keys;  // a record that changes can move to a later page
     for_each_page([&](const std::string& after) {
         const auto size = std::to_string(std::min(limit - count, kRecordsPerRequest));
         const auto rest = percent_encode(collection_.name) + "?limit=" + size + query + after;
         auto page = request("/v1/private/" + rest, "/v1/records/" + rest);
         for (const Json& record : list_of(page.answer, "records")) {
+            if (!keys.insert(text_of(record, "key")).second) continue;
             const Json& stored = member_of(record, "value");
             visit({text_of(record, "key"), stored,
                    page.values.reveal(collection_.mark_erased(stored)),

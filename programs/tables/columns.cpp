@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/tables/columns.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <set>
 #include <span>
 
 #include "contract/disclosure.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/tables/cell_checks.hpp"
 
 namespace programs {
 
@@ -18,7 +22,7 @@ namespace {
 /// Makes "Student ID" and "student.id" equal.
 std::string fold_column_name(const std::string& name) {
     std::string folded;
-    for (const char c : name)
+    for (const char c : trim_non_breaking_spaces(name))
         if (!std::string_view{" ._-"}.contains(c))
             folded += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
     return folded;
@@ -31,6 +35,8 @@ int rate_column_name(const std::string& name, const ArgumentField& field) {
     std::string end;
     for (auto step = field.steps.rbegin(); step != field.steps.rend(); ++step)
         if (folded == end.insert(0, fold_column_name(*step))) return 2;
+    constexpr std::array kNamesOfBorn{"dateofbirth", "birthdate", "birthday", "dob"};
+    if (field.steps.back() == "born" && std::ranges::count(kNamesOfBorn, folded) > 0) return 1;
     return folded == end + "id" ? 1 : 0;
 }
 
@@ -75,7 +81,7 @@ ImportColumns::ImportColumns(ArgumentFields fields, std::vector<std::string> hea
 std::size_t ImportColumns::apply_map(const std::string& map) {
     const auto equals = map.rfind('=');
     if (equals == std::string::npos)
-        throw UsageError{"--map needs COLUMN=FIELD, for example --map 'Date of birth=born'."};
+        throw UsageError{"--map needs COLUMN=FIELD, for example --map 'Faculty=department'."};
     const auto name = map.substr(0, equals);
     const auto field = map.substr(equals + 1);
     const auto found = std::ranges::find(header_, fold_column_name(name), fold_column_name);
@@ -110,8 +116,9 @@ void ImportColumns::check_matches() const {
         if (count > 1)
             throw UsageError{"Several columns match " + field.path + ". Choose one" + option};
         if (count == 0 && field.is_required)
-            throw UsageError{"No column matches " + field.path +
-                             ". Name it in the first row, or choose one" + option};
+            throw UsageError{fmt::format("No column matches {}. The first row has these columns: "
+                                         "\"{}\". Rename one, or choose one{}",
+                                         field.path, fmt::join(header_, "\", \""), option)};
     }
 }
 
@@ -125,12 +132,22 @@ ImportRow ImportColumns::read(const csv::Row& source) const {
     if (source.cells.size() > header_.size())
         return refuse("The row has more cells than the header. Put quotes around text that "
                       "contains the separator.");
+    if (std::ranges::any_of(fields_.fields(), &ArgumentField::is_private) &&
+        std::ranges::any_of(source.cells, has_line_break))
+        return refuse("A cell has a line break, so it may contain private values of other rows. "
+                      "Remove the line break, or the stray quotes that join the rows.");
     ArgumentFields::Texts texts;
     std::vector<const ArgumentField*> erased;
     for (std::size_t column = 0; column < paths_.size(); ++column) {
         const auto* field = fields_.find(paths_[column]);
-        const auto cell = column < source.cells.size() ? source.cells[column] : "";
+        const auto cell =
+            column < source.cells.size() ? trim_non_breaking_spaces(source.cells[column]) : "";
         if (field == nullptr || (cell.empty() && !field->is_required)) continue;
+        if (is_spreadsheet_error(cell))
+            return refuse(field->path + " is an error value of a spreadsheet. Correct the cell.");
+        if (may_have_lost_letter(cell))
+            row.add_warning(field->path +
+                            " may have lost a letter. Save the original sheet as CSV UTF-8.");
         if (cell.empty() && field->is_private && !field->parse(cell))
             erased.push_back(field);
         else
@@ -149,11 +166,13 @@ ImportRow ImportColumns::read(const csv::Row& source) const {
 bool ImportColumns::keep_other_values(const Json& record, Json& action) const {
     bool has_copied = false;
     for (const auto& field : fields_.fields()) {
-        if (field.is_private || std::ranges::count(paths_, field.path) > 0) continue;
+        if (find_nested_member(&action, field.steps)) continue;
         const Json* value = find_nested_member(&record, field.steps);
         if (value == nullptr && field.steps.size() > 1)
             value = find_nested_member(&record, std::span{field.steps}.subspan(1));
         if (value == nullptr) continue;
+        const bool is_kept = !field.is_private && std::ranges::count(paths_, field.path) == 0;
+        if (!is_kept && *value != Json{""}) continue;
         field.set_in(action, *value);
         has_copied = true;
     }

@@ -20,7 +20,8 @@ class ImportColumns {
     /// The result is faulty if the cells do not fit the schema.
     [[nodiscard]] ImportRow read(const csv::Row& source) const;
     /// Copies the values of public fields without a column from a record into an action, so that a
-    /// correction does not remove them.  Returns false if there are none.
+    /// correction does not remove them.  Also copies an empty text, for which an export has an
+    /// empty cell.  Returns false if there are none.
     bool keep_other_values(const base::Json& record, base::Json& action) const;
 
     [[nodiscard]] const ArgumentFields& fields() const { return fields_; }

@@ -2,10 +2,12 @@
 #include "programs/tables/export_table.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "csv/table.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/tables/record_comparison.hpp"
+#include "read_model/terms.hpp"
 
 namespace programs {
 
@@ -43,15 +45,32 @@ void ExportTable::add_cells(const std::string& column, const Json& value) {
     if (!missing && !value.is_null()) rows_.back().set(name, value);
 }
 
-std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wanted) const {
-    for (const auto& name : wanted) {
-        if (unreadable_columns_.contains(name))
-            throw RefusedError{"The column " + name + " is private. It needs the role reads_" +
-                               collection_.name + '.'};
-        if (!rows_.empty() && name != "key" && !columns_.contains(name) && !collection_.find(name))
-            throw UsageError{"No record has the column " + name +
-                             ". Leave out --columns to see all columns."};
+void ExportTable::check_column(const std::string& name) const {
+    if (unreadable_columns_.contains(name))
+        throw RefusedError{"The column " + name + " is private. It needs the role reads_" +
+                           collection_.name + '.'};
+    if (!rows_.empty() && name != "key" && !columns_.contains(name) && !collection_.find(name))
+        throw UsageError{"No record has the column " + name +
+                         ". Leave out this option to see all columns."};
+}
+
+void ExportTable::sort(const std::string& order) {
+    const bool is_reversed = order.starts_with('-');
+    const auto column = order.substr(is_reversed ? 1 : 0);
+    check_column(column);
+    // The node cannot sort the records of a chosen block.
+    std::multimap<std::string, Json> sorted;
+    for (Json& row : rows_) {
+        auto key = read_model::sort_key_of(row.find(column));
+        sorted.emplace(std::move(key), std::move(row));
     }
+    rows_.clear();
+    for (auto& entry : sorted) rows_.push_back(std::move(entry.second));
+    if (is_reversed) std::ranges::reverse(rows_);
+}
+
+std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wanted) const {
+    for (const auto& name : wanted) check_column(name);
     if (!wanted.empty()) return wanted;
     std::ranges::set_difference(columns_, unreadable_columns_, std::back_inserter(wanted));
     if (rows_.empty())

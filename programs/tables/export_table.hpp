@@ -14,6 +14,8 @@ class ExportTable {
   public:
     explicit ExportTable(ListedCollection collection) : collection_{std::move(collection)} {}
     void add(const ListedRecord& record);
+    /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
+    void sort(const std::string& order);
 
     /// Returns `wanted`, or all columns that the user may read if it is empty.  Throws UsageError
     /// for an unknown column, and RefusedError for one that the user may not read.
@@ -25,6 +27,7 @@ class ExportTable {
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }
 
   private:
+    void check_column(const std::string& name) const;
     void add_cells(const std::string& column, const base::Json& value);
 
     ListedCollection collection_;

@@ -13,6 +13,7 @@
 #include "programs/jotchain/transactions.hpp"
 #include "programs/tables/record_search.hpp"
 #include "programs/tables/row_checker.hpp"
+#include "programs/tables/row_safeguards.hpp"
 
 namespace programs {
 
@@ -98,7 +99,8 @@ void Import::check(jose::Signer& signer, const RowProgress& progress) {
         std::erase_if(unknown,
                       [](const auto* row) { return row->is_unsaved() || !row->record.empty(); });
         if (!unknown.empty())
-            RecordSearch{runner.reader(collection), unknown}.mark_unchanged(settings_.action);
+            RecordSearch{runner.reader(collection), unknown}.mark_unchanged(settings_.action,
+                                                                            text_of(wallet, "id"));
     }
     for (auto* row : valid) {
         // A function without collections is called for its events.
@@ -108,6 +110,19 @@ void Import::check(jose::Signer& signer, const RowProgress& progress) {
     }
     recognise_sent_rows(valid);
     refuse_duplicates(&ImportRow::record);
+    refuse_outdated_rows(runner);
+    for (const auto& name : collections) warn_of_similar_keys(runner.reader(name), valid);
+}
+
+void Import::refuse_outdated_rows(DryRunner& runner) {
+    for (auto* row : select_rows(&ImportRow::is_unsaved)) {
+        if (row->restores_erased && !settings_.restores_erased)
+            row->set_status(RowStatus::faulty,
+                            "The row would bring back a value that was erased. Remove the row, or "
+                            "pass --restore-erased if the erasure was a mistake.");
+        if (!row->restores_erased && !settings_.allows_revert)
+            refuse_reverting_row(runner, columns_.fields(), *row);
+    }
 }
 
 void Import::wait_for_pending(const std::string& wallet) {

@@ -6,6 +6,7 @@
 // 2. A dry run shows which record the row writes, and what would change (RowChecker).
 // 3. If the contract refuses the row, a record may have its values already (RecordSearch).
 // 4. An earlier run may have sent the row (ImportJournal).
+// 5. A row of an old file may undo an erasure or a correction (row_safeguards.hpp).
 // The rows that remain are sent (RowSender).
 //
 // Dry runs do not see pending transactions.  So the check first waits until the wallet has none.
@@ -19,12 +20,16 @@
 
 namespace programs {
 
+class DryRunner;
+
 struct ImportSettings {
     std::string action;
     std::string correction = {};         // empty: update_X for register_X, add_X and the like
     std::vector<std::string> maps = {};  // COLUMN=FIELD
     int wait_seconds = 600;              // for one block, and for its finality
     bool prints_warning = true;          // for example, that only one node has the values
+    bool restores_erased = false;
+    bool allows_revert = false;
 };
 
 /// All functions can throw RefusedError and ConnectionError.
@@ -48,6 +53,7 @@ class Import {
     void find_correction();
     void wait_for_pending(const std::string& wallet);
     void recognise_sent_rows(const RowList& rows);
+    void refuse_outdated_rows(DryRunner& runner);
     void refuse_duplicates(std::string ImportRow::*identity);
     RowList select_rows(const std::function<bool(const ImportRow&)>& condition);
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/private_values.hpp"
 
 namespace programs {
 
@@ -29,11 +30,33 @@ const char* describe_row_status(RowStatus status) {
     std::unreachable();
 }
 
+std::string describe_column_field(const ArgumentField* field) {
+    if (field == nullptr) return "(ignored)";
+    return fmt::format("{:<20} {}", field->path,
+                       field->is_private ? "stays private" : "becomes public permanently");
+}
+
+std::string describe_changed_value(const Json& value) {
+    if (value.is_null() || value == Json{Json::Array{}}) return "(none)";
+    return has_digests(value) ? "(private)" : base::write_json(value);
+}
+
+void print_value_changes(const ImportRow& row) {
+    for (const auto& [member, before, after] : row.changes)
+        print(fmt::format("    {}: {} becomes {}", member.empty() ? "value" : member,
+                          describe_changed_value(before), describe_changed_value(after)));
+}
+
+bool shows_warning(const ImportRow& row) {
+    return !row.warning.empty() &&
+           (row.status == RowStatus::added || row.status == RowStatus::corrected);
+}
+
 std::vector<std::string> make_result_cells(const ImportRow& row) {
     const auto& [transaction, action, height] = row.receipt;
     return {std::to_string(row.number),
             row.is_unsaved() ? "unconfirmed" : describe_row_status(row.status),
-            row.note,
+            shows_warning(row) ? row.note + (row.note.empty() ? "" : ". ") + row.warning : row.note,
             row.record,
             transaction,
             transaction.empty() ? "" : std::to_string(action),
@@ -60,10 +83,11 @@ void ImportReport::print_preview() const {
                                                        : "tabs";
     print(fmt::format("The file is in {} and uses {}. Its columns:", table_.encoding, separators));
     for (std::size_t column = 0; const auto& path : job_.columns().paths())
-        print(
-            fmt::format("  {:<20} {}", table_.header[column++], path.empty() ? "(ignored)" : path));
+        print(fmt::format("  {:<20} {}", table_.header[column++],
+                          describe_column_field(job_.columns().fields().find(path))));
     print_rows(RowStatus::corrected);
     print_rows(RowStatus::faulty);
+    print_warnings();
     print("Preview: " + describe_counts() + '.');
 }
 
@@ -77,16 +101,31 @@ void ImportReport::print_rows(RowStatus status) const {
         const bool names_record = status != RowStatus::faulty && !row.record.empty();
         print(fmt::format("  row {}: {}{}", row.number, row.note,
                           names_record ? " of " + row.record : ""));
+        if (status == RowStatus::corrected) print_value_changes(row);
         ++printed;
     }
 }
 
+void ImportReport::print_warnings() const {
+    int count = 0;
+    for (const auto& row : job_.rows()) {
+        if (!shows_warning(row)) continue;
+        if (count == 0) print("Check these rows, which would be saved as they are:");
+        if (++count <= kPrintedRowsMax) print(fmt::format("  row {}: {}", row.number, row.warning));
+    }
+    if (count > kPrintedRowsMax) print(fmt::format("  and {} more", count - kPrintedRowsMax));
+}
+
 Json ImportReport::to_json() const {
     Json::Array faults;
-    for (const auto& row : job_.rows())
+    Json::Array warnings;
+    for (const auto& row : job_.rows()) {
         if (row.status == RowStatus::faulty)
             faults.push_back(Json::object({{"message", row.note}, {"row", row.number}}));
-    auto json = Json::object({{"faults", std::move(faults)}});
+        if (shows_warning(row))
+            warnings.push_back(Json::object({{"message", row.warning}, {"row", row.number}}));
+    }
+    auto json = Json::object({{"faults", std::move(faults)}, {"warnings", std::move(warnings)}});
     for (const auto status : kRowStatuses) json.set(describe_row_status(status), count(status));
     return json;
 }

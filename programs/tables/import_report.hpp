@@ -22,6 +22,8 @@ class ImportReport {
     [[nodiscard]] std::string write_result() const;
 
   private:
+    void print_warnings() const;
+
     const csv::Table& table_;
     const Import& job_;
 };

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "programs/tables/record_comparison.hpp"
 
 namespace programs {
 
@@ -26,13 +27,17 @@ struct ImportRow {
     /// so the row is faulty only if it would change something.
     std::string empty_field;
     RowStatus status = RowStatus::added;
-    std::string record;  // COLLECTION/KEY, if it is known
-    std::string note;    // the fault, or what is corrected
+    std::string record;                // COLLECTION/KEY, if it is known
+    std::string note;                  // the fault, or what is corrected
+    std::string warning;               // does not keep the row from being saved
+    std::vector<ValueChange> changes;  // of `record`
+    bool restores_erased = false;      // in any record
     /// The row only writes its values to an existing record that has others.  Repeating it is safe.
     bool only_assigns = false;
     std::int64_t gas = 0;  // of the dry run
     RowReceipt receipt;
 
+    void add_warning(const std::string& text) { warning += (warning.empty() ? "" : " ") + text; }
     void set_status(RowStatus new_status, std::string new_note) {
         status = new_status;
         note = std::move(new_note);

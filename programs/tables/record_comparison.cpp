@@ -18,14 +18,16 @@ bool is_part_of_key(const std::string& key, const Json& value) {
 void compare_member(const std::string& name, const Json* before, const Json* after,
                     RecordDifference& difference) {
     if (before && after && *before == *after) return;
+    difference.changes.push_back({name, before ? *before : Json{}, after ? *after : Json{}});
     const bool is_unreadable = before && after && has_digests(*before);
     difference.is_certain = difference.is_certain || !is_unreadable;
-    difference.members += (difference.members.empty() ? "" : ", ") + name;
+    difference.members +=
+        (difference.members.empty() ? "" : ", ") + (name.empty() ? "the record" : name);
     if (is_unreadable)
         difference.members += " (cannot be compared)";
     else if (after == nullptr)
         difference.members += " (is removed)";
-    else if (before && *before == Json{Json::Array{}} && !after->array())
+    else if (before && restores_erased_value(*before, *after))
         difference.members += " (was erased)";
 }
 
@@ -53,10 +55,18 @@ bool has_values(const std::string& key, const Json& record, const Json& values) 
     });
 }
 
+bool restores_erased_value(const Json& before, const Json& after) {
+    if (before == Json{Json::Array{}}) return !after.array() && !after.is_null();
+    return before.members() && std::ranges::any_of(*before.members(), [&](const auto& member) {
+               const Json* value = after.find(member.name);
+               return value && restores_erased_value(member.value, *value);
+           });
+}
+
 RecordDifference compare_records(const Json& before, const Json& after, const Json& values) {
     RecordDifference difference;
     if (!before.members() || !after.members()) {
-        compare_member("the record", &before, after.is_null() ? nullptr : &after, difference);
+        compare_member("", &before, after.is_null() ? nullptr : &after, difference);
         return difference;
     }
     for (const auto& [name, value] : *before.members())

@@ -3,6 +3,7 @@
 // otherwise.
 #pragma once
 #include <string>
+#include <vector>
 
 #include "base/json.hpp"
 
@@ -22,7 +23,18 @@ bool is_key_from_values(const std::string& key, const base::Json& values);
 /// must be in the key or be the whole record.
 bool has_values(const std::string& key, const base::Json& record, const base::Json& values);
 
+/// Returns true if `after` has a value where `before` has an erased one, at any depth.
+bool restores_erased_value(const base::Json& before, const base::Json& after);
+
+/// A value that does not exist is null.
+struct ValueChange {
+    std::string member;  // empty: the whole record
+    base::Json before;
+    base::Json after;
+};
+
 struct RecordDifference {
+    std::vector<ValueChange> changes;
     std::string members;      // a list for the user; empty if the records are equal
     bool is_certain = false;  // false if only values differ that the user cannot read
 };

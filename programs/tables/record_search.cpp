@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "programs/jotchain/client.hpp"
 #include "programs/tables/record_comparison.hpp"
 
 namespace programs {
@@ -15,6 +16,13 @@ constexpr std::int64_t kRecordsThatCostOneRequest = 200;
 constexpr std::size_t kSearchFiltersMax = 4;
 constexpr std::size_t kSearchFilterBytesMax = 200;
 constexpr int kSearchHistoriesMax = 20;
+
+bool has_counter_or_flag(const Json& record, const Json& values) {
+    return record.members() && std::ranges::any_of(*record.members(), [&](const auto& member) {
+               return (member.value.integer() || member.value.boolean()) &&
+                      !values.find(member.name) && !member.name.ends_with("_at");
+           });
+}
 
 }  // namespace
 
@@ -41,7 +49,7 @@ RecordSelection::Filters RecordSearch::make_filters(const Json& values) const {
     return filters;
 }
 
-void RecordSearch::mark_unchanged(const std::string& action) {
+void RecordSearch::mark_unchanged(const std::string& action, const std::string& wallet) {
     if (reader_.collection().count < kRecordsThatCostOneRequest * std::ssize(rows_))
         read_matches({});
     else
@@ -49,6 +57,9 @@ void RecordSearch::mark_unchanged(const std::string& action) {
     const bool is_created = is_created_by(action);
     for (const auto& [row, key] : keys_) {
         if (row->status == RowStatus::faulty && !is_created) continue;
+        if (row->status == RowStatus::faulty && keys_with_state_.contains(key) &&
+            !is_last_changed_by(key, action, wallet))
+            continue;
         row->record = reader_.collection().name + '/' + key;
         row->status = RowStatus::unchanged;
     }
@@ -60,11 +71,23 @@ void RecordSearch::read_matches(const RecordSelection& selection) {
         if (candidates == rows_.end()) return;
         for (auto* row : candidates->second) {
             const auto values = values_of_action(row->action);
-            if (is_key_from_values(record.key, values) &&
-                has_values(record.key, record.value, values))
-                keys_[row] = record.key;
+            if (!is_key_from_values(record.key, values) ||
+                !has_values(record.key, record.value, values))
+                continue;
+            keys_[row] = record.key;
+            if (has_counter_or_flag(record.value, values)) keys_with_state_.insert(record.key);
         }
     });
+}
+
+bool RecordSearch::is_last_changed_by(const std::string& key, const std::string& action,
+                                      const std::string& wallet) {
+    Json last;
+    reader_.read_history(key, [&last](Json version) {
+        if (last.is_null()) last = std::move(version);
+    });
+    return last.find("action") && text_of(last, "action") == action &&
+           text_of(last, "wallet") == wallet;
 }
 
 /// Tries several records, because a history names only the first action of each transaction.

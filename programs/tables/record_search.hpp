@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,19 +18,24 @@ class RecordSearch {
 
     /// Marks each row that has a record as unchanged.  A faulty row also needs evidence that
     /// `action` creates records of this collection.  Otherwise a refused `delete_course` would
-    /// count as done because the course exists.
-    void mark_unchanged(const std::string& action);
+    /// count as done because the course exists.  If the record has a counter or a flag that is not
+    /// in the row, this can be the reason for the refusal, as with a vote on a closed proposal.
+    /// Then `wallet` must have made the record's last change, with `action`.
+    void mark_unchanged(const std::string& action, const std::string& wallet);
 
   private:
     /// Returns the values of `members_`.
     [[nodiscard]] RecordSelection::Filters make_filters(const base::Json& values) const;
     void read_matches(const RecordSelection& selection);
+    bool is_last_changed_by(const std::string& key, const std::string& action,
+                            const std::string& wallet);
     bool is_created_by(const std::string& action);
 
     RecordReader& reader_;
     std::vector<std::string> members_;  // the public texts and numbers that all rows have
     std::map<RecordSelection::Filters, RowList> rows_;
     std::map<ImportRow*, std::string> keys_;  // of the records that were found
+    std::set<std::string> keys_with_state_;   // of those with such a counter or flag
 };
 
 }  // namespace programs

@@ -62,6 +62,9 @@ RowList RowChecker::try_action(const RowList& rows, const std::string& name) {
 void RowChecker::classify(ImportRow& row, const ActionEffect& effect) {
     row.gas = effect.gas;
     row.set_status(RowStatus::added, {});
+    row.restores_erased = std::ranges::any_of(effect.changes, [](const auto& change) {
+        return restores_erased_value(change.before, change.after);
+    });
     if (!effect.changes.empty() && is_cumulative(row.action)) return;
     const auto* own = find_own_change(row, effect);
     if (own) row.record = own->collection + '/' + own->key;
@@ -76,8 +79,9 @@ void RowChecker::classify(ImportRow& row, const ActionEffect& effect) {
         if (difference.members.empty()) continue;
         row.set_status(RowStatus::corrected,
                        row.note + (row.note.empty() ? "changes " : ", ") + difference.members);
-        if (&change == own)
-            row.only_assigns = difference.is_certain && !has_values(own->key, own->before, values);
+        if (&change != own) continue;
+        row.changes = difference.changes;
+        row.only_assigns = difference.is_certain && !has_values(own->key, own->before, values);
     }
 }
 

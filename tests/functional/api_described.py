@@ -69,7 +69,10 @@ for (method, path), operation in description.operations.items():
 missing = description.operations.keys() - description.succeeded - UNTESTED
 assert not missing, f"Add a request that succeeds to this test: {missing}"
 
-examples = re.findall(r'"\$API(/.*)"', (TESTS.parent / "docs/API.md").read_text())
+guide = (TESTS.parent / "docs/API.md").read_text()
+dry_run = re.search(r"<<END\n(.*?)\nEND", guide, re.S)[1].replace("$WALLET", alice.id)
+assert post("/v1/dry-run", json.loads(dry_run))["status"] == "applied"
+examples = re.findall(r'"\$API(/.*)"$', guide, re.M)
 assert examples
 for path in examples:
     assert node.get(path, signed_in=True).get("records") != [], path

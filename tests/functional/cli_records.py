@@ -44,7 +44,7 @@ for arguments, code, message in [
     check(node.cli("submit", *arguments, code=code), message)
 
 check(node.cli("actions"), "add_course, for admin or registrar\n  [course.capacity] course.department course.id course.name")
-check(node.cli("actions", "register_student"), "text of 10 characters; optional; private", "student.name='Zoë'")
+check(node.cli("actions", "register_student"), "a date as YYYY-MM-DD; optional; private", "student.name='Zoë'")
 
 # A shell passes the example of an action unchanged.
 contract = FOLDER / "notes.jot"

@@ -32,7 +32,7 @@ students.write("Nr\tname\tdepartment", "S001\tZoë Ünal\tPhysics", "S002\tŁuka
                "S003\tAnother\tArt", *(f"T{i}\tStudent {i}\tArt" for i in range(70)), "T0\tAnother\tArt",
                "T1\tStudent 1\tArt", "S002\tAnother\tArt", "S004\tNo department", "S005\tToo\tmany\tcells",
                encoding="utf-16")
-assert "No column matches student.id" in students.run(code=2).stderr
+assert 'student.id. The first row has these columns: "Nr", "name", "department".' in students.run(code=2).stderr
 assert "no field number" in students.run("--map", "Nr=number", code=2).stderr
 assert "would replace" in students.run("--result", students.file, code=2).stderr
 faults = students.expect("--map", "Nr=id", new=71, corrected=1, unchanged=1, faulty=6)
@@ -54,15 +54,19 @@ assert list(faults) == [67, 68, 71] and "this course is full" in faults[67], fau
 grades = Sheet(clerk.home, "grades", "issue_grade", "--node", node.api).write("course,student,grade", "C2,S001,A")
 grades.expect(new=1)
 grades.expect(unchanged=1)
-for grade in "BA":
-    grades.write("course,student,grade", f"C2,S001,{grade}").expect(corrected=1)
+assert 'grade: (private) becomes "B"' in grades.write("course,student,grade", "C2,S001,B").run("--yes").stdout
+assert "may undo a correction" in grades.write("course,student,grade", "C2,S001,A").expect(faulty=1)[2]
+grades.expect("--allow-revert", corrected=1)
 assert grades.results()[0]["message"] == "changes grade (cannot be compared)"
 assert "name" not in parse(clerk.cli("export", "students", "--node", node.api))[0]
 
 class_list = "export", "students", "--in", "enrolments", "--columns", "id,name,born", "--where"
 assert node.cli(*class_list, "course=C2") == "id,name,born\nS001,Zoë Ünal,2004-02-29\nS003,'=1+1,"
 assert node.cli(*class_list, "course=C2", "--where", "department=Art") == "id,name,born\nS003,'=1+1,"
-assert node.cli(*class_list, "course=C9") == "id,name,born"
+empty = subprocess.run([JOTCHAIN, *class_list, "course=C9", "--home", node.home], env=ENV, capture_output=True, text=True)
+assert empty.stdout == "id,name,born\n" and "has no rows" in empty.stderr, empty
+assert [row["id"] for row in parse(node.cli(*class_list, "course=C2", "--sort", "name"))] == ["S003", "S001"]
+assert node.cli("export", "students", "--sort=-name", "--columns", "id").split()[-3:] == ["T0", "S002", "S003"]
 earlier = json.loads(node.cli("export", "students", "--at", receipt["block"], "--columns", "name", "--json"))
 assert earlier["rows"] == [{"name": "Zoë O'Neil"}, {"name": "Łukasz Nowak"}], earlier
 assert "There is no block" in node.cli("export", "students", "--at", 1_000_000, code=1)

@@ -20,6 +20,7 @@ class Sheet:
 
     def __init__(self, home, name, action, *options):
         self.file, self.result = FOLDER / f"{name}.csv", FOLDER / f"{name}.result.csv"
+        self.warnings = {}  # of the last call of `expect`
         self.command = [JOTCHAIN, "import", self.file, "--action", action, "--home", home, *options]
 
     def write(self, *lines, encoding="utf-8"):
@@ -35,6 +36,7 @@ class Sheet:
         """Imports the file and checks the counts.  Returns the faults by the numbers of their rows."""
         report = json.loads(self.run("--yes", "--json", *options, code=int("faulty" in counts)).stdout)
         faults = {fault["row"]: fault["message"] for fault in report.pop("faults")}
+        self.warnings = {warning["row"]: warning["message"] for warning in report.pop("warnings")}
         assert {name: count for name, count in report.items() if count} == counts, (report, faults)
         return faults
 

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import * as T from "./types.js" */
 import {revealAnswer} from "./disclosures.js";
-import {SignedOutError, hasStatus} from "./errors.js";
+import {SignedOutError, hasStatus, verify} from "./errors.js";
 import {followTransaction} from "./follow.js";
 import {Session} from "./session.js";
 import {TaskQueue} from "./time.js";
 import {Transport, apiPath} from "./transport.js";
+
+// An honest node sends an empty page only after it has searched 10,000 records.
+const IDLE_PAGES_MAX = 1000;
 
 /** The API of one node.  Anyone can read public values without signing in. */
 export class Client {
@@ -110,15 +113,27 @@ export class Client {
   }
 
   /**
-   * Yields the records of all pages.  `limit` is the size of a page.
+   * Yields the records of all pages, each key once.  `limit` is the size of a page.
+   * Throws VerificationError if the node repeats its pages.
    * @template [V=T.Json]
    * @param {string} collection @param {T.ListOptions} options
    * @returns {AsyncGenerator<T.Row<V>>}
    */
   async* records(collection, options = {}) {
+    const cursors = new Set(), keys = new Set();
+    let idlePages = 0;
     do {
       const page = await this.list(collection, {limit: 500, ...options});
-      yield* /** @type {T.Row<V>[]} */ (page.records);
+      idlePages++;
+      for (const record of /** @type {T.Row<V>[]} */ (page.records)) {
+        if (keys.has(String(record.key))) continue;
+        keys.add(String(record.key));
+        idlePages = 0;
+        yield record;
+      }
+      verify(!cursors.has(page.next) && idlePages < IDLE_PAGES_MAX,
+        "The node repeats its pages, so the list would never end. Try again, or use another node.");
+      cursors.add(page.next);
       options = {...options, offset: undefined, after: page.next};
     } while (options.after !== undefined);
   }

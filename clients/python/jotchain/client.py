@@ -12,6 +12,7 @@ from .transactions import follow_transaction, seal_actions, send_transaction
 from .transport import Transport, api_path
 from .wallet import validity
 
+IDLE_PAGES_MAX = 1000  # An honest node sends an empty page only after it has searched 10,000 records.
 TRANSACTION_SECONDS = 86_400
 
 
@@ -79,7 +80,7 @@ class Client:
         return reveal_answer(self.request(api_path("private" if private else "records", collection), query))
 
     def records(self, collection, *, limit=500, **options):
-        """Yields the records of all pages.  `limit` is the size of a page."""
+        """Yields the records of all pages, each key once.  `limit` is the size of a page."""
         return _iterate("records", lambda query: self.list(collection, limit=limit, **query), options)
 
     def history(self, collection, key, *, private=False, **options):
@@ -149,9 +150,20 @@ class Client:
 
 
 def _iterate(member, read_page, query):
+    """Raises VerificationError if the node repeats its pages."""
+    cursors, seen, idle_pages = set(), set(), 0
     while True:
         page = read_page(query)
-        yield from page[member]
+        idle_pages += 1
+        for item in page[member]:
+            identity = str(item.get("key", item))
+            if identity not in seen:
+                seen.add(identity)
+                idle_pages = 0
+                yield item
         if "next" not in page:
             return
+        verify(str(page["next"]) not in cursors and idle_pages < IDLE_PAGES_MAX,
+               "The node repeats its pages, so the list would never end. Try again, or use another node.")
+        cursors.add(str(page["next"]))
         query = query | {"after": page["next"], "offset": None}

@@ -28,6 +28,7 @@ struct TableExportOptions {
     std::vector<std::string> where;
     std::optional<std::int64_t> at;
     std::string columns;
+    std::string sort;
     std::string out;
     char separator = ',';
     bool csv = false;
@@ -97,9 +98,15 @@ void export_records(const TableExportOptions& options) {
     if (height > last)
         throw RefusedError{fmt::format("There is no block {}. The last one is {}.", height, last)};
     const auto block = request_block_id(url, height);
-    const auto table = read_export_table(options, height);
+    auto table = read_export_table(options, height);
     if (request_block_id(url, height) != block)
         throw RefusedError{"Another chain has replaced blocks during the export. Run it again."};
+    if (!options.sort.empty()) table.sort(options.sort);
+    if (table.size() == 0)
+        print_error(options.where.empty()
+                        ? "note: The export has no rows, because no records were found."
+                        : "note: The export has no rows. Check the spelling and the capital "
+                          "letters in --where.");
     const auto columns = table.choose_columns(split_list(options.columns));
     const auto text = is_json ? base::write_json(Json::object(
                                     {{"height", height}, {"rows", table.to_json(columns)}})) +
@@ -123,19 +130,21 @@ void add_export(CommandLine& line) {
     auto& options = command.make_options<TableExportOptions>();
     command.add_text("collection", options.collection, "for example students").required();
     command.add_text("--in COLLECTION[.MEMBER]", options.in,
-                     "only records whose key is in this member of a record of another collection "
-                     "(default member: student for students)");
+                     "only records that COLLECTION refers to, such as the students in enrolments. "
+                     "MEMBER has their keys (default: student for students).");
     command.add_list("--where MEMBER=VALUE", options.where,
                      "only records with this value. It applies to the collection of --in if that "
                      "has the member. Repeat the option for each condition.");
     command.add_number("--at HEIGHT", options.at, {0, base::kJsonIntegerMax},
                        "the records after this block (default: the last block)");
     command.add_text("--columns NAME,…", options.columns, "columns to write (default: all)");
+    command.add_text("--sort COLUMN", options.sort,
+                     "column to sort by; --sort=-COLUMN reverses the order (default: key)");
     command.add_choice<char>("--separator NAME", options.separator,
                              {{"comma", ','}, {"semicolon", ';'}, {"tab", '\t'}},
                              "comma, semicolon or tab");
     command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
-    command.add_flag("--csv", options.csv, "write CSV, as without --json");
+    command.add_flag("--csv", options.csv, "write CSV, which is the default");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { export_records(options); });
 }

@@ -156,6 +156,10 @@ void add_import(CommandLine& line) {
         "action for rows that exist with other values (default: update_X for register_X or add_X)");
     command.add_text("--result FILE", options.result,
                      "file for the receipts (default: NAME.result.csv for NAME.csv)");
+    command.add_flag("--allow-revert", options.settings.allows_revert,
+                     "also save rows that change a record back to earlier values");
+    command.add_flag("--restore-erased", options.settings.restores_erased,
+                     "also save rows that bring back erased values");
     command.add_flag("--dry-run", options.dry_run, "only show the preview");
     command.add_flag("--yes", options.yes, "do not ask");
     command.add_flag("--final", options.final, "also wait until all rows are final");

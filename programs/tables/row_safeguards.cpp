@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/tables/row_safeguards.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+#include "programs/jotchain/client.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kComparedKeysMax = 20'000;
+
+/// `earlier` is from a history, which has `{"...":REASON}` for a value that it cannot show.
+bool may_be_same_value(const Json& earlier, const Json& value) {
+    if (const Json* reason = earlier.find("..."))
+        return *reason != Json{"erased"} && !value.is_null();
+    if (earlier.array() && value.array())
+        return std::ranges::equal(*earlier.array(), *value.array(), may_be_same_value);
+    if (!earlier.members() || !value.members()) return earlier == value;
+    return std::ranges::equal(*earlier.members(), *value.members(),
+                              [](const auto& a, const auto& b) {
+                                  return a.name == b.name && may_be_same_value(a.value, b.value);
+                              });
+}
+
+bool has_changed_values(const Json& record, const std::vector<ValueChange>& changes,
+                        const auto& is_same) {
+    return std::ranges::all_of(changes, [&](const ValueChange& change) {
+        const Json* value = change.member.empty() ? &record : record.find(change.member);
+        return is_same(value ? *value : Json{}, change.after);
+    });
+}
+
+/// Leaves out what the contract writes by itself, such as a counter or an erasure.
+std::vector<ValueChange> select_changed_fields(const ArgumentFields& fields, const ImportRow& row) {
+    auto changes = row.changes;
+    std::erase_if(changes, [&](const ValueChange& change) {
+        if (change.member.empty())
+            return change.after.is_null() || change.after == Json{Json::Array{}};
+        return std::ranges::none_of(fields.fields(), [&](const ArgumentField& field) {
+            return std::ranges::count(field.steps, change.member) > 0;
+        });
+    });
+    return changes;
+}
+
+std::string fold_key_case(std::string key) {
+    for (char& c : key) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    return key;
+}
+
+}  // namespace
+
+void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
+    const auto changes = select_changed_fields(fields, row);
+    if (changes.empty()) return;
+    const auto slash = row.record.find('/');
+    auto& reader = runner.reader(row.record.substr(0, slash));
+    bool is_current = true;
+    bool is_certain = false;
+    reader.read_history(row.record.substr(slash + 1), [&](const Json& version) {
+        const Json* record = version.find("value");
+        if (std::exchange(is_current, false) || is_certain || !record) return;
+        if (!has_changed_values(*record, changes, may_be_same_value)) return;
+        is_certain = has_changed_values(*record, changes, std::equal_to<>{});
+        const char* reason =
+            is_certain ? "would undo a correction, because it has the old"
+                       : "may undo a correction, but it cannot be compared with the old private";
+        row.set_status(RowStatus::faulty,
+                       fmt::format("The row {} values of {} from block {}. If your file is right, "
+                                   "pass --allow-revert.",
+                                   reason, row.record, number_of(version, "height")));
+    });
+}
+
+void warn_of_similar_keys(RecordReader reader, const RowList& rows) {
+    const auto prefix = reader.collection().name + '/';
+    auto added = rows;
+    std::erase_if(added, [&](const auto* row) {
+        return row->status != RowStatus::added || !row->record.starts_with(prefix);
+    });
+    if (added.empty()) return;
+    std::map<std::string, std::string> records;  // by their folded names
+    const auto find_or_add = [&records](const std::string& name) {
+        return records.emplace(fold_key_case(name), name).first->second;
+    };
+    reader.skip_private_values();
+    if (reader.collection().count <= kComparedKeysMax)
+        reader.read({.limit = kComparedKeysMax},
+                    [&](const ListedRecord& record) { find_or_add(prefix + record.key); });
+    for (auto* row : added)
+        if (const auto other = find_or_add(row->record); other != row->record)
+            row->add_warning(row->record + " differs from " + other +
+                             " only in capital letters, and becomes a second record.");
+}
+
+}  // namespace programs
