@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useErrorBoundary, useLayoutEffect, useRef} from "preact/hooks";
+import {openSearch} from "../home/search";
 import {describeError} from "../state/errors";
 import {network} from "../state/network";
 import {useQuery} from "../state/query";
@@ -16,7 +17,7 @@ import {PAGES} from "./pages";
 /** A record of an unexpected shape can break one page, but not the application. */
 function Content({name, args}: {name: string; args: string[]}) {
   const [error] = useErrorBoundary(console.error);
-  const page = useQuery([], async () => await PAGES.get(name)?.load() ?? NotFound);
+  const page = useQuery([], async () => await PAGES.get(name)?.load(args) ?? NotFound);
   if (error) return <Note kind="bad" title={describeError(error)}/>;
   return <Loaded query={page}>{(Page) => <Page args={args}/>}</Loaded>;
 }
@@ -38,7 +39,10 @@ function Layout() {
   return <div data-page={name} data-menu={isMenuOpen.value || undefined}>
     {hasNavigation && <>
       <Button class="skip" onClick={focusContent}>{t.navigation.skip}</Button>
-      <header class="bar"><Brand/></header>
+      <header class="bar">
+        <Brand/>
+        <Button class="quiet" icon="search" label={t.common.search} onClick={openSearch}/>
+      </header>
       <Sidebar/>
     </>}
     <main ref={main} tabIndex={-1}>

@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
+import {SearchButton} from "../home/search";
 import {type ChangeState, changes} from "../state/changes";
-import {attention, collections, hasRole, me, network} from "../state/network";
+import {attention, hasRole, me, network} from "../state/network";
 import {linkTo, route} from "../state/router";
 import {t} from "../texts";
-import {labelOf} from "../texts/format";
 import {Avatar, Icon} from "../ui/basics";
 import {Badge} from "../ui/values";
+import {listCollections} from "./collections";
 
 /** On a phone, the navigation covers the page while this is true. */
 export const isMenuOpen = signal(false);
-
-/** The collections that have their own pages, with their icons. */
-const OWN_PAGES = new Map([["students", "student"], ["certificates", "paper"],
-  ["courses", "course"], ["proposals", "vote"], ["nfts", "token"]]);
-/** The collections that those pages show too. */
-const SHOWN_ELSEWHERE = ["enrolled", "enrolments", "grades", "votes"];
 
 type LinkProps = {to: string[]; icon: string; label: string; count?: number};
 
@@ -33,13 +28,6 @@ const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
 
 const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number) =>
   ({to: [page], icon, label: t.navigation[page], count});
-
-const collectionLinks = (): LinkProps[] => [
-  ...[...OWN_PAGES].filter(([name]) => collections.value.includes(name))
-    .map(([name, icon]) => ({to: [name], icon, label: labelOf(name)})),
-  ...collections.value.filter((name) => !OWN_PAGES.has(name) && !SHOWN_ELSEWHERE.includes(name))
-    .map((name) => ({to: ["records", name], icon: "table", label: labelOf(name)})),
-];
 
 export const Brand = () =>
   <a class="brand" href="#home"><i class="mark" aria-hidden="true"/>{network.value.name}</a>;
@@ -68,8 +56,9 @@ export function Sidebar() {
   const {changes: proposed, join_requests: requests} = attention.value;
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
+    <SearchButton label={t.common.search}/>
     <Group links={[pageLink("home", "home")]}/>
-    <Group title={t.navigation.records} links={collectionLinks()}/>
+    <Group title={t.navigation.records} links={listCollections()}/>
     <Group title={t.navigation.work} links={[pageLink("import", "import"),
       pageLink("functions", "function"), pageLink("guide", "course")]}/>
     <Group title={t.navigation.network} links={[
@@ -81,7 +70,7 @@ export function Sidebar() {
 }
 
 export const PhoneTabs = () => <nav class="tabs" aria-label={t.navigation.shortcuts}>
-  {[pageLink("home", "home"), ...collectionLinks().slice(0, 3)].map((link) => <Link {...link}/>)}
+  {[pageLink("home", "home"), ...listCollections().slice(0, 3)].map((link) => <Link {...link}/>)}
   <button aria-expanded={isMenuOpen.value} onClick={() => isMenuOpen.value = !isMenuOpen.value}>
     <Icon name="more"/>{t.navigation.more}
   </button>

@@ -2,16 +2,24 @@
 // The pages, by the first part of their address.  Those that few people need are loaded on demand.
 import type {ComponentType} from "preact";
 import {SignInPage} from "../account/sign_in";
+import {StudentsPage} from "../campus/students";
+import {HomePage} from "../home/page";
 import type {PageProps} from "../state/router";
 import {ChangesPage} from "./changes";
 
 export type Page = {
-  load: () => ComponentType<PageProps> | Promise<ComponentType<PageProps>>;
+  load: (args: string[]) => ComponentType<PageProps> | Promise<ComponentType<PageProps>>;
   /** The page has no navigation. */
   isBare?: boolean;
 };
 
 export const PAGES = new Map<string, Page>([
+  ["home", {load: () => HomePage}],
+  ["students",
+    {load: async ([id]) => id ? (await import("../campus/student")).StudentPage : StudentsPage}],
+  ["courses", {load: async () => (await import("../campus/courses")).CoursesPage}],
+  ["proposals", {load: async () => (await import("../campus/votes")).VotesPage}],
+  ["nfts", {load: async () => (await import("../campus/tokens")).TokensPage}],
   ["sign-in", {load: () => SignInPage, isBare: true}],
   ["login", {load: () => SignInPage, isBare: true}],
   ["functions", {load: async () => (await import("../forms/functions_page")).FunctionsPage}],

@@ -9,6 +9,7 @@ import {client, walletId} from "./session";
 export type Member = {id: string; name: string; roles: string[]; revoked?: number};
 type Network = {id: string; name: string; magnet: string; params: Record<string, number>};
 type Status = {
+  advice: string[]; connected_nodes: number;
   height: number; finality: {final: {height: number}};
   private?: {is_current: boolean; reads: string[]; only_here: number; missing: number};
 };

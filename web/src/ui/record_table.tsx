@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lists of records.  The node searches, sorts and pages, so a collection can have any size.
+import {signal} from "@preact/signals";
 import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
@@ -28,8 +29,16 @@ type View = {q: string; filter: string; sort: string; offset: number};
 const FIRST_VIEW: View = {q: "", filter: "", sort: "", offset: 0};
 
 /** The user finds each list as it was left.  A search can contain a name, so it is not stored. */
-const lastViews = new Map<string, View>();
-walletId.subscribe(() => lastViews.clear());
+const views = signal(new Map<string, View>());
+walletId.subscribe(() => views.value = new Map());
+
+function setView(collection: string, view: View) {
+  views.value = new Map(views.value).set(collection, view);
+}
+
+/** Makes the list of a collection show the result of this search. */
+export const presetSearch = (collection: string, q: string) =>
+  setView(collection, {...FIRST_VIEW, q});
 
 export function SearchField(props: {label: string; value: string; onInput: (q: string) => void}) {
   return <label class="search">
@@ -64,8 +73,8 @@ export function Pager({offset, total, size, onMove}: PagerProps) {
     <p role="status">{t.table.range(first, last, all)}</p>
     {(pages > 1 || page > 1) && <>
       <Button disabled={page === 1} onClick={() => goTo(page - 1)}>{t.table.previous}</Button>
-      <input key={page} class="wide" type="number" aria-label={t.table.page} defaultValue={`${page}`}
-        min={1} max={pages} onChange={(event) => goTo(event.currentTarget.valueAsNumber)}/>
+      <input key={page} class="wide" type="number" aria-label={t.table.page} min={1} max={pages}
+        defaultValue={`${page}`} onChange={(event) => goTo(event.currentTarget.valueAsNumber)}/>
       <Button disabled={page >= pages} onClick={() => goTo(page + 1)}>{t.table.next}</Button>
     </>}
   </div>;
@@ -80,7 +89,9 @@ function ColumnHeader<V>({column, sorting}: {column: Column<V>; sorting?: Sortin
   const order = sorting.sort === sort ? "ascending"
     : sorting.sort === `-${sort}` ? "descending" : undefined;
   return <th class={column.class} aria-sort={order}>
-    <Button onClick={() => sorting.onSort(order === "ascending" ? `-${sort}` : sort)}>{title}</Button>
+    <Button onClick={() => sorting.onSort(order === "ascending" ? `-${sort}` : sort)}>
+      {title}
+    </Button>
   </th>;
 }
 
@@ -152,11 +163,8 @@ export type RecordTableProps<V> = {
 
 /** Returns what the user has chosen, the function that changes it, and the page that results. */
 function useList<V>({collection, where, sort = "", filter, extend, topics}: RecordTableProps<V>) {
-  const [view, setView] = useState(lastViews.get(collection) ?? {...FIRST_VIEW, sort});
-  function change(part: Partial<View>) {
-    lastViews.set(collection, {...view, offset: 0, ...part});
-    setView(lastViews.get(collection)!);
-  }
+  const view = views.value.get(collection) ?? {...FIRST_VIEW, sort};
+  const change = (part: Partial<View>) => setView(collection, {...view, offset: 0, ...part});
   const options = {q: view.q.trim() || undefined, sort: view.sort || undefined,
     where: filter && view.filter ? {...where, [filter]: view.filter} : where};
   const page = useQuery([collection, ...topics ?? []], async (signal) => {

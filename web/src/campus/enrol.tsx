@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {Action} from "jotchain/types";
+import {useState} from "preact/hooks";
+import {useQuery} from "../state/query";
+import {listRecords, readRecords} from "../state/records";
+import {linkTo} from "../state/router";
+import {t} from "../texts";
+import {Empty, Loaded, Note} from "../ui/basics";
+import {SearchField} from "../ui/record_table";
+import {Sheet} from "../ui/sheet";
+import {type Entry, type Registry, readText, titleOf} from "./data";
+import {saveEach} from "./save_each";
+
+const CHOICES_MAX = 12;
+
+/** The user chooses records of `collection`.  `given` has the IDs of the other collection. */
+export type EnrolProps = {collection: Registry; given: string[]};
+type Choice = {id: string; title: string; department: string; isEnrolled: boolean};
+
+/** Returns the actions that enrol the given with the chosen, by the keys of their enrolments. */
+function makeActions({collection, given}: EnrolProps, chosen: string[]) {
+  const [courses, students] = collection === "courses" ? [chosen, given] : [given, chosen];
+  return new Map<string, Action>(courses.flatMap((course) => students.map((student) =>
+    [`${course}/${student}`, {action: "enrol_student", course, student}] as const)));
+}
+
+async function findChoices(props: EnrolProps, q: string, signal: AbortSignal) {
+  const {records, total = 0} = await listRecords<Entry>(props.collection,
+    {q: q.trim() || undefined, limit: CHOICES_MAX, signal});
+  const keysOf = (id: string) => [...makeActions(props, [id]).keys()];
+  const existing =
+    await readRecords("enrolments", records.flatMap(({key}) => keysOf(key)), {signal});
+  const choices = records.map(({key, value}): Choice => ({
+    id: key, title: titleOf(props.collection, key, value.name),
+    department: readText(value.department),
+    isEnrolled: keysOf(key).every((one) => existing.has(one)),
+  }));
+  return {choices, more: total - choices.length};
+}
+
+/** Returns the number of new enrolments, and the keys of the refused ones by their reason. */
+async function enrol(actions: Map<string, Action>) {
+  const [{course}] = actions.values();
+  const outcomes = await saveEach("enrolments", actions,
+    (count) => ({title: t.campus.enrolled(count), link: linkTo("courses", String(course))}));
+  const refusals = new Map<string, string[]>();
+  for (const [key, {refusal}] of outcomes)
+    if (refusal) refusals.set(refusal, [...refusals.get(refusal) ?? [], key]);
+  return {refusals, count: [...outcomes.values()].filter(({change}) => change).length};
+}
+
+function Refusals({refusals, count}: Awaited<ReturnType<typeof enrol>>) {
+  return <>
+    {[...refusals].map(([reason, keys]) => <Note kind="bad" title={reason}>
+      {t.campus.notEnrolled(keys.join(", "))} {count === 0 && t.common.nothingChanged}
+    </Note>)}
+    {count > 0 && <Note kind="good" title={`${t.campus.enrolled(count)}.`}/>}
+  </>;
+}
+
+export function EnrolSheet(props: EnrolProps) {
+  const [q, setQ] = useState("");
+  const [chosen, setChosen] = useState<Choice[]>([]);
+  const [result, setResult] = useState<Awaited<ReturnType<typeof enrol>>>();
+  const found = useQuery([props.collection, "enrolments"],
+    (signal) => findChoices(props, q, signal), [q]);
+  async function submit() {
+    setResult(undefined);
+    if (chosen.length === 0) throw new Error(t.campus.chooseOne);
+    const outcome = await enrol(makeActions(props, chosen.map(({id}) => id)));
+    const refused = new Set([...outcome.refusals.values()].flat());
+    setChosen(chosen.filter(({id}) =>
+      [...makeActions(props, [id])].some(([key]) => refused.has(key))));
+    setResult(outcome);
+    return refused.size === 0;
+  }
+  function showChoice(choice: Choice) {
+    const others = chosen.filter(({id}) => id !== choice.id);
+    const isChosen = others.length < chosen.length;
+    return <label key={choice.id} class="tickbox">
+      <input type="checkbox" checked={isChosen || choice.isEnrolled}
+        disabled={choice.isEnrolled && !isChosen}
+        onChange={() => setChosen(isChosen ? others : [...others, choice])}/>
+      <bdi>{choice.title}</bdi>
+      <small>{choice.id} · {choice.isEnrolled ? t.campus.isEnrolled : choice.department}</small>
+    </label>;
+  }
+  const title = props.collection === "students" ? t.campus.enrolStudents : t.campus.enrolInCourses;
+  return <Sheet title={title} action={t.campus.enrol} onSubmit={submit}>
+    {result && <Refusals {...result}/>}
+    <SearchField label={t.common.search} value={q} onInput={setQ}/>
+    <Loaded query={found}>{({choices, more}) => <div class="after">
+      {[...choices, ...chosen.filter(({id}) => !choices.some((one) => one.id === id))]
+        .map(showChoice)}
+      {choices.length === 0 && <Empty icon="search" title={t.table.nothingFound}/>}
+      {more > 0 && <p class="hint">{t.campus.searchForMore(more)}</p>}
+    </div>}</Loaded>
+  </Sheet>;
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+// The form in which a teacher enters the grades of a class.
+import type {Row} from "jotchain/types";
+import {useId, useLayoutEffect, useRef, useState} from "preact/hooks";
+import {describeError} from "../state/errors";
+import {nameOf} from "../state/network";
+import {linkTo, useLeaveWarning} from "../state/router";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Button} from "../ui/basics";
+import {Value} from "../ui/values";
+import {type Course, type Seat, readText, titleOf} from "./data";
+import {GradeDrafts} from "./grade_drafts";
+import {GradeBadge, SeatTable, idColumn, nameColumn} from "./seats";
+
+/** After the last field, the focus goes to the button that saves. */
+function moveFocus(event: KeyboardEvent) {
+  const step = {Enter: event.shiftKey ? -1 : 1, ArrowDown: 1, ArrowUp: -1}[event.key];
+  if (!step || event.isComposing) return;
+  event.preventDefault();
+  const field = event.target as HTMLInputElement;
+  const stops = [...field.form!.querySelectorAll<HTMLElement>("td input, button.main")];
+  const next = stops[stops.indexOf(field) + step];
+  if (event.repeat && next instanceof HTMLButtonElement) return;  // A held key must not save.
+  next?.focus();
+  if (next instanceof HTMLInputElement) next.select();
+}
+
+/**
+ * Puts each line into the field of a seat; an empty line changes nothing.  If the lines do not fit,
+ * grades could go to the wrong students, so it only returns the reason.
+ */
+function pasteColumn(text: string, seats: Row<Seat>[], drafts: GradeDrafts) {
+  const lines = text.trimEnd().split(/\r\n?|\n/);
+  if (text.includes("\t")) return t.campus.severalColumns;
+  if (lines.length > seats.length) return t.campus.tooManyLines(lines.length, seats.length);
+  for (const [index, line] of lines.entries())
+    if (line.trim()) drafts.type(seats[index], line.trim());
+}
+
+type SeatProps = {seat: Row<Seat>; drafts: GradeDrafts};
+
+function Conflict({seat, drafts, onDecide}: SeatProps & {onDecide: () => void}) {
+  const {by, grade} = seat.value.grade!.value;
+  return <>
+    <p class="error">
+      {t.campus.gradedMeanwhile(nameOf(by))} <b><Value value={grade} isPrivate/></b>
+    </p>
+    <div class="buttons" onClick={onDecide}>
+      <Button onClick={() => drafts.discard(seat)}>{t.campus.keepTheirs}</Button>
+      <Button onClick={() => drafts.overrule(seat)}>{t.campus.useMine}</Button>
+    </div>
+  </>;
+}
+
+/** `shown` has the seats of the table, in its order. */
+function GradeField({seat, drafts, shown}: SeatProps & {shown: Row<Seat>[]}) {
+  const {student, name, grade} = seat.value;
+  const [pasteError, setPasteError] = useState<string>();
+  const field = useRef<HTMLInputElement>(null);
+  const messageId = useId();
+  const error = pasteError ?? drafts.refusal(seat);
+  const hasConflict = drafts.hasConflict(seat);
+  function paste(event: ClipboardEvent) {
+    const text = event.clipboardData?.getData("text/plain") ?? "";
+    if (!/[\r\n\t]/.test(text)) return;
+    event.preventDefault();
+    setPasteError(pasteColumn(text, shown.slice(shown.indexOf(seat)), drafts));
+  }
+  return <>
+    <div class="row">
+      <input ref={field} autocomplete="off" spellcheck={false} enterkeyhint="next"
+        aria-label={t.campus.gradeOf(titleOf("students", student, name))}
+        aria-invalid={hasConflict || !!error} aria-describedby={messageId}
+        value={drafts.text(seat)}
+        onInput={(event) => drafts.type(seat, event.currentTarget.value)}
+        onKeyDown={moveFocus} onPaste={paste} onBlur={() => setPasteError(undefined)}/>
+      {grade && !readText(grade.value.grade) && <Value value={grade.value.grade} isPrivate/>}
+      {drafts.isUnsaved(seat) ? <small>{t.campus.notSaved}</small> : <GradeBadge seat={seat}/>}
+    </div>
+    <div id={messageId}>{(error || hasConflict) && <div role="alert">
+      <p class="error">{error}</p>
+      {hasConflict &&
+        <Conflict seat={seat} drafts={drafts} onDecide={() => field.current!.focus()}/>}
+    </div>}</div>
+  </>;
+}
+
+/** Chooses between all seats and those without a grade.  No row disappears while the user types. */
+function useShownSeats(seats: Row<Seat>[], drafts: GradeDrafts) {
+  const missing = seats.filter(({value}) => !value.grade);
+  const keysOfMissing = new Set(missing.map(({key}) => key));
+  const [only, setOnly] = useState(missing.length > 0 ? keysOfMissing : undefined);
+  const showMissing = () => setOnly(new Set(
+    [...keysOfMissing, ...seats.filter((seat) => drafts.isUnsaved(seat)).map(({key}) => key)]));
+  const choice = <div class="segments">
+    <button aria-pressed={!!only} onClick={showMissing}>{t.campus.missing(missing.length)}</button>
+    <button aria-pressed={!only} onClick={() => setOnly(undefined)}>
+      {t.campus.all(seats.length)}
+    </button>
+  </div>;
+  const isShown = ({key}: Row<Seat>) => !only || only.has(key);
+  return {shown: seats.filter(isShown), isAll: !only, choice};
+}
+
+export function GradeGrid({course, seats}: {course: Course; seats: Row<Seat>[]}) {
+  const [drafts] = useState(() => new GradeDrafts());
+  const [isBusy, setBusy] = useState(false);
+  const [failure, setFailure] = useState("");
+  const form = useRef<HTMLFormElement>(null);
+  const {shown, isAll, choice} = useShownSeats(seats, drafts);
+  const unsaved = seats.filter((seat) => drafts.isUnsaved(seat));
+  const summary = t.campus.unsaved(unsaved.length);
+  useLeaveWarning(unsaved.length > 0 && `${summary} ${t.campus.leave}`);
+  useLayoutEffect(() => {
+    const find = (selector: string) => form.current!.querySelector<HTMLElement>(selector);
+    const isTyping = document.activeElement instanceof HTMLInputElement;
+    if (!isBusy && !isTyping) (find("[aria-invalid=true]") ?? find("input"))?.focus();
+  }, [isBusy]);
+
+  async function submit(event: SubmitEvent) {
+    event.preventDefault();
+    if (isBusy) return;
+    const describe = (count: number) =>
+      ({title: t.campus.graded(count, readText(course.name)), link: linkTo("courses", course.id)});
+    setBusy(true);
+    setFailure(await drafts.save(unsaved, describe).then(() => "", describeError));
+    setBusy(false);
+  }
+  const fieldColumn = {title: labelOf("grade"),
+    cell: (seat: Row<Seat>) => <GradeField seat={seat} drafts={drafts} shown={shown}/>};
+  return <>
+    {choice}
+    <form ref={form} onSubmit={submit}>
+      <SeatTable key={isAll} class="grid grades" seats={shown}
+        columns={[nameColumn("student"), idColumn(), fieldColumn]}/>
+      {unsaved.length > 0 && <div class="bulk">
+        <p role="status">{summary} <span class="error">{failure}</span></p>
+        <button class="main" aria-disabled={isBusy}>{t.common.save}</button>
+        <Button disabled={isBusy} onClick={() => unsaved.forEach((seat) => drafts.discard(seat))}>
+          {t.campus.discard}
+        </Button>
+      </div>}
+    </form>
+  </>;
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+import {ArgumentError, RefusedError} from "jotchain";
+import type {Action} from "jotchain/types";
+import {type Change, type Description, save} from "../state/changes";
+import {describeError} from "../state/errors";
+
+/** This many actions also fit into one request to `jotchain login --browser`. */
+const ACTIONS_PER_TRANSACTION = 48;
+
+export type Outcome = {change?: Change; refusal?: string};
+
+/** Returns the index of the action that has caused an error, if it is only one action. */
+function findRefusedAction(error: unknown) {
+  if (error instanceof RefusedError) return error.failure.action;
+  return error instanceof ArgumentError ? error.action : undefined;
+}
+
+/**
+ * Saves independent actions, by the keys of the records that they write.  If one is refused, the
+ * others are sent again without it.  Returns the outcome for each key.
+ */
+export async function saveEach(
+  collection: string, actions: Map<string, Action>, describe: (count: number) => Description,
+) {
+  const outcomes = new Map<string, Outcome>();
+  while (outcomes.size < actions.size) {
+    const open = [...actions.keys()].filter((key) => !outcomes.has(key));
+    const keys = open.slice(0, ACTIONS_PER_TRANSACTION);
+    const description = {...describe(keys.length), records: keys.map((key) => ({collection, key}))};
+    try {
+      const change = await save(keys.map((key) => actions.get(key)!), description);
+      for (const key of keys) outcomes.set(key, {change});
+    } catch (error) {
+      const refused = keys[findRefusedAction(error) ?? -1];
+      for (const key of refused ? [refused] : open)
+        outcomes.set(key, {refusal: describeError(error)});
+    }
+  }
+  return outcomes;
+}

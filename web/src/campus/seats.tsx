@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tables of enrolments and their grades.
+import type {Row} from "jotchain/types";
+import {useState} from "preact/hooks";
+import {findChange} from "../state/changes";
+import {mayRead} from "../state/network";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {type Column, Pager, Table} from "../ui/record_table";
+import {HiddenNote, RecordBadge, Value} from "../ui/values";
+import {type Seat, readText} from "./data";
+import {EntryLink} from "./parts";
+
+/** Nearly every class fits on one page, so that it can be printed at once. */
+const PAGE_SIZE = 1000;
+
+export const HiddenSeatsNote = () =>
+  <HiddenNote collection={mayRead("students") ? "grades" : "students"}/>;
+
+export const GradeBadge = ({seat: {key, value}}: {seat: Row<Seat>}) =>
+  <RecordBadge collection="grades" id={key} height={value.grade?.height}/>;
+
+export const nameColumn = (member: "student" | "course"): Column<Seat> => ({
+  title: labelOf(member),
+  cell: ({key, value, height}) => <>
+    <EntryLink collection={`${member}s`} id={value[member]} name={value.name}/>
+    {!value.grade && !findChange("grades", key) &&
+      <> <RecordBadge collection="enrolments" id={key} height={height}/></>}
+  </>,
+});
+
+export const idColumn = (): Column<Seat> =>
+  ({title: labelOf("id"), cell: ({value}) => value.student});
+
+export const gradeColumn = (): Column<Seat> => ({
+  title: labelOf("grade"),
+  cell: (seat) => <>
+    {seat.value.grade ? <b><Value value={seat.value.grade.value.grade} isPrivate/></b>
+      : <span class="under">{t.campus.noGrade}</span>}
+    {" "}<GradeBadge seat={seat}/>
+  </>,
+});
+
+type SeatTableProps = {seats: Row<Seat>[]; columns: Column<Seat>[]; class?: string};
+
+export function SeatTable({seats, ...rest}: SeatTableProps) {
+  const [offset, setOffset] = useState(0);
+  return <>
+    <Table rows={seats.slice(offset, offset + PAGE_SIZE)} {...rest}/>
+    {seats.length > PAGE_SIZE &&
+      <Pager offset={offset} total={seats.length} size={PAGE_SIZE} onMove={setOffset}/>}
+  </>;
+}
+
+/** Shows how often each grade was given. */
+export function GradeCounts({seats}: {seats: Row<Seat>[]}) {
+  const counts = new Map<string, number>();
+  for (const {value} of seats) {
+    const grade = readText(value.grade?.value.grade);
+    if (grade) counts.set(grade, (counts.get(grade) ?? 0) + 1);
+  }
+  if (counts.size === 0) return null;
+  const most = Math.max(...counts.values());
+  const grades = [...counts.keys()].sort(new Intl.Collator(t.locale, {numeric: true}).compare);
+  return <section>
+    <h2>{t.campus.gradesSoFar}</h2>
+    <ul class="spread">{grades.map((grade) => <li>
+      <b>{grade}</b><i style={{width: `${70 * counts.get(grade)! / most}%`}}/>{counts.get(grade)}
+    </li>)}</ul>
+  </section>;
+}

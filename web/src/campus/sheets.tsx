@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Opens the forms of the registry.  Pages load this module when the user needs it.
+import type {Action, Row} from "jotchain/types";
+import {CallSheet} from "../forms/call";
+import {CorrectSheet} from "../forms/correct";
+import {findChange} from "../state/changes";
+import {offlineSince} from "../state/events";
+import {linkToRecord, navigate} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {showDialog} from "../ui/sheet";
+import {type Entry, type Registry, titleOf} from "./data";
+import {type EnrolProps, EnrolSheet} from "./enrol";
+
+const KINDS = {
+  students: {argument: "student", add: "register_student", firstId: "S00001"},
+  courses: {argument: "course", add: "add_course", firstId: "C001"},
+  nfts: {argument: "nft", add: "generate_nft", firstId: "N001"},
+};
+type Kind = keyof typeof KINDS;
+
+const CANDIDATES = 100;
+const SUGGESTION_TIMEOUT_MS = 5000;
+
+/** Counts on from the last key, if that ends with a number. */
+async function suggestId(collection: Kind) {
+  const signal = AbortSignal.timeout(SUGGESTION_TIMEOUT_MS);
+  const [last] = (await client.list(collection, {sort: "-", limit: 1, signal})).records;
+  const candidates = Array.from({length: CANDIDATES}, (_, step) =>
+    (last?.key ?? KINDS[collection].firstId).replace(/\d{1,15}$/,
+      (digits) => String(Number(digits) + step).padStart(digits.length, "0")));
+  const {records} = await client.list(collection, {key: candidates, limit: CANDIDATES, signal});
+  return candidates.find((id) =>
+    !records.some(({key}) => key === id) && !findChange(collection, id));
+}
+
+export async function addEntry(collection: Kind) {
+  const {argument, add} = KINDS[collection];
+  const id = offlineSince.value ? undefined : await suggestId(collection).catch(() => undefined);
+  function describe(action: Action) {
+    const {id: key, name} = action[argument] as Entry;
+    return {title: t.campus.added(titleOf(collection, key, name)),
+      link: collection === "nfts" ? "#nfts" : linkToRecord(collection, key),
+      records: [{collection, key}]};
+  }
+  showDialog(<CallSheet name={add} title={t.campus.add[collection]} values={{[argument]: {id}}}
+    describe={describe} onSaved={({description}) => navigate(description.link!)}/>);
+}
+
+export const correctEntry = (collection: Registry, {key, value}: Row<Entry>) => showDialog(
+  <CorrectSheet name={`update_${KINDS[collection].argument}`} collection={collection} id={key}
+    value={value} title={t.campus.correctEntry(titleOf(collection, key, value.name))}/>);
+
+export const enrol = (props: EnrolProps) => showDialog(<EnrolSheet {...props}/>);

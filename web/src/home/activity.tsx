@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {TransactionSummary} from "jotchain/types";
+import {collections} from "../state/network";
+import {useQuery} from "../state/query";
+import {linkTo, linkToRecord} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {formatTime, labelOf} from "../texts/format";
+import {Avatar, Loaded} from "../ui/basics";
+import {Badge, HeightBadge} from "../ui/values";
+
+const LINES_MAX = 8;
+
+/** Joins transactions that follow each other and are alike, such as those of an import. */
+function joinRuns(transactions: TransactionSummary[]) {
+  const runs: TransactionSummary[] = [];
+  for (const one of transactions) {
+    const last = runs.at(-1);
+    const isAlike = last?.wallet === one.wallet && last.action === one.action;
+    if (isAlike && !last.refusal && !one.refusal) last.actions += one.actions;
+    else runs.push({...one});
+  }
+  return runs.slice(0, LINES_MAX);
+}
+
+function linkToSubject({action, records, height}: TransactionSummary) {
+  const record = records.find(({collection}) => collections.value.includes(collection));
+  if (!record) return linkTo("network", "block", height);
+  const isAboutClass = action === "enrol_student" || action === "issue_grade";
+  return isAboutClass ? linkTo("courses", record.key.split("/")[0])
+    : linkToRecord(record.collection, record.key);
+}
+
+/** The node names only the first action of a transaction. */
+function describe({action, actions, refusal}: TransactionSummary) {
+  if (refusal) return t.home.tried(labelOf(action));
+  const first =
+    Object.hasOwn(t.home.did, action) ? t.home.did[action] : t.home.used(labelOf(action));
+  return actions > 1 ? `${first} ${t.home.andMore(actions - 1)}` : first;
+}
+
+export function Activity() {
+  const runs = useQuery([":block"], async (signal) =>
+    joinRuns((await client.transactions({limit: 100, signal})).transactions));
+  return <section>
+    <h2>{t.home.activity}</h2>
+    <Loaded query={runs}>{(rows) => <ol class="feed">{rows.map((row) => <li key={row.id}>
+      <Avatar name={row.name}/>
+      <a href={linkToSubject(row)}><b><bdi>{row.name}</bdi></b> {describe(row)}</a>
+      <span class="under">
+        {row.refusal ? <Badge state="refused"/> : <HeightBadge height={row.height}/>}
+        {formatTime(row.iat)}
+      </span>
+    </li>)}</ol>}</Loaded>
+  </section>;
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds records, members, pages and functions for the search.
+import {sleep} from "jotchain/time";
+import type {Row} from "jotchain/types";
+import {readText, titleOf} from "../campus/data";
+import {listCollections} from "../shell/collections";
+import {functions, mayCall, members} from "../state/network";
+import {listRecords} from "../state/records";
+import {linkTo, linkToRecord} from "../state/router";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {presetSearch} from "../ui/record_table";
+
+export type Result = {title: string; link: string; detail?: string; onOpen?: () => void};
+export type ResultGroup = {title: string; icon: string; results: Result[]};
+
+const RESULTS_PER_GROUP = 5;
+const TYPING_PAUSE_SECONDS = 0.08;
+
+/** Removes case and accents, so that "zoe" finds "Zoë". */
+const fold = (text: string) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+
+function keepMatches(results: Result[], q: string) {
+  const words = fold(q).split(/\s+/);
+  return results.filter(({title}) => words.every((word) => fold(title).includes(word)))
+    .slice(0, RESULTS_PER_GROUP);
+}
+
+function describeRecord(collection: string, {key, value}: Row<unknown>): Result {
+  const {name, title, description, department}: Record<string, unknown> = Object(value);
+  const result = {title: titleOf(collection, key, name ?? title ?? description),
+    detail: [key, readText(department)].filter(Boolean).join(" · ")};
+  if (collection !== "proposals") return {...result, link: linkToRecord(collection, key)};
+  return {...result, link: linkTo(collection), onOpen: () => presetSearch(collection, key)};
+}
+
+async function findRecords(collection: string, link: string, q: string, signal: AbortSignal) {
+  const {records, total = 0} = await listRecords(collection, {q, limit: RESULTS_PER_GROUP, signal});
+  const results = records.map((row) => describeRecord(collection, row));
+  if (total > records.length)
+    results.push({title: t.home.showAll(total), link, onOpen: () => presetSearch(collection, q)});
+  return results;
+}
+
+function findOthers(q: string): ResultGroup[] {
+  const people = [...members.value.values()].map(({name}) => ({title: name, link: "#members"}));
+  const pages = (["import", "members", "approvals", "guide", "settings", "network"] as const)
+    .map((page) => ({title: t.navigation[page], link: linkTo(page)}));
+  const calls = functions.value.filter(({name}) => mayCall(name))
+    .map(({name}) => ({title: labelOf(name), link: linkTo("functions", name)}));
+  return [
+    {title: t.navigation.members, icon: "members", results: q ? keepMatches(people, q) : []},
+    {title: t.home.pages, icon: "right", results: keepMatches(pages, q)},
+    {title: t.navigation.functions, icon: "function", results: q ? keepMatches(calls, q) : []},
+  ];
+}
+
+export async function findEverything(q: string, signal: AbortSignal): Promise<ResultGroup[]> {
+  if (q) await sleep(TYPING_PAUSE_SECONDS, signal);
+  // Certificates are found through their students, because their records contain whole files.
+  const searched = q ? listCollections().filter(({name}) => name !== "certificates") : [];
+  const requests = searched.map(async ({name, to, label, icon}) =>
+    ({title: label, icon, results: await findRecords(name, linkTo(...to), q, signal)}));
+  return [...await Promise.all(requests), ...findOthers(q)].filter(({results}) => results.length);
+}
