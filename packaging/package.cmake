@@ -4,7 +4,8 @@ set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the ins
 install(TARGETS jotchain RUNTIME DESTINATION bin)
 install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
 install(FILES README.md docs/SPEC.md docs/VERIFY.md docs/CONTRACTS.md docs/GLOSSARY.md packaging/copyright DESTINATION share/doc/jotchain)
-install(FILES docs/API.md docs/ERRORS.md docs/HTTPS.md docs/IMPORT.md docs/KEYS.md DESTINATION share/doc/jotchain)
+install(FILES docs/API.md docs/CERTIFICATES.md docs/ERRORS.md docs/HTTPS.md docs/IMPORT.md docs/KEYS.md
+    DESTINATION share/doc/jotchain)
 install(FILES packaging/completion.bash DESTINATION share/bash-completion/completions RENAME jotchain)
 # The Debian policy requires that these files are compressed, without a time in the gzip header.
 foreach(pair "CHANGELOG.md share/doc/jotchain/changelog" "packaging/jotchain.1 share/man/man1/jotchain.1")

@@ -9,11 +9,15 @@ add_custom_command(OUTPUT ${generated}/contracts.cpp COMMAND jotc ${generated}/c
 add_library(jot_contracts STATIC ${generated}/contracts.cpp)
 target_include_directories(jot_contracts PUBLIC jotc)
 
-file(GLOB sources CONFIGURE_DEPENDS jotchain/*.cpp jotchain/commands/*.cpp demo/*.cpp dev/*.cpp tables/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS jotchain/*.cpp jotchain/commands/*.cpp demo/*.cpp dev/*.cpp site/*.cpp tables/*.cpp)
 add_executable(jotchain ${sources})
 target_include_directories(jotchain PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(jotchain PRIVATE csv read_model workbench node wallet miner jot_contracts fmt::fmt Threads::Threads)
 target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")
+# The assembler includes the check page.  The file is compiled separately, because the page often changes.
+add_dependencies(jotchain web)
+set_source_files_properties(site/check_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_BINARY_DIR}/web"
+    OBJECT_DEPENDS ${PROJECT_BINARY_DIR}/web/check.html SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 
 # The simulator contains the keys of the tests, so that it needs no files.
 set(sim_keys "")

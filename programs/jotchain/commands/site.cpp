@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/core.h>
+
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+#include "programs/site/publication.hpp"
+
+namespace programs {
+
+namespace {
+
+struct SiteOptions {
+    CommonOptions common;
+    std::string directory;
+    bool no_record = false;
+};
+
+void print_publication(const SiteOptions& options, const SiteDirectory& directory,
+                       const Publication::Summary& summary, const std::string& address) {
+    for (const auto& id : summary.damaged)
+        print_error("warning: The certificate " + id + " is damaged and left out. Withdraw it.");
+    for (const auto& id : summary.undelivered)
+        print_error("warning: The private values of " + id + " have not reached this node.");
+    if (options.common.json)
+        return print_json(base::Json::object({{"issued", summary.issued},
+                                              {"outdated", summary.outdated},
+                                              {"withdrawn", summary.withdrawn},
+                                              {"written", directory.written()},
+                                              {"deleted", directory.deleted()}}));
+    print(fmt::format("Certificates: {} valid, {} out of date, {} withdrawn.",
+                      summary.issued - summary.outdated, summary.outdated, summary.withdrawn));
+    print(fmt::format("Files: {} written, {} deleted.", directory.written(), directory.deleted()));
+    print(fmt::format("The web server must show {} at {}/.", options.directory, address));
+}
+
+void record_publication(const std::string& url, jose::Signer& wallet, std::int64_t height) {
+    const auto action = base::Json::object({{"action", "record_publication"}, {"block", height}});
+    try {
+        const auto submission = submit_or_propose(wallet, url, {action});
+        wait_for_block(url, submission.id, WaitOptions{}.block_seconds);
+    } catch (const RefusedError& why) {
+        throw RefusedError{
+            std::string{"The site is written, but the ledger does not say so yet. "} + why.what()};
+    }
+}
+
+void publish_site(const SiteOptions& options) {
+    const auto url = node_url(options.common);
+    // This height is read first, so the site has at least the changes up to this block.
+    const auto height = number_of(get(url, "/v1/collections"), "height");
+    const auto site = find(url, "/v1/state/certificate_site/site");
+    if (!site)
+        throw RefusedError{"The address of the web site is not set yet. An admin sets it with "
+                           "`jotchain submit set_certificate_site url=https://… name=ISSUER`."};
+    SiteDirectory directory{options.directory, text_of(get(url, "/v1/network"), "id")};
+    const auto wallet = options.no_record ? nullptr : open_wallet(options.common);
+    const auto summary = Publication{options.common, wallet.get(), *site, directory}.write();
+    print_publication(options, directory, summary, text_of(*site, "url"));
+    if (!summary.undelivered.empty())
+        throw RefusedError{"The site is not complete, and no file was deleted. Run this command "
+                           "again when the values have arrived, or withdraw these certificates."};
+    const auto* published = site->find("published");
+    if (wallet && (!published || number_of(*published, "height") < summary.last_change))
+        record_publication(url, *wallet, height);
+}
+
+}  // namespace
+
+void add_site(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "site",
+         .summary = "Write the web site on which anyone can check certificates.",
+         .details = "Any web server can host the files. Run the command again after certificates "
+                    "were issued or withdrawn, and after corrections. It writes only what has "
+                    "changed, and records the publication in the ledger.",
+         .example = "jotchain site /var/www/certificates"});
+    auto& options = command.make_options<SiteOptions>();
+    command.add_text("directory", options.directory, "directory of the site").required();
+    command.add_flag("--no-record", options.no_record,
+                     "do not record the publication, which needs the role admin or registrar");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { publish_site(options); });
+}
+
+}  // namespace programs

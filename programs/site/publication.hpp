@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Turns the records of contracts/certificates.jot into the files that docs/CERTIFICATES.md lists.
+//
+// A registrar can put any text into a record.  So the name of a certificate's file is a hash that
+// includes the key of its record, and a key is published only if the ledger gives it to the sender.
+// A damaged record is left out, because it must not prevent the publication of withdrawals.
+#pragma once
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "programs/jotchain/records.hpp"
+#include "programs/site/site_directory.hpp"
+
+namespace programs {
+
+class Publication {
+  public:
+    struct Summary {
+        std::int64_t issued = 0;  // includes those that are out of date
+        std::int64_t outdated = 0;
+        std::int64_t withdrawn = 0;
+        std::int64_t last_change = 0;          // height of the newest record that was used
+        std::vector<std::string> damaged;      // ids of certificates
+        std::vector<std::string> undelivered;  // if there is one, no file was deleted
+    };
+
+    /// `site` is the record of the site.  `wallet` may be null, as for RecordReader.
+    Publication(CommonOptions common, jose::Signer* wallet, base::Json site,
+                SiteDirectory& directory);
+
+    /// Call it once.  Throws RefusedError if the user may not read the private values, or if the
+    /// node does not know a withdrawal that the directory has.
+    Summary write();
+
+  private:
+    /// A name or grade as a certificate shows it.
+    struct ShownValue {
+        std::string certificate;
+        base::Json value;
+    };
+    using ShownValues = std::map<std::string, std::vector<ShownValue>>;  // by key of the record
+    struct SigningKey {
+        std::string wallet;
+        base::Json jwk;
+        bool is_valid = false;  // it is neither replaced nor revoked
+    };
+
+    void read(const std::string& collection, const RecordSelection& selection,
+              const std::function<void(ListedRecord)>& visit);
+    void write_page();
+    void read_withdrawals();
+    /// Returns false if the key is not one of the sender of the record.
+    bool write_key(const base::Json& certificate);
+    void add_issued(const ListedRecord& record);
+    /// Throws RefusedError if the record is damaged.
+    void write_certificate(const std::string& id, const base::Json& certificate);
+    void find_outdated(const std::string& collection, const std::string& member,
+                       const ShownValues& shown);
+    void write_lists();
+
+    CommonOptions common_;
+    std::string url_;  // of the node
+    jose::Signer* wallet_;
+    base::Json site_;
+    SiteDirectory& directory_;
+    std::map<std::string, SigningKey> keys_;         // by thumbprint
+    std::map<std::string, std::string> issued_;      // hashes of credentials by id
+    std::map<std::string, std::int64_t> withdrawn_;  // times by id
+    std::set<std::string> outdated_;
+    ShownValues names_;
+    ShownValues grades_;
+    Summary summary_;
+};
+
+}  // namespace programs

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/site/site_directory.hpp"
+
+#include "base/assert.hpp"
+#include "base/hash.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+namespace {
+
+bool has_name_form(std::string_view name, std::string_view start, std::size_t id_length,
+                   std::string_view end) {
+    return name.starts_with(start) && name.ends_with(end) &&
+           name.size() == start.size() + id_length + end.size();
+}
+
+}  // namespace
+
+SiteDirectory::SiteDirectory(std::filesystem::path path, const std::string& network)
+    : path_{std::move(path)} {
+    std::filesystem::create_directories(path_);
+    if (read("site.json").contains(network)) return;
+    for (const auto& entry : std::filesystem::directory_iterator{path_})
+        if (!entry.path().filename().string().starts_with('.'))
+            throw UsageError{path_.string() + " contains files, but no site of this network. "
+                                              "Choose a new or empty directory."};
+}
+
+std::string SiteDirectory::read(const std::string& name) const {
+    const auto file = path_ / name;
+    return is_regular_file(symlink_status(file)) ? read_text(file.string()) : "";
+}
+
+void SiteDirectory::write(const std::string& name, std::string_view text) {
+    JOT_ASSERT(!name.contains('/'));
+    used_.insert(name);
+    if (read(name) == text) return;
+    const auto temporary = path_ / (".new-" + base::hex(wallet::random_bytes(8)));
+    store::write_file(temporary, text, 0644);
+    std::filesystem::rename(temporary, path_ / name);
+    ++written_;
+}
+
+void SiteDirectory::write_json(const std::string& name, const base::Json& value) {
+    write(name, base::write_json(value) + '\n');
+}
+
+void SiteDirectory::delete_unused() {
+    for (const auto& entry : std::filesystem::directory_iterator{path_}) {
+        const auto name = entry.path().filename().string();
+        const bool is_ours = has_name_form(name, "certificate-", 64, ".jwe") ||
+                             has_name_form(name, "key-", 43, ".json") ||
+                             has_name_form(name, ".new-", 16, "");
+        if (is_ours && !used_.contains(name) && std::filesystem::remove(entry.path())) ++deleted_;
+    }
+}
+
+}  // namespace programs

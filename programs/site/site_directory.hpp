@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "base/json.hpp"
+
+namespace programs {
+
+/// The directory of a web site for certificates.  All functions throw std::system_error.
+class SiteDirectory {
+  public:
+    /// Throws UsageError if the directory has visible files, but is not a site of this network.
+    SiteDirectory(std::filesystem::path path, const std::string& network);
+
+    /// Returns an empty text unless the name is that of a regular file.
+    [[nodiscard]] std::string read(const std::string& name) const;
+    /// Replaces the file atomically, unless it has this content.  Requires: the name has no slash.
+    void write(const std::string& name, std::string_view text);
+    void write_json(const std::string& name, const base::Json& value);
+    /// Deletes the certificates and keys for which `write` was not called, and no other files.
+    void delete_unused();
+
+    [[nodiscard]] int written() const { return written_; }
+    [[nodiscard]] int deleted() const { return deleted_; }
+
+  private:
+    std::filesystem::path path_;
+    std::set<std::string> used_;
+    int written_ = 0;
+    int deleted_ = 0;
+};
+
+}  // namespace programs

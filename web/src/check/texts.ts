@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+// The check page is one file, so it has its own texts and none of those of the application.
+export interface Wording { issuer: string; day: string; shown?: number; recorded?: number }
+const verdict = (title: string, says: (wording: Wording) => string, advice: string) =>
+  ({title, says, advice});
+
+const en = {
+  code: "en", locale: "en-GB", language: "English",
+  title: "Check a certificate", checking: "Checking…", savedCopy: "A saved copy of the page",
+  verdicts: {
+    genuine: verdict("Genuine",
+      ({issuer, day}) => `${issuer} issued this transcript of records on ${day}.`,
+      "The paper must say exactly this. Compare the name with an identity card."),
+    part: verdict("Genuine, partly shown",
+      ({issuer, day, shown, recorded}) =>
+        `${issuer} issued this certificate on ${day}. It shows ${shown} of ${recorded} grades.`,
+      "The paper must say exactly this. Compare the name with an identity card. If you need " +
+      "the other grades, ask the holder for the whole transcript."),
+    outdated: verdict("Out of date",
+      ({issuer, day}) => `${issuer} issued this certificate on ${day}, but the name or a grade ` +
+        "has changed since.",
+      "Do not rely on it. Ask the holder for a new one."),
+    offline: verdict("Withdrawal not checked",
+      ({issuer}) => `The register of ${issuer} contained this name and these grades.`,
+      "This page is offline or a saved copy, so it cannot know whether the certificate was " +
+      "withdrawn or corrected since. Check it again on the university’s web site."),
+    withdrawn: verdict("Withdrawn",
+      ({issuer, day}) => `${issuer} withdrew this certificate on ${day}.`,
+      "Do not accept it. Ask the holder for a new one."),
+    unlisted: verdict("Not on the list",
+      ({issuer}) => `${issuer} has not published this certificate.`,
+      "Do not accept it. If it is new, check again after the next update of this web site."),
+    forged: verdict("Not genuine", ({issuer}) => `${issuer} did not sign this certificate.`,
+      "Do not accept it. If you want to tell the university, take the phone number from its " +
+      "web site, not from the paper."),
+    foreign: verdict("From another university",
+      ({issuer}) =>
+        `This certificate is not from ${issuer}. This page cannot tell if it is genuine.`,
+      "Check it on the web site of its issuer. Do not take the address from the certificate."),
+    unreadable: verdict("Not a certificate", () => "This file or link is something else.",
+      "Ask the holder for the file that ends in .jwt, or scan the code on the paper."),
+    unreachable: verdict("Not checked", () => "This page cannot load the certificate.",
+      "Connect to the internet and scan the code again, or ask the holder for the file."),
+  },
+  insecure: "This browser can only check certificates over https. Open this page with https://.",
+  student: (id: string, department: string) => `Student ${id}, ${department}`,
+  number: "No.", transcript: "Transcript of records", certificate: "Certificate",
+  otherGrades: (count: number) => count === 1 ? "1 other grade" : `${count} other grades`,
+  notShown: "Not shown", howWeKnow: "How we know", network: "ID of the register:",
+  signed: (name: string) => `${name} signed it, and was allowed to issue certificates.`,
+  recorded: (block: number) => `The name and the grades are in the register, in block ${block}.`,
+  confirmed: "At least two thirds of the witnesses confirmed that block.",
+  listed: "It is on the list of issued certificates, and is neither withdrawn nor out of date.",
+  failures: {
+    outdated: "It is on the list of certificates that are out of date.",
+    offline: "The lists of issued and withdrawn certificates cannot be read.",
+    withdrawn: "It is on the list of withdrawn certificates.",
+    unlisted: "It is not on the list of issued certificates.",
+    forged: "Its signature or its content does not match the register.",
+  },
+  compare: (address: string) => `A forger can copy this page. Make sure that its address, ` +
+    `${address}, is the one that the university names on its own web site.`,
+  compareCopy: "A forger can change a saved page. Use only a copy that you saved yourself.",
+  scan: "Scan the code on the paper", another: "Check another one",
+  drop: "Use the camera of your phone, or drop the certificate’s file here. The file stays on " +
+    "your device.",
+  choose: "Choose a file", saveFile: "Save as a file", savePicture: "Save as a picture",
+  savePage: "Save this page for offline use",
+};
+export type Texts = typeof en;
+
+const de: Texts = {
+  code: "de", locale: "de-DE", language: "Deutsch",
+  title: "Zeugnis prüfen", checking: "Wird geprüft…", savedCopy: "Gespeicherte Kopie der Seite",
+  verdicts: {
+    genuine: verdict("Echt",
+      ({issuer, day}) => `${issuer} hat diese Leistungsübersicht am ${day} ausgestellt.`,
+      "Auf dem Papier muss genau dies stehen. Vergleichen Sie den Namen mit einem Ausweis."),
+    part: verdict("Echt, ein Auszug",
+      ({issuer, day, shown, recorded}) => `${issuer} hat dieses Zeugnis am ${day} ausgestellt. ` +
+        `Es zeigt ${shown} von ${recorded} Noten.`,
+      "Auf dem Papier muss genau dies stehen. Vergleichen Sie den Namen mit einem Ausweis. Wenn " +
+      "Sie die übrigen Noten brauchen, bitten Sie um die ganze Leistungsübersicht."),
+    outdated: verdict("Veraltet",
+      ({issuer, day}) => `${issuer} hat dieses Zeugnis am ${day} ausgestellt, aber der Name ` +
+        "oder eine Note hat sich seitdem geändert.",
+      "Verlassen Sie sich nicht darauf. Bitten Sie um ein neues Zeugnis."),
+    offline: verdict("Gültigkeit nicht geprüft",
+      ({issuer}) => `Das Register von ${issuer} enthielt diesen Namen und diese Noten.`,
+      "Diese Seite ist offline oder eine Kopie. Sie kann nicht wissen, ob das Zeugnis seitdem " +
+      "zurückgezogen oder berichtigt wurde. Prüfen Sie es auf der Website der Hochschule."),
+    withdrawn: verdict("Zurückgezogen",
+      ({issuer, day}) => `${issuer} hat dieses Zeugnis am ${day} zurückgezogen.`,
+      "Erkennen Sie es nicht an. Bitten Sie um ein neues Zeugnis."),
+    unlisted: verdict("Nicht verzeichnet",
+      ({issuer}) => `${issuer} hat dieses Zeugnis nicht veröffentlicht.`,
+      "Erkennen Sie es nicht an. Falls es neu ist, prüfen Sie es nach der nächsten " +
+      "Aktualisierung dieser Website noch einmal."),
+    forged: verdict("Nicht echt", ({issuer}) => `${issuer} hat dieses Zeugnis nicht signiert.`,
+      "Erkennen Sie es nicht an. Wenn Sie die Hochschule informieren möchten, nehmen Sie die " +
+      "Telefonnummer von ihrer Website, nicht vom Papier."),
+    foreign: verdict("Von einer anderen Hochschule",
+      ({issuer}) => `Dieses Zeugnis stammt nicht von ${issuer}. Ob es echt ist, bleibt offen.`,
+      "Prüfen Sie es auf der Website des Ausstellers. Nehmen Sie die Adresse nicht vom Zeugnis."),
+    unreadable: verdict("Kein Zeugnis", () => "Diese Datei oder dieser Link ist etwas anderes.",
+      "Bitten Sie um die Datei mit der Endung .jwt, oder scannen Sie den Code auf dem Papier."),
+    unreachable: verdict("Nicht geprüft", () => "Diese Seite kann das Zeugnis nicht laden.",
+      "Gehen Sie online und scannen Sie den Code noch einmal, oder bitten Sie um die Datei."),
+  },
+  insecure: "Dieser Browser prüft Zeugnisse nur über https. Öffnen Sie die Seite mit https://.",
+  student: (id, department) => `Matrikelnummer ${id}, ${department}`,
+  number: "Nr.", transcript: "Leistungsübersicht", certificate: "Zeugnis",
+  otherGrades: (count) => count === 1 ? "1 weitere Note" : `${count} weitere Noten`,
+  notShown: "Nicht gezeigt", howWeKnow: "Woher wir das wissen", network: "Kennung des Registers:",
+  signed: (name) => `${name} hat es signiert und durfte Zeugnisse ausstellen.`,
+  recorded: (block) => `Der Name und die Noten stehen im Register, in Block ${block}.`,
+  confirmed: "Mindestens zwei Drittel der Zeugen haben diesen Block bestätigt.",
+  listed: "Es ist als ausgestellt verzeichnet und weder zurückgezogen noch veraltet.",
+  failures: {
+    outdated: "Es steht auf der Liste der veralteten Zeugnisse.",
+    offline: "Die Listen der ausgestellten und zurückgezogenen Zeugnisse sind nicht erreichbar.",
+    withdrawn: "Es steht auf der Liste der zurückgezogenen Zeugnisse.",
+    unlisted: "Es steht nicht auf der Liste der ausgestellten Zeugnisse.",
+    forged: "Seine Signatur oder sein Inhalt passt nicht zum Register.",
+  },
+  compare: (address) => "Fälscher können diese Seite kopieren. Prüfen Sie, ob die Hochschule " +
+    `die Adresse ${address} auf ihrer eigenen Website nennt.`,
+  compareCopy: "Fälscher können eine Kopie ändern. Verwenden Sie nur eine selbst gespeicherte.",
+  scan: "Scannen Sie den Code auf dem Papier", another: "Ein weiteres Zeugnis prüfen",
+  drop: "Nutzen Sie die Kamera Ihres Telefons, oder ziehen Sie die Datei des Zeugnisses " +
+    "hierher. Die Datei bleibt auf Ihrem Gerät.",
+  choose: "Datei auswählen", saveFile: "Als Datei speichern", savePicture: "Als Bild speichern",
+  savePage: "Seite für die Prüfung ohne Internet speichern",
+};
+
+export const LANGUAGES = [en, de];
