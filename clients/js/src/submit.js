@@ -85,15 +85,18 @@ async function sendTransaction(client, token, disclosures) {
  * @param {Client} client @param {Wallet} wallet @param {Action[]} actions
  * @param {SubmitOptions} options @returns {Promise<Accepted>}
  */
-export async function signAndSubmit(client, wallet, actions, {orPropose, signal}) {
+export async function signAndSubmit(client, wallet, actions, {orPropose, signal, seq, onSigned}) {
   const {sealed, disclosures} = await sealActions(client, actions);
   const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS;
-  const claims = {aud: await client.networkId(), seq: (await client.member(wallet.keyId)).next_seq,
-    iat, exp: iat + LIFETIME_SECONDS};
+  seq ??= (await client.member(wallet.keyId)).next_seq;
+  const claims = {aud: await client.networkId(), seq, iat, exp: iat + LIFETIME_SECONDS};
   signal?.throwIfAborted();  // A transaction that was sent cannot be cancelled.
   /** @param {Action[]} actions */
-  const send = async (actions) => sendTransaction(client,
-    await wallet.signToken("transaction+jwt", {...claims, actions}), disclosures);
+  const send = async (actions) => {
+    const token = await wallet.signToken("transaction+jwt", {...claims, actions});
+    await onSigned?.(await hashText(token));
+    return sendTransaction(client, token, disclosures);
+  };
   try {
     return await send(sealed);
   } catch (error) {

@@ -60,6 +60,10 @@ export interface Signer {
 export interface SubmitOptions extends Abortable {
   /** Proposes the actions as a change if more than one admin must approve them. */
   orPropose?: boolean;
+  /** Only for a `Wallet`: the number of the transaction.  By default, the client asks the node. */
+  seq?: number;
+  /** Only for a `Wallet`: gets the id.  The transaction is sent when this has succeeded. */
+  onSigned?: (id: string) => unknown;
 }
 export interface Accepted {
   id: string; warning?: string; private?: "saved" | "only_here"; proposed?: true;

@@ -7,6 +7,14 @@ const USE_EVENTS = ["pointerdown", "pointermove", "click", "keydown", "input", "
 // The first clock can be set back, and the second one stops while the computer sleeps.
 const readClocks = () => [Date.now(), performance.now()];
 
+let runningTasks = 0;
+
+/** The task counts as use of the page.  A computer that sleeps meanwhile still signs out. */
+export function staySignedIn<T>(task: Promise<T>) {
+  ++runningTasks;
+  return task.finally(() => --runningTasks);
+}
+
 /** Calls `onIdle` repeatedly while nobody has used the page for the chosen time. */
 export function watchIdleTime(onIdle: () => void) {
   let lastUse = readClocks();
@@ -18,7 +26,7 @@ export function watchIdleTime(onIdle: () => void) {
     check();  // The key that wakes the computer can arrive before the next timer.
     lastUse = readClocks();
   }
-  setInterval(check, CHECK_MS);
+  setInterval(() => runningTasks > 0 ? noteUse() : check(), CHECK_MS);
   document.addEventListener("visibilitychange", check);
   for (const type of USE_EVENTS) addEventListener(type, noteUse, {capture: true, passive: true});
 }

@@ -166,12 +166,13 @@ export class Draft {
   }
 
   #markFaults(): Draft[] {
-    this.error.value = this.#findFault();
+    this.error.value = this.findFault();
     const inner = this.#isLeftOut ? [] : this.parts.value.flatMap((part) => part.#markFaults());
     return this.error.value ? [this, ...inner] : inner;
   }
 
-  #findFault() {
+  /** Returns a sentence or "", without looking at members and items. */
+  findFault() {
     if (this.#isEmpty) return this.mayBeEmpty ? "" : t.forms.missing(this.label);
     if (this.kind === "choice" || this.kind === "object") return "";
     const {value, label, limits} = this;

@@ -15,8 +15,8 @@ function writeCell(cell: string) {
   return /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-export const downloadCsv = (name: string, rows: string[][]) =>
-  downloadFile(name, "\ufeff" + rows.map((row) => row.map(writeCell).join() + "\n").join(""));
+export const downloadCsv = (name: string, rows: string[][], separator = ",") => downloadFile(name,
+  "\ufeff" + rows.map((row) => row.map(writeCell).join(separator) + "\n").join(""));
 
 /** Nested members get columns such as `address.town`. */
 export function flatten(value: unknown, column = ""): [string, unknown][] {

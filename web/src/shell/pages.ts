@@ -27,5 +27,6 @@ export const PAGES = new Map<string, Page>([
   ["data", {load: async () => (await import("../records/data_page")).DataPage}],
   ["changes", {load: () => ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],
+  ["import", {load: async () => (await import("../import/page")).ImportPage}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

@@ -105,7 +105,7 @@ export class Change {
       }
     }
     this.note.value = this.accepted.value.proposed ? t.changes.proposed : "";
-    this.#follow(this.accepted.value);
+    this.follow(this.accepted.value);
   }
 
   /** Reads the state from the node.  If the node has lost the transaction, it gets it again. */
@@ -130,7 +130,7 @@ export class Change {
     }
   }
 
-  async #follow(accepted: Accepted) {
+  async follow(accepted: Accepted) {
     const stop = keepRunning([":transaction", ":block", ":final", accepted.id], () =>
       this.#refresh(accepted).catch(() => setTimeout(notify, RETRY_MS, [accepted.id])));
     const timer = setTimeout(() => {
@@ -196,6 +196,14 @@ export async function save(actions: Action | Action[] | MakeActions, description
   if (!change.error) return change;
   all.value = all.value.filter((other) => other !== change);
   throw change.error;
+}
+
+/** Shows a transaction among the changes that was not sent by `save`. */
+export function track(accepted: Accepted, description: Description) {
+  const change = new Change(description);
+  change.follow(change.accepted.value = accepted);
+  all.value = [change, ...all.value];
+  return change;
 }
 
 // Titles can contain names, so only what must still be sent outlasts a session.

@@ -351,6 +351,111 @@ const texts: typeof english = {
   },
 
   import: {
+    steps: ["Datei", "Spalten", "Prüfen", "Speichern"],
+    signIn: "Melden Sie sich an, um eine Liste zu importieren",
+    noFunctions: "Dieses Netzwerk hat noch keine Funktionen",
+    notAllowed: "Das dürfen Sie nicht verwenden.",
+    needsRole: (roles: string, admins: string) =>
+      `Dafür brauchen Sie eine dieser Rollen: ${roles}. Fragen Sie einen Admin: ${admins}.`,
+    inTerminal: "Ihr Wallet signiert in einem Terminal.",
+    inTerminalAdvice:
+      "Importieren Sie die Datei dort. Dieser Befehl prüft die Zeilen und fragt nur einmal.",
+    whichFunction: "Was soll jede Zeile tun?",
+    drop: "Legen Sie hier eine CSV-Datei ab",
+    dropAdvice: "Die erste Zeile sollte die Namen der Spalten enthalten.",
+    choose: "Datei auswählen",
+    example: "Beispiel speichern",
+    notCsv: "Das ist keine CSV-Datei. Speichern Sie die Tabelle als „CSV UTF-8“.",
+    emptyFile: "Die Datei ist leer. Ihre erste Zeile muss die Spalten benennen.",
+    onlyHeader: "Die Datei hat unter den Namen der Spalten keine Zeilen.",
+    tooLarge: (max: number) => `Die Datei hat mehr als ${max} MiB. Teilen Sie sie auf.`,
+    tooManyRows: (max: string) => `Die Datei hat mehr als ${max} Zeilen. Teilen Sie sie auf.`,
+    tooWide: (row: number, max: number) =>
+      `Zeile ${row} hat mehr als ${max} Spalten. Entfernen Sie einige.`,
+    openQuote: (row: number) =>
+      `Zeile ${row} hat ein offenes Anführungszeichen. Entfernen oder schließen Sie es.`,
+    textAfterQuote: (row: number) =>
+      `In Zeile ${row} folgt Text auf ein schließendes Anführungszeichen. Verdoppeln Sie es.`,
+    rows: (count: string) => count === "1" ? "1 Zeile" : `${count} Zeilen`,
+    whichColumn: "Welche Spalte enthält was?",
+    inFile: "In Ihrer Datei",
+    firstRow: "Erste Zeile",
+    becomes: "Wird zu",
+    visibility: "Sichtbarkeit",
+    column: (number: number) => `Spalte ${number}`,
+    columnBecomes: (name: string) => `${name} wird zu`,
+    private: "Privat",
+    public: "Öffentlich",
+    publicAdvice:
+      "Öffentliche Werte können alle mit Zugang zum Register lesen. Niemand kann sie löschen.",
+    encoding: (name: string) => `Die Datei ist in ${name} kodiert.`,
+    noColumn: (label: string) => `Für „${label}“ ist noch keine Spalte gewählt.`,
+    leaveOut: "Weglassen",
+    include: "Aufnehmen",
+    check: "Zeilen prüfen",
+    checked: (done: string, all: string) => `${done} von ${all} Zeilen geprüft`,
+    waitsForPending:
+      "Ihre früheren Änderungen warten noch. Die Prüfung beginnt, sobald sie gespeichert sind.",
+    needAttention: (count: string) =>
+      count === "1" ? "Bitte prüfen Sie 1 Zeile." : `Bitte prüfen Sie ${count} Zeilen.`,
+    ready: (count: string) =>
+      count === "1" ? "1 Zeile ist bereit." : `${count} Zeilen sind bereit.`,
+    nothingToSave: "Es gibt nichts zu speichern.",
+    faultyAdvice: "Fehlerhafte Zeilen werden weggelassen, wenn Sie sie nicht korrigieren.",
+    warningAdvice: "Zeilen mit einer Warnung werden gespeichert.",
+    warning: "Warnung:",
+    lists: {attention: "zu prüfen", new: "neu", corrected: "zu ändern", unchanged: "unverändert"},
+    is: {new: "Neu", unchanged: "Unverändert", faulty: "Fehlerhaft"},
+    row: "Zeile",
+    result: "Ergebnis",
+    cell: (label: string, row: number) => `${label}, Zeile ${row}`,
+    notComparable: "nicht vergleichbar",
+    removed: "wird entfernt",
+    list: "eine Liste in JSON wie [1, 2]",
+    tooManyCells: "Die Zeile hat mehr Zellen als die erste. Korrigieren Sie sie in Ihrer Datei.",
+    lineBreak:
+      "Eine Zelle hat einen Zeilenumbruch und könnte private Werte anderer Zeilen enthalten.",
+    rowTooLong: "Die Zeile ist zu lang. Kürzen Sie ihre Werte.",
+    errorValue: (label: string) => `${label} ist ein Fehlerwert der Tabellenkalkulation.`,
+    lostLetter: (label: string) => `In „${label}“ fehlt vielleicht ein Buchstabe.`,
+    misspelt: (label: string, meant: string) =>
+      `Keine andere Zeile hat diesen Wert für „${label}“. Meinten Sie ${meant}?`,
+    similarKey: (other: string) =>
+      `Das weicht nur in der Großschreibung von ${other} ab und wird ein zweiter Eintrag.`,
+    sameKey: (key: string, row: number) => `${key} steht auch in Zeile ${row}.`,
+    sameValues: (row: number) => `Dieselben Werte stehen auch in Zeile ${row}.`,
+    leftOut: "Sie haben diese Zeile weggelassen.",
+    restores: "Das würde einen gelöschten Wert wiederherstellen.",
+    reverts: "Das würde eine Korrektur rückgängig machen.",
+    mayRevert:
+      "Das macht vielleicht eine Korrektur rückgängig. Der frühere Wert ist nicht vergleichbar.",
+    savedEarlier: "Ein früherer Import hat diese Zeile gespeichert.",
+    allow: {
+      restore: "Auch Zeilen speichern, die gelöschte Werte wiederherstellen",
+      revert: "Auch Zeilen speichern, die eine Korrektur rückgängig machen",
+      repeat: "Die Zeilen des früheren Imports ein zweites Mal speichern",
+    },
+    save: (count: string) => count === "1" ? "1 Zeile speichern" : `${count} Zeilen speichern`,
+    leaveEdited: "Ihre Korrekturen sind noch nicht gespeichert. Trotzdem verlassen?",
+    leaveRunning: "Der Import ist noch nicht fertig. Trotzdem verlassen?",
+    saving: (done: string, all: string) => `${done} von ${all} Zeilen gespeichert`,
+    pending: (count: string) => `Wartend: ${count}`,
+    keepOpen:
+      "Lassen Sie diesen Tab offen. Nach einem Abbruch importieren Sie die Datei einfach erneut.",
+    saved: (count: string) =>
+      count === "1" ? "1 Zeile ist gespeichert." : `${count} Zeilen sind gespeichert.`,
+    wereLeftOut: (count: string) =>
+      count === "1" ? "1 Zeile wurde weggelassen" : `${count} Zeilen wurden weggelassen`,
+    showRecords: "Einträge anzeigen",
+    receipt: "Beleg speichern",
+    receiptAdvice:
+      "Der Beleg enthält alle Werte Ihrer Datei. Löschen Sie ihn, wenn Sie ihn nicht mehr brauchen.",
+    another: "Weitere Datei importieren",
+    walletUsed: "Ihr Wallet hat seit der Prüfung der Zeilen etwas anderes gespeichert.",
+    noProgress: "Seit zehn Minuten wurde nichts gespeichert. Die Seite Netzwerk nennt den Grund.",
+    lost: "Das Netzwerk hat nicht alle Zeilen bestätigt.",
+    stoppedAdvice: "Der Import wurde angehalten. Eine neue Prüfung findet die fehlenden Zeilen.",
+    checkAgain: "Erneut prüfen",
   },
 
   account: {

@@ -1,0 +1,171 @@
+"""The page imports a file with the checks of `jotchain import`, and lets the user correct rows."""
+# Threat: script-in-record, formula-in-record, joined-rows, outdated-import
+import json
+import subprocess
+
+from devtools import Browser
+from harness import TESTS
+from importer import STUDENT_HEADER, ImportPage, list_students
+from office import ANNA, INES, WEN, start_office
+
+CASES = json.loads((TESTS / "csv_cases.json").read_text())
+node, *_ = start_office()
+page = ImportPage(Browser(), node)
+
+
+def test_shared_cases():
+    modules = "".join(f"export * from './src/{name}';" for name in ("import/csv", "import/columns", "forms/schema"))
+    page.run(subprocess.check_output(["esbuild", "--bundle", "--global-name=tested"], input=modules, text=True,
+                                     cwd=TESTS.parent / "web"))
+    for case in CASES["read"] + CASES["refuse"]:
+        content = list(bytes.fromhex(case["hex"]) if "hex" in case else case["text"].encode())
+        table = page.run(f"tested.readTable(new Blob([new Uint8Array({content})])).catch((error) => error.message)")
+        if "error" in case:
+            assert case["error"].replace("a text", "a CSV file") in table, (case, table)
+        else:
+            assert table | {"rows": {str(row["number"]): row["cells"] for row in table["rows"]}} == case["table"], table
+    target = {"name": "register_student", "params": node.get("/v1/functions/register_student")["params"]}
+
+    def match(header):
+        return f"tested.Columns.match(...{json.dumps([target, {'header': header, 'rows': []}])})"
+    for case in CASES["cells"]:
+        cells = {"id": "S1", "name": "Ann", "department": "Law", case["field"]: case["cell"]}
+        row = page.run(f"{match(list(cells))}.read({json.dumps(list(cells.values()))})")
+        for kind in "fault", "warning":
+            text = row.get(kind, {}).get("text", "").replace("year-month-day", "YYYY-MM-DD")
+            assert case[kind] in text if kind in case else not text, (case, row)
+        assert "fault" in case or row["action"]["student"][case["field"]] == case["value"], (case, row)
+    for case in CASES["columns"]:
+        assert page.run(f"{match([case['column']])}.matches[0]?.steps.at(-1) ?? ''") == case["field"], case
+    for case in CASES["date_fields"]:
+        assert page.run(f"tested.isDate(...{json.dumps([case['field'], case['schema']])})") == case["is_date"], case
+
+
+students = list_students("S", 480)
+students[56] = "S56;;;History"
+students[210] = "S210;Jun Weiss;31.02.2004;History"
+students[338] = "S337;Amara Rossi;;Law"
+
+
+def test_480_rows():
+    page.go("#changes")
+    page.clicks = 0
+    page.click("Import")
+    page.see("Drop a CSV file here")
+    page.check_accessibility("import_file")
+    page.drop("students", STUDENT_HEADER, *students)
+    page.see("Which column is which?")
+    assert page.text("main .pill") == "Public Private Private Public"
+    page.check_accessibility("import_columns")
+    page.click("Check the rows")
+    for text in "3 rows need attention. 477 rows are ready.", "Name is missing.", "S337 is also in row 339.":
+        page.see(text)
+    page.check_accessibility("import_check")
+    page.save(477)
+    page.see("Final", ".note")
+    page.check_accessibility("import_saved")
+    results = page.results()
+    assert page.clicks <= 6
+    assert [row["row"] for row in results if row["result"] != "new"] == ["58", "212", "340"]
+    assert node.get("/v1/records/students")["total"] == 477
+    transactions = {id: node.get(f"/v1/transactions/{id}") for id in {row["transaction"] for row in results} - {""}}
+    for row in (row for row in results if row["result"] == "new"):
+        found = transactions[row["transaction"]]
+        assert found["height"] == int(row["block"])
+        assert "students/" + found["receipt"]["events"][int(row["action"])]["data"]["id"] == row["record"]
+
+
+def test_corrections_in_place():
+    page.check("register_student", STUDENT_HEADER, "S0;Zoë Brandt;;History", *students[1:],
+               "s1;?ukasz;;Law", "T1;<img src=x>;;Histroy")
+    for text in "476 unchanged", "1 to correct", "differs from S1 only in capital letters", "Did you mean History?":
+        page.see(text)
+    page.fill("Name, row 58", "=1+1")
+    page.fill("Date of birth, row 212", "2004-02-28")
+    page.fill("ID, row 340", "S338")
+    page.see("6 rows are ready.")
+    assert page.run("document.activeElement.ariaLabel") == "ID, row 340"
+    page.click("Leave out", within="482")
+    page.see("5 rows are ready.")
+    page.check_accessibility("import_corrected")
+    page.click("4 new")
+    page.see("<img src=x>")
+    page.click("1 to correct")
+    page.see("Name: Zoë O'Neil 0 Zoë Brandt")
+    page.check_accessibility("import_corrections")
+    page.save(5)
+    assert page.results()[56]["Name"] == "'=1+1"
+    exported = node.cli("export", "students", "--columns", "id,name,born").splitlines()
+    assert {"S0,Zoë Brandt,2004-02-29", "S210,Jun Weiss,2004-02-28", "S338,Amara Rossi,"} <= set(exported)
+    assert len(exported) == 1 + 481
+
+
+def test_old_file():
+    ANNA.submit(node, *({"action": "erase_student", "student": id} for id in ("S1", "S2")))
+    page.check("register_student", STUDENT_HEADER, *students[:2], "S2;;;History")
+    for text in "would undo a correction", "would bring back an erased value", "1 unchanged", "nothing to save":
+        page.see(text)
+    page.click("Also save rows that undo a correction")
+    page.save(1)
+
+
+def test_columns():
+    page.click("Import another file")
+    page.fill("What should each row do?", "add_course")
+    assert "course.id,course.name" in page.download("Save an example").read_text()
+    page.drop("workbook", "PK\3\4\0")
+    page.see("This is not a CSV file.")
+    page.drop("courses", "Code;Name;Department;Capacity", "C1;Art;Art;3", "C2;Law;Law;many")
+    page.see("No column is the ID yet.")
+    page.fill("Code becomes", "ID")
+    page.click("Check the rows")
+    page.see("Capacity must be a whole number")
+    page.save(1)
+    page.check("add_course", "id;name;department", "C1;Fine Art;Art")
+    page.save(1)
+    assert node.get("/v1/state/courses/C1")["capacity"] == 3
+
+
+def test_refusal_after_the_check():
+    enrolments = "course;student", "C1;S10", "C1;S11", "C1;S12"
+    page.check("enrol_student", *enrolments)
+    page.see("3 rows are ready.")
+    ANNA.submit(node, {"action": "enrol_student", "course": "C1", "student": "S11"})
+    page.click("Save 3 rows")
+    page.see_saved(2)
+    page.see("S11 This student is already enrolled in this course.")
+    assert [(row["result"], row["action"]) for row in page.results()] == [("new", "0"), ("faulty", ""), ("new", "1")]
+    page.check("enrol_student", *enrolments, "C1;S13")
+    page.see("3 unchanged")
+    page.see("This course is full.")
+
+
+def test_large_file():
+    page.check("register_student", STUDENT_HEADER, *list_students("L", 10_000))
+    page.see("10,000 rows are ready.")
+    page.click("Next")
+    page.see("11–20 of 10,000")
+    assert page.run("document.querySelectorAll('main *').length") < 500
+
+
+def test_roles():
+    page.sign_in(WEN)
+    page.check("register_student", STUDENT_HEADER, students[5])
+    page.see("cannot be compared")
+    page.sign_in(INES)
+    page.go("#import/register_student")
+    page.see("You may not use this.")
+    page.sign_out()
+    page.go("#import")
+    page.see("Sign in to import a list")
+
+
+test_480_rows()
+test_corrections_in_place()
+test_old_file()
+test_columns()
+test_refusal_after_the_check()
+test_large_file()
+test_roles()
+test_shared_cases()
+assert not [text for text in page.complaints() if "Failed to load resource" not in text], page.complaints()

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+import {useState} from "preact/hooks";
+import {useLeaveWarning} from "../state/router";
+import {t} from "../texts";
+import {formatNumber} from "../texts/format";
+import {Button, Note} from "../ui/basics";
+import {downloadResult} from "./downloads";
+import type {Job} from "./job";
+import {Progress, Stopped} from "./progress";
+import {type Row, isChange} from "./row";
+import {RowTable} from "./row_table";
+
+type Props = {job: Job; onBack: () => void};
+
+const needsAttention = (row: Row) => !!row.remark && row.status !== "unchanged" && !row.isLeftOut;
+
+function Summary({rows}: {rows: Row[]}) {
+  const open = rows.filter(needsAttention);
+  const ready = rows.filter(isChange).length;
+  const readyText = ready ? t.import.ready(formatNumber(ready)) : t.import.nothingToSave;
+  if (open.length === 0) return <Note kind="good" title={readyText}/>;
+  return <Note kind="warn" title={t.import.needAttention(formatNumber(open.length))}>
+    {readyText} {!open.every(isChange) && t.import.faultyAdvice}{" "}
+    {open.some(isChange) && t.import.warningAdvice}
+  </Note>;
+}
+
+function Lists({job}: {job: Job}) {
+  const [chosen, setChosen] = useState("");
+  const lists = (["attention", "new", "corrected", "unchanged"] as const).map((name) => ({
+    name,
+    // A row that the user has corrected stays, so that its field keeps the focus.
+    rows: job.rows.value.filter((row) =>
+      name === "attention" ? needsAttention(row) || row.isEdited : row.status === name),
+  })).filter(({rows}) => rows.length > 0);
+  const shown = lists.find(({name}) => name === chosen) ?? lists[0];
+  return <>
+    <div class="segments">{lists.map(({name, rows}) =>
+      <button key={name} aria-pressed={name === shown.name} onClick={() => setChosen(name)}>
+        {formatNumber(rows.length)} {t.import.lists[name]}
+      </button>)}
+    </div>
+    <RowTable key={shown.name} job={job} rows={shown.rows} isEditable={shown.name === "attention"}/>
+  </>;
+}
+
+function Permissions({job}: {job: Job}) {
+  const risks = new Set(job.rows.value.map(({finding}) => finding.risk?.kind));
+  return <div class="after">{[...risks].map((risk) => risk && <label key={risk} class="tickbox">
+    <input type="checkbox" checked={job.allowed.has(risk)}
+      onChange={({currentTarget}) => job.setAllowed(risk, currentTarget.checked)}/>
+    {t.import.allow[risk]}
+  </label>)}</div>;
+}
+
+function Buttons({job, onBack}: Props) {
+  const ready = job.rows.value.filter(isChange).length;
+  return <div class="buttons after">
+    {ready === 0 ? <Button onClick={() => downloadResult(job)}>{t.import.receipt}</Button>
+      : <button class="main" aria-disabled={job.openEdits.value > 0} onClick={() => job.send()}>
+        {t.import.save(formatNumber(ready))}
+      </button>}
+    <Button onClick={onBack}>{t.common.back}</Button>
+  </div>;
+}
+
+export function CheckStep({job, onBack}: Props) {
+  const rows = job.rows.value;
+  const phase = job.phase.value;
+  useLeaveWarning(rows.some((row) => row.isEdited && isChange(row)) && t.import.leaveEdited);
+  if (job.error.value) return <Stopped job={job}/>;
+  return <section>
+    <div role="status">
+      {phase === "waiting" && <Note kind="lock" title={t.import.waitsForPending}/>}
+      {phase === "checked" && <Summary rows={rows}/>}
+    </div>
+    {phase === "checked"
+      ? <><Lists job={job}/><Permissions job={job}/><Buttons job={job} onBack={onBack}/></>
+      : <Progress done={job.checkedRows.value} all={job.source.rows.length}
+          describe={t.import.checked}>
+          <p class="after"><Button onClick={onBack}>{t.common.cancel}</Button></p>
+        </Progress>}
+  </section>;
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {LedgerFunction} from "jotchain/types";
+import {downloadCsv} from "../records/export";
+import {asText} from "./comparison";
+import {listFields} from "./field";
+import type {Job} from "./job";
+import {type Row, isUnsaved, recordOf} from "./row";
+
+const RESULT_COLUMNS = ["row", "result", "message", "record", "transaction", "action", "block"];
+
+function describeResult(row: Row) {
+  const {number, status, remark, finding, receipt} = row;
+  const changed = status === "corrected" && finding.differences?.map(({member}) => member);
+  const message = [changed && `changes ${changed.join(", ")}`, remark?.text].filter(Boolean);
+  return [number, isUnsaved(row) ? "unconfirmed" : status, message.join("; "), recordOf(finding),
+    receipt?.transaction, receipt?.action, receipt?.height].map(asText);
+}
+
+/** The file has the same columns as that of `jotchain import`. */
+export function downloadResult({source: {name, header, separator}, rows}: Job) {
+  const lines = rows.value.map((row) => [...describeResult(row), ...row.cells]);
+  const stem = name.replace(/\.[^.]*$/, "");
+  downloadCsv(`${stem}.result.csv`, [[...RESULT_COLUMNS, ...header], ...lines], separator);
+}
+
+export function downloadExample({name, params, examples}: LedgerFunction) {
+  const fields = listFields(params);
+  downloadCsv(`${name}.csv`, [fields.map(({steps}) => steps.join(".")),
+    fields.map((field) => asText(field.getFrom(examples[0])))]);
+}

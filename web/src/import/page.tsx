@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page #import/FUNCTION.  Only its components have the file, so a sign-out forgets it.
+import type {LedgerFunction} from "jotchain/types";
+import {useLayoutEffect, useRef, useState} from "preact/hooks";
+import {findFunction, functions, mayCall, me} from "../state/network";
+import type {PageProps} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {formatNumber, labelOf} from "../texts/format";
+import {Button, Copyable, Empty, Heading, Note, NotFound} from "../ui/basics";
+import {listAdmins} from "../ui/values";
+import {CheckStep} from "./check_step";
+import {Columns} from "./columns";
+import {ColumnsStep} from "./columns_step";
+import {FileStep} from "./file_step";
+import {Job, type Source} from "./job";
+import {SaveStep} from "./save_step";
+
+const STEP_OF_PHASE = {checking: 2, waiting: 2, checked: 2, sending: 3, saved: 4, final: 4};
+
+/** A step removes the button that began it, so this list takes the focus. */
+function Steps({current}: {current: number}) {
+  const list = useRef<HTMLOListElement>(null);
+  const shown = useRef(current);
+  useLayoutEffect(() => {
+    if (shown.current !== current) list.current!.focus();
+    shown.current = current;
+  });
+  return <ol class="chain" ref={list} tabIndex={-1}>{t.import.steps.map((name, index) =>
+    <li data-state={index < current ? "final" : index === current ? "saved" : "waiting"}
+      aria-current={index === current ? "step" : undefined}>{name}</li>)}
+  </ol>;
+}
+
+function Import({first}: {first: LedgerFunction}) {
+  const [target, setTarget] = useState(first);
+  const [file, setFile] = useState<{source: Source; columns: Columns}>();
+  const [job, setJob] = useState<Job>();
+  useLayoutEffect(() => {
+    job?.check();
+    return () => job?.stop();
+  }, [job]);
+  const step = job ? STEP_OF_PHASE[job.phase.value] : file ? 1 : 0;
+  function restart() {
+    setJob(undefined);
+    setFile(undefined);
+  }
+  const summary = file && [labelOf(target.name), file.source.name,
+    t.import.rows(formatNumber(file.source.rows.length))].join(" · ");
+  return <div class="import">
+    <Heading title={t.navigation.import} under={summary}/>
+    <Steps current={step}/>
+    {!file && <FileStep target={target} onTarget={setTarget}
+      onRead={(source) => setFile({source, columns: Columns.match(target, source)})}/>}
+    {file && !job && <ColumnsStep {...file} onChange={(columns) => setFile({...file, columns})}
+      onBack={restart} onCheck={() => setJob(new Job(file.source, file.columns))}/>}
+    {job && step === 2 && <CheckStep job={job} onBack={() => setJob(undefined)}/>}
+    {job && step > 2 && <SaveStep job={job} onRestart={restart}/>}
+  </div>;
+}
+
+/** Says why the user cannot import with this function. */
+function Obstacle({target}: {target?: LedgerFunction}) {
+  const signIn = <Button class="main" href="#sign-in">{t.common.signIn}</Button>;
+  if (!target) return <Empty icon="import" title={t.import.noFunctions}/>;
+  if (!me.value) return <Empty icon="lock" title={t.import.signIn} buttons={signIn}/>;
+  if (!mayCall(target.name)) return <Note kind="lock" title={t.import.notAllowed}>
+    {t.import.needsRole(target.roles.join(", "), listAdmins())}
+  </Note>;
+  return <section>
+    <Note kind="lock" title={t.import.inTerminal}>{t.import.inTerminalAdvice}</Note>
+    <Copyable text={`jotchain import FILE.csv --action ${target.name}`}/>
+  </section>;
+}
+
+export function ImportPage({args: [name]}: PageProps) {
+  const names = functions.value.map((one) => one.name);
+  const usual = ["register_student", "issue_grade", ...names].find(mayCall) ?? names[0];
+  const target = findFunction(name || usual);
+  if (name && !target) return <NotFound/>;
+  if (target && mayCall(target.name) && client.signer?.hasKey) return <Import first={target}/>;
+  return <><Heading title={t.navigation.import}/><Obstacle target={target}/></>;
+}

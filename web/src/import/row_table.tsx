@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+import {useState} from "preact/hooks";
+import {t} from "../texts";
+import {formatNumber, labelOf} from "../texts/format";
+import {Button} from "../ui/basics";
+import {Value} from "../ui/values";
+import {hasLineBreak} from "./cells";
+import {type Difference, isUnreadable} from "./comparison";
+import type {Job} from "./job";
+import {type Row, isChange} from "./row";
+
+const PAGE_ROWS = 10;
+
+type RowProps = {job: Job; row: Row};
+
+const MemberChange = ({member, before, after}: Difference) => <p class="hint">
+  {labelOf(member)}:{" "}
+  {isUnreadable(before) ? `(${t.import.notComparable})` : <del><Value value={before}/></del>}{" "}
+  <ins>{after === undefined ? t.import.removed : <Value value={after}/>}</ins>
+</p>;
+
+function Result({row: {number, status, remark, finding, isLeftOut}}: {row: Row}) {
+  const isFaulty = status === "faulty";
+  const isWarning = isChange({status});
+  const kind = isWarning ? "hint warning" : isFaulty && !isLeftOut ? "error" : "hint";
+  return <td id={`result-${number}`} class="result">
+    {remark ? <p class={kind}>{isWarning && t.import.warning} {remark.text}</p>
+      : status !== "corrected" && <span class="pill" data-kind="good">{t.import.is[status]}</span>}
+    {(status === "corrected" || (isFaulty && remark === finding.risk)) &&
+      finding.differences?.map((difference) => <MemberChange {...difference}/>)}
+  </td>;
+}
+
+function CellEditor({job, row, column, label}: RowProps & {column: number; label: string}) {
+  const value = row.cells[column] ?? "";
+  // An input would hide line breaks, and join the lines with the first key.
+  const [hasLines] = useState(hasLineBreak(value));
+  const props = {
+    value, disabled: row.isLeftOut,
+    // Browsers would otherwise store private values, or send them to a spelling service.
+    autocomplete: "off", spellcheck: false,
+    "aria-label": t.import.cell(label, row.number),
+    "aria-invalid": row.status === "faulty" && row.remark?.column === column,
+    "aria-describedby": `result-${row.number}`,
+    onInput: (event: {currentTarget: {value: string}}) =>
+      job.edit(row, column, event.currentTarget.value),
+  };
+  return hasLines ? <textarea rows={3} {...props}/> : <input {...props}/>;
+}
+
+const Line = ({job, row, isEditable}: RowProps & {isEditable?: boolean}) => <tr>
+  <th scope="row" data-name={t.import.row}>{row.number}</th>
+  {job.columns.matches.map((field, column) => field && <td data-name={field.label}>
+    {isEditable ? <CellEditor job={job} row={row} column={column} label={field.label}/>
+      : <bdi>{row.cells[column]}</bdi>}
+  </td>)}
+  <Result row={row}/>
+  {isEditable && <td><Button onClick={() => job.setLeftOut(row, !row.isLeftOut)}>
+    {row.isLeftOut ? t.import.include : t.import.leaveOut}
+  </Button></td>}
+</tr>;
+
+/** Shows rows of the file, one page at a time. */
+export function RowTable({job, rows, isEditable}: {job: Job; rows: Row[]; isEditable?: boolean}) {
+  const [wanted, setFirst] = useState(0);
+  const first = wanted < rows.length ? wanted : 0;
+  const end = Math.min(first + PAGE_ROWS, rows.length);
+  return <>
+    <table class={isEditable ? "stack grid" : "stack"}>
+      <thead><tr>
+        <th>{t.import.row}</th>
+        {job.columns.matches.map((field) => field && <th>{field.label}</th>)}
+        <th colSpan={isEditable ? 2 : 1}>{t.import.result}</th>
+      </tr></thead>
+      <tbody>{rows.slice(first, end).map((row) =>
+        <Line key={row.number} job={job} row={row} isEditable={isEditable}/>)}
+      </tbody>
+    </table>
+    {rows.length > PAGE_ROWS && <div class="pages">
+      <p>{t.table.range(formatNumber(first + 1), formatNumber(end), formatNumber(rows.length))}</p>
+      <Button disabled={first === 0} onClick={() => setFirst(first - PAGE_ROWS)}>
+        {t.table.previous}
+      </Button>
+      <Button disabled={end === rows.length} onClick={() => setFirst(end)}>{t.table.next}</Button>
+    </div>}
+  </>;
+}
