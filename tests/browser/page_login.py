@@ -8,12 +8,13 @@ import re
 import signal
 import subprocess
 
-from devtools import Browser, Tab
+from devtools import Browser
 from harness import ENV, FOLDER, JOTCHAIN, clock_ahead, create_network, student, wait_for
+from office import Page
 from signin import call
 
 node = create_network()[0].start("--alone")
-tab = Tab(Browser())
+tab = Page(Browser(), node)
 
 
 class Login:
@@ -36,19 +37,22 @@ class Login:
         self.process.stdin.write(line.encode() + b"\n")
 
 
-def wait_for_text(element, text):
-    tab.wait(text, f"(e => e?.offsetParent && e.innerText.includes({json.dumps(text)}))"
-                   f"(document.getElementById('{element}'))")
+def read_token():
+    return tab.run("sessionStorage.token")
 
 
 def sign_in(link):
     tab.open(link)
-    wait_for_text("account", "Signed in as founder")
-    return tab.run("session.access_token")
+    tab.see("founder", ".me")
+    return read_token()
 
 
-def submit(text):
-    tab.run(f"byId('actions').value = {json.dumps(text)}; byId('send').click()")
+def submit(number, name):
+    tab.go("#home")
+    tab.go("#functions/register_student")
+    for label, text in ("ID", f"S{number:03}"), ("Name", name), ("Department", "CS"):
+        tab.fill(label, text)
+    tab.key("Enter", 13, "\r")
 
 
 def sessions():
@@ -57,7 +61,8 @@ def sessions():
 
 def check_ended(login, token):
     assert login.process.wait(300) == 0, login.output.read_text()
-    tab.wait("the sign-out", "!isSignedIn() && byId('submit').hidden && sessionStorage.length === 0")
+    tab.see("Open your wallet")
+    assert tab.run("sessionStorage.length") == 0
     assert call(node, "/v1/status", token)[0] == 401 and not sessions()
 
 
@@ -70,29 +75,29 @@ redirect = pathlib.Path(wait_for("the browser", lambda: opened.exists() and open
 assert redirect.stat().st_mode & 0o777 == 0o600
 tab.open(redirect.as_uri())
 login.wait("The page is signed in.")
-wait_for_text("account", "Signed in as founder")
-token, code = tab.run("session.access_token"), login.link.rpartition("/")[2]
-assert not redirect.exists() and tab.run("location.href") == node.api + "/"
+tab.see("founder", ".me")
+token, code = read_token(), login.link.rpartition("/")[2]
+assert not redirect.exists() and tab.run("location.href") == node.api + "/#home"
 assert call(node, "/v1/browser/enter", body={"code": code})[0] == 401
 assert call(node, "/v1/browser/poll", token, {"id": code})[0] == 403
 
 # An early yes does not count.  The page can neither replace a question nor control the terminal.
 login.type("yes\nyes\nyes")
-submit(student(1, "Mallory\x1b[2J\u202e"))
+submit(1, "Mallory\x1b[2J\u202e")
 shown = login.wait("Sign register_student?")
 assert "Mallory" in shown and "\x1b" not in shown and "\u202e" not in shown, shown
 assert call(node, "/v1/browser/request", token, {"actions": [json.loads(student(3))]})[0] == 409
 login.type("no")
-wait_for_text("submit-result", "declined")
-submit('{"action":"set_key","wallet":"a","token":"b"}')
-wait_for_text("submit-result", "A page cannot submit set_key")
+tab.see("declined")
+call(node, "/v1/browser/request", token, {"actions": [{"action": "set_key", "wallet": "a", "token": "b"}]})
+wait_for("the refusal", lambda: "A page cannot submit set_key" in str(call(node, "/v1/browser/request", token)))
+tab.go("#members")
+tab.see("sign in with a wallet file")
 
-submit(student(2, "Grace"))
+submit(2, "Grace")
 assert "Grace" in login.wait("Sign register_student?", 2)
 login.type("yes")
-wait_for_text("submit-result", "accepted")
-wait_for_text("registry-cards", "S002")
-assert list(node.records("students")) == ["S002"]
+assert list(wait_for("the record", lambda: node.records("students"))) == ["S002"]
 assert "Grace" not in str(call(node, "/v1/browser/request", token))
 # The node refuses to show private values until it has caught up.
 assert not [text for text in tab.complaints() if "status of 503" not in text], tab.complaints()
@@ -100,15 +105,23 @@ assert not [url for url in tab.requested() if code in url or token in url]
 assert not tab.call("Network.getCookies")["cookies"] and tab.run("localStorage.length") == 0
 
 # The page replaces its token after five minutes, and keeps it when it is loaded again.
-tab.run("session.expires -= 300000; renewSession(); renewal")
+tab.see_no("Waiting", ".me")
+tab.run("{ const now = Date.now; Date.now = () => now() + 300_000; }")
+tab.go("#changes")
+wait_for("a new token", lambda: read_token() != token)
 assert call(node, "/v1/status", token)[0] == 401
-tab.open("about:blank")
-token = sign_in(node.api + "/")
+tab.reload()
+tab.see("founder", ".me")
+token = read_token()
 assert call(node, "/v1/status", token)[0] == 200
-tab.run("byId('sign-out').click()")
+
+# A link does not replace a session.
+tab.open(login.link)
+tab.see("sign out and open it again")
+tab.click("Sign out")
 check_ended(login, token)
 tab.open(login.link)
-wait_for_text("account-note", "already used")
+tab.see("already used")
 
 # The command also replaces its token after five minutes.  Control-C signs the page out.
 clock = FOLDER / "clock"
@@ -127,7 +140,7 @@ check_ended(login, token)
 # A revocation also ends a question that is open.
 login = Login("third", "--no-open")
 token = sign_in(login.link)
-submit(student(4))
+submit(4, "Ada")
 login.wait("Sign register_student?")
 node.cli("logout", "--id", sessions()["page private"])
 check_ended(login, token)

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+import {describeDuties, describeReading} from "../members/roles";
+import {me} from "../state/network";
+import {LANGUAGES, chooseLanguage, language, t} from "../texts";
+import {Button, Facts, Heading, downloadFile} from "../ui/basics";
+import {forgetFile, idleMinutes, rememberedFile, rememberedName, theme} from "./preferences";
+import {signOut} from "./session";
+
+type ChoiceProps = {
+  title: string; value: string; options: string[][]; onChoose: (value: string) => unknown;
+};
+
+const Choice = ({title, value, options, onChoose}: ChoiceProps) => <section>
+  <h2>{title}</h2>
+  <div class="segments" role="group" aria-label={title}>{options.map(([option, label]) =>
+    <button aria-pressed={option === value} onClick={() => onChoose(option)}>{label}</button>)}
+  </div>
+</section>;
+
+function OwnWallet() {
+  if (!me.value) return <Button href="#sign-in" icon="lock">{t.common.signIn}</Button>;
+  const {id, name, roles} = me.value;
+  return <>
+    <Facts rows={[[t.members.name, name], [t.members.roles, describeDuties(roles)],
+      [t.members.mayRead, describeReading(roles)], [t.labels.id, <code>{id}</code>]]}/>
+    <div class="buttons">
+      <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>
+    </div>
+  </>;
+}
+
+const RememberedFile = () => <section>
+  <h2>{t.account.remembered}</h2>
+  <div class="buttons">
+    <span>{rememberedName.value}</span>
+    <Button onClick={() => downloadFile("wallet.jwe", rememberedFile.value)}>
+      {t.account.saveCopy}
+    </Button>
+    <Button onClick={forgetFile}>{t.account.forget}</Button>
+  </div>
+</section>;
+
+export const SettingsPage = () => <>
+  <Heading title={t.navigation.settings}/>
+  <div class="settings">
+    <section><h2>{t.account.yourWallet}</h2><div><OwnWallet/></div></section>
+    {rememberedFile.value && <RememberedFile/>}
+    <Choice title={t.account.appearance} options={Object.entries(t.account.themes)}
+      value={theme.value} onChoose={(chosen) => theme.value = chosen}/>
+    <Choice title={t.account.language} options={LANGUAGES.map(({code, name}) => [code, name])}
+      value={language.value} onChoose={chooseLanguage}/>
+    <Choice title={t.account.idle} options={Object.entries(t.account.idleTimes)}
+      value={idleMinutes.value} onChoose={(chosen) => idleMinutes.value = chosen}/>
+  </div>
+</>;

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+// One change that admins must approve: what it does, who has approved it, and the button.
+import {approveChange, withdrawChange} from "jotchain";
+import type {Action, OpenChange} from "jotchain/types";
+import type {ComponentChildren as Children} from "preact";
+import {useState} from "preact/hooks";
+import {findChange, save} from "../state/changes";
+import {describeError} from "../state/errors";
+import {hasRole, me, members, network} from "../state/network";
+import {useQuery} from "../state/query";
+import {linkTo} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {asSentence, formatDay, formatList} from "../texts/format";
+import {Avatar, Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
+import {RecordBadge} from "../ui/values";
+import {TerminalNote, mayAdminister, nameMember, showInvisible} from "./common";
+import {
+  type ActionText, type Line, describeActions, formatJson, titleChange,
+} from "./describe_actions";
+import {type EndedChange, readEndedChange} from "./ended_changes";
+
+export const useOpenChanges = () => useQuery(["changes", "wallets", "functions", "params"],
+  async () => (await client.attention()).changes);
+
+const Details = ({title, text}: {title: string; text: string}) =>
+  <details><summary>{title}</summary><pre>{showInvisible(text)}</pre></details>;
+
+/** The present state says nothing about a change that has ended. */
+function Lines({lines, isOpen}: {lines: Line[]; isOpen: boolean}) {
+  const shown = lines.filter(({what}) => isOpen || what !== t.members.allRoles);
+  const hasNow = isOpen && lines.some(({now}) => now);
+  return <table class="stack differences" hidden={!shown.length}>
+    <thead><tr>
+      <th>{t.members.what}</th>{hasNow && <th>{t.members.now}</th>}<th>{t.members.afterwards}</th>
+    </tr></thead>
+    <tbody>{shown.map(({what, now = "", after}) => <tr>
+      <th scope="row">{what}</th>
+      {hasNow && <td data-name={now && t.members.now}>{showInvisible(now)}</td>}
+      <td data-name={t.members.afterwards}>
+        {now === after || !isOpen ? showInvisible(after) : <ins>{showInvisible(after)}</ins>}
+      </td>
+    </tr>)}</tbody>
+  </table>;
+}
+
+const ActionSection = ({text, title, isOpen}: {text: ActionText; title: string; isOpen: boolean}) =>
+  <section>
+    <h2>{title}</h2>
+    <Lines lines={text.lines} isOpen={isOpen}/>
+    <p class="after">{text.effects.join(" ")}</p>
+    {text.wallet && <p class="under">{t.members.walletId} <code>{text.wallet}</code></p>}
+    {text.details?.map(([title, text]) => <Details title={title} text={text}/>)}
+  </section>;
+
+type PeopleProps = {proposer: string; approvals: string[]; absent?: string[]};
+
+const People = ({proposer, approvals, absent = []}: PeopleProps) => <ul class="feed">
+  {[...new Set([proposer, ...approvals, ...absent])].map((wallet) =>
+    <li class={absent.includes(wallet) ? "absent" : undefined}>
+      <Avatar name={nameMember(wallet)}/>
+      <p>{nameMember(wallet)}<br/><span class="under">{wallet === proposer ? t.members.proposedIt
+        : absent.includes(wallet) ? t.members.notYet : t.members.approved}</span></p>
+    </li>)}
+</ul>;
+
+function describeStanding(change: OpenChange): ["good" | "lock" | "warn", string, string] {
+  const missing = t.members.missing(change.missing);
+  const others =
+    formatList(change.waiting_for.map(({wallet}) => nameMember(wallet)), "disjunction");
+  if (!hasRole("admin")) return ["lock", missing, t.members.onlyAdmins(others)];
+  if (change.would_apply) return ["good", t.members.onlyYours, t.members.withYours];
+  if (change.can_approve) return ["good", missing, t.members.canApprove(others)];
+  if (change.missing > 0 && change.approvals.some(({wallet}) => wallet === me.value?.id))
+    return ["good", `${t.members.youApproved} ${missing}`, t.members.canApprove(others)];
+  return ["warn", t.members.impossible, asSentence(showInvisible(change.reason ?? ""))];
+}
+
+function Decision({change, title}: {change: OpenChange; title: string}) {
+  const {id} = change;
+  const [refusal, setRefusal] = useState("");
+  function send(action: Action, verb: string) {
+    setRefusal("");
+    const records = [{collection: "changes", key: id}];
+    save(action, {title: `${verb}: ${title}`, link: linkTo("approvals", id), records})
+      .catch((error) => setRefusal(describeError(error)));
+  }
+  const {approve, withdraw} = t.members;
+  const buttons = mayAdminister() && findChange("changes", id)?.state.value !== "waiting" && <>
+    {change.can_approve &&
+      <Button class="main" onClick={() => send(approveChange(id), approve)}>{approve}</Button>}
+    {change.proposer.wallet === me.value?.id &&
+      <Button onClick={() => send(withdrawChange(id), withdraw)}>{withdraw}</Button>}
+  </>;
+  const signIn = <Button href="#sign-in">{t.common.signIn}</Button>;
+  const [kind, standing, advice] = describeStanding(change);
+  return <>
+    {refusal && <Note kind="bad" title={refusal}>{t.common.nothingChanged}</Note>}
+    <Note kind={kind} title={standing} buttons={me.value ? buttons : signIn}>{advice}</Note>
+    <TerminalNote/>
+  </>;
+}
+
+const ProgramWarning = ({id}: {id: string}) => <>
+  <Note kind="warn" title={t.members.unchecked}>{t.members.checkProgram}</Note>
+  <Copyable text={`jotchain changes --source ${id}`}/>
+</>;
+
+type LayoutProps = {change: OpenChange | EndedChange; children: Children};
+
+/** The button comes after the last action, so that a long change cannot hide one below it. */
+function ChangeLayout({change, children}: LayoutProps) {
+  const {id, actions} = change;
+  const concerned = actions.map(({wallet}) => members.value.get(String(wallet)));
+  const query = useQuery(["functions"], () => describeActions(actions), [concerned, network.value]);
+  const isOpen = !("end" in change);
+  return <Loaded query={query}>{(texts) => <>
+    <Heading title={titleChange(texts[0], texts.length)}
+      back={["#approvals", t.navigation.approvals]}
+      under={<RecordBadge collection="changes" id={id}/>}/>
+    {!isOpen && <Note kind={change.end === "applied" ? "good" : "lock"}
+      title={t.members.results[change.end]}/>}
+    <div class="split change">
+      <div>
+        {texts.map((text, index) => <ActionSection text={text} isOpen={isOpen}
+          title={texts.length > 1 ? `${index + 1}. ${text.title}` : t.members.content}/>)}
+        <section>
+          {isOpen && texts.some((text) => text.hasProgram) && <ProgramWarning id={id}/>}
+          {isOpen && <Decision change={change} title={titleChange(texts[0], texts.length)}/>}
+          <Details title={t.members.exact} text={formatJson({id, actions})}/>
+        </section>
+      </div>
+      <aside><section>{children}</section></aside>
+    </div>
+  </>}</Loaded>;
+}
+
+const Open = ({change}: {change: OpenChange}) => <ChangeLayout change={change}>
+  <h2>{t.members.count(change.approvals.length, change.needed)}</h2>
+  <People proposer={change.proposer.wallet} approvals={change.approvals.map(({wallet}) => wallet)}
+    absent={change.waiting_for.map(({wallet}) => wallet)}/>
+  <p class="under after">{t.members.endsOn(formatDay(change.expires))}</p>
+</ChangeLayout>;
+
+function Ended({id}: {id: string}) {
+  const query = useQuery(["changes"], () => readEndedChange(id));
+  return <Loaded query={query}>{(change) => !change ? <NotFound/> : <ChangeLayout change={change}>
+    <h2>{t.members.whoApproved}</h2><People {...change}/>
+  </ChangeLayout>}</Loaded>;
+}
+
+export function ChangePage({id}: {id: string}) {
+  return <Loaded query={useOpenChanges()}>{(changes) => {
+    const change = changes.find((one) => one.id === id);
+    return change ? <Open change={change}/> : <Ended id={id}/>;
+  }}</Loaded>;
+}

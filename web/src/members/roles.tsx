@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Roles in words, and the fields that choose them.
+import {privateSchema} from "jotchain";
+import type {Schema} from "jotchain/types";
+import {useState} from "preact/hooks";
+import {functions, members} from "../state/network";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {neededApprovals} from "./common";
+
+const READS = "reads_";
+const IMPORTANT = ["admin", "miner", "witness"];
+
+export const isReading = (role: string) => role.startsWith(READS);
+/** To take such a role needs approval (docs/SPEC.md, section 5). */
+export const isImportant = (role: string) => IMPORTANT.includes(role);
+/** To give such a role needs approval. */
+export const isPowerful = (role: string) => isImportant(role) || isReading(role);
+
+const labelRole = (role: string) => labelOf(isReading(role) ? role.slice(READS.length) : role);
+export const describeDuties = (roles: string[]) =>
+  roles.filter((role) => !isReading(role)).map(labelRole).join(", ") || t.members.member;
+export const describeReading = (roles: string[]) =>
+  roles.filter(isReading).map(labelRole).join(", ") || t.members.nothingPrivate;
+export const describeRoles = (roles: string[]) => roles
+  .map((role) => isReading(role) ? t.members.reads(labelRole(role)) : labelOf(role)).join(", ");
+
+function isPrivate(schema: Schema) {
+  try {
+    return !!privateSchema(schema);
+  } catch {
+    return false;  // Nothing can be sealed for an argument with a damaged description.
+  }
+}
+
+/** Returns all arguments of a function, also those inside objects and lists. */
+export function listArguments(schema: Schema, path = ""): {path: string; isPrivate: boolean}[] {
+  if (isPrivate(schema)) return [{path, isPrivate: true}];
+  if (schema.items) return listArguments(schema.items, path);
+  if (!schema.properties) return [{path, isPrivate: false}];
+  return Object.entries(schema.properties)
+    .flatMap(([name, part]) => listArguments(part, path ? `${path}.${name}` : name));
+}
+
+/** The roles that somebody has or that a function names. */
+const listUsedRoles = () => [...new Set(
+  [...members.value.values(), ...functions.value].flatMap(({roles}) => roles))].sort();
+
+/** Includes the collections of a new contract, which have no reader yet. */
+function listReadingRoles() {
+  const used = listUsedRoles().filter(isReading);
+  const unused = functions.value
+    .filter(({params}) => listArguments(params).some((one) => one.isPrivate))
+    .map(({collections}) => collections.map((name) => READS + name))
+    .filter((roles) => !roles.some((role) => used.includes(role)));
+  return [...new Set([...used, ...unused.flat()])];
+}
+
+function explainRole(role: string) {
+  if (isImportant(role)) return t.members.roleHints[role];
+  return functions.value.filter(({roles}) => roles.includes(role))
+    .map(({name}) => labelOf(name)).join(", ");
+}
+
+type GroupProps = {title: string; hint?: string | false; roles: string[]; chosen: string[]};
+
+function RoleGroup({title, hint, roles, chosen}: GroupProps) {
+  const [shown] = useState(roles);  // A box that disappeared would count as a role to take.
+  return <fieldset class="roles" hidden={!shown.length}>
+    <legend>{title}</legend>
+    {hint && <p class="hint">{hint}</p>}
+    {shown.map((role) => <label class="tickbox">
+      <input type="checkbox" name="role" value={role} defaultChecked={chosen.includes(role)}/>
+      <span>{labelRole(role)} <small>{explainRole(role)}</small></span>
+    </label>)}
+  </fieldset>;
+}
+
+export function RoleFields({chosen}: {chosen: string[]}) {
+  const approval = neededApprovals.value > 1 && t.members.othersApprove(neededApprovals.value - 1);
+  const everyday = listUsedRoles().filter((role) => !isPowerful(role));
+  return <>
+    <RoleGroup title={t.members.everyday} roles={everyday} chosen={chosen}/>
+    <RoleGroup title={t.members.mayRead} roles={listReadingRoles()} chosen={chosen}
+      hint={approval && `${approval} ${t.members.takeAlone}`}/>
+    <RoleGroup title={t.members.important} roles={IMPORTANT} chosen={chosen} hint={approval}/>
+  </>;
+}
+
+export const readChosenRoles = (form: HTMLFormElement) =>
+  new FormData(form).getAll("role").map(String);
