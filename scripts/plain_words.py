@@ -48,7 +48,7 @@ PHRASES = {
 FOLDERS = ("src", "programs", "tests", "bench", "docs", "scripts", "web", "packaging", "contracts", "cmake", ".ci",
            "clients")
 SUFFIXES = {"", ".1", ".bash", ".c", ".cjs", ".cmake", ".cpp", ".css", ".def", ".hpp", ".html", ".inc", ".jot", ".js",
-            ".json", ".md", ".oasm", ".py", ".service", ".ts", ".txt"}
+            ".json", ".md", ".oasm", ".py", ".service", ".ts", ".tsx", ".txt"}
 DATA = ("tests/fuzz/corpus/", "tests/vectors/chains/")
 EXEMPT = {"CHANGELOG.md", "docs/GLOSSARY.md", "scripts/plain_words.py"}
 
@@ -75,7 +75,7 @@ def check(root):
     faults = []
     for path in sources(root):
         name = str(path.relative_to(root))
-        if name in EXEMPT or name.startswith(DATA):
+        if name in EXEMPT or name.startswith(DATA) or "/node_modules/" in name:
             continue
         for number, line in enumerate(path.read_text(errors="replace").splitlines(), 1):
             faults += [f'{name}:{number}: "{found}"; write: {instead}' for found, instead in find_faults(line)]

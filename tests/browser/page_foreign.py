@@ -14,7 +14,7 @@ class Foreign(http.server.BaseHTTPRequestHandler):
     """Serves the same page at every address."""
 
     def do_GET(self):
-        page = f'<!DOCTYPE html><title>foreign</title><a href="{node.api}/">registry</a>'.encode()
+        page = f'<!DOCTYPE html><title>foreign</title><a href="{node.api}/#students">registry</a>'.encode()
         self.send_response(200)
         self.send_header("Content-Type", "text/html")
         self.send_header("Content-Length", str(len(page)))
@@ -63,5 +63,5 @@ assert (kind, status) == ("basic", 403) and not (node.home / "blocks.txt").exist
 tab.open(foreign)
 tab.wait("the foreign page", "document.title === 'foreign'")
 tab.run("document.querySelector('a').click()")
-tab.wait("the student", "document.querySelector('#registry-cards')?.innerText.includes('Music')")
+tab.wait("the student", "document.querySelector('tbody')?.innerText.includes('Music')")
 assert tab.run("location.origin") == node.api

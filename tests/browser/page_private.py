@@ -6,31 +6,34 @@ import json
 import re
 import subprocess
 
-from devtools import Browser, Tab
+from devtools import Browser
+from explorer import Explorer
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, create_network, student, wait_for
 
 IMAGE = "<img src=x onerror=window.hacked=1>"
-node = create_network("Registry", 1, "--interval", "1", "--private-keep-seconds", "0")[0].start("--alone")
-node.cli("submit", f"[{student(1, 'Ada Byron')},{student(2, 'private')},{student(3, IMAGE)}]")
-tab = Tab(Browser())
-tab.open(node.api + "/#record/students/S001")
+node = create_network("Registry", 1, "--interval", "1", "--private-keep-seconds", "0")[0].start(
+    "--alone", "--api-rate", 0)
+node.cli("submit", f"[{student(1, 'Ada Byron')},{student(2, 'hidden')},{student(3, IMAGE)}]")
+tab = Explorer(Browser(), node)
 
 
 def wait_for_names(*names):
     """Waits until the table shows these names.  Marks are in parentheses."""
-    tab.wait(names, "[...document.querySelectorAll('[data-key=students] td:nth-child(2)')].map((cell) => "
-             "cell.querySelector('.withheld') ? `(${cell.textContent})` : cell.textContent).join() === "
-             + json.dumps(",".join(names)))
+    tab.visit("#students")
+    tab.expect("tbody th", list(names), "e.querySelector('.sealed')?.textContent.replace(/.+/, '($&)') ?? "
+               "e.querySelector('a').textContent")
 
 
 def wait_for_text(selector, text):
     tab.wait(text, f"document.querySelector('{selector}')?.textContent.includes({json.dumps(text)})")
 
 
-wait_for_names(*["(private)"] * 3)
-wait_for_text("#private-notes", "jotchain login --browser")
-wait_for_text(".versions .withheld", "private")
-wait_for_text("[data-key=private]", "grades, students")
+wait_for_names(*["(hidden)"] * 3)
+tab.see("hidden from you. Sign in", ".note")
+tab.visit("#records/students/S001")
+tab.see("hidden", ".facts .sealed")
+tab.visit("#network")
+tab.see("grades, students")
 assert not any("/v1/private" in url for url in tab.requested())
 
 output = FOLDER / "login.txt"
@@ -38,18 +41,21 @@ login = subprocess.Popen([JOTCHAIN, "login", "--browser", "--no-open", "--home",
                          stdin=subprocess.PIPE, stdout=output.open("w"), stderr=subprocess.STDOUT)
 atexit.register(login.kill)
 tab.open(wait_for("the link", lambda: re.search(r"(http\S+#\S+)\s", output.read_text()))[1])
-wait_for_names("Ada Byron", "private", IMAGE)
-wait_for_text(".versions", '"Ada Byron"')
-assert tab.run("document.querySelectorAll('img, #private-notes p').length") == 0
+tab.see("founder", ".me")
+wait_for_names("Ada Byron", "hidden", IMAGE)
+assert not tab.each("img, .note[data-kind=lock]")
+tab.visit("#records/students/S001")
+tab.see("Ada Byron", ".facts")
 
 correction = student(1, "Ada Lovelace").replace("register_", "update_")
 node.cli("submit", "--final", f'[{correction},{{"action":"erase_student","student":"S002"}}]')
-wait_for_names("Ada Lovelace", "(none)", IMAGE)
-wait_for_text(".versions li:first-child", '"Ada Lovelace"')
-wait_for_text(".versions li:last-child .withheld", "deleted")
+tab.see("Ada Lovelace", ".history ins")
+tab.see("deleted", ".history del .sealed")
+wait_for_names("Ada Lovelace", "(deleted)", IMAGE)
 
-tab.run("document.querySelector('#sign-out').click()")
-wait_for_names("(private)", "(none)", "(private)")
+tab.sign_out()
+wait_for_names("(hidden)", "(deleted)", "(hidden)")
+tab.visit("#records/students/S001")
 assert "Ada " not in tab.run("document.body.textContent")
 
 proof = node.cli("proof", "students/S001", "students/S003", "--disclose", "students/S003/name")

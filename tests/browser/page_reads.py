@@ -2,8 +2,9 @@
 pixels, names for all controls, landmarks, and everything can be reached with the keyboard."""
 import json
 
-from devtools import Browser, Tab
-from harness import create_network, student
+from devtools import Browser
+from explorer import Explorer
+from harness import create_network, student, wait_until_idle
 
 # The contrast of each visible text with its background (WCAG 2, 1.4.3).
 CONTRAST = """(() => {
@@ -29,11 +30,10 @@ CONTRAST = """(() => {
   }
   return found;
 })()"""
-OPERATED = {"button", "link", "textbox", "searchbox", "region", "DisclosureTriangle"}
+OPERATED = {"button", "link", "textbox", "searchbox", "DisclosureTriangle"}
 
-node = create_network("Registry")[0].start("--alone")
-for number in range(9):  # so many that the table has a filter
-    node.cli("submit", student(number, department=f"Faculty {number}"))
+node = create_network("Registry", 1, "--interval", 1)[0].start("--alone", "--api-rate", 0)
+node.cli("submit", "[" + ",".join(student(number, department=f"Faculty {number}") for number in range(9)) + "]")
 node.cli("submit", student(10, department="Unbroken" * 25))
 node.cli("submit", json.dumps({"action": "generate_nft", "nft": {
     "id": "N" * 32, "name": "W" * 200, "metadata": {
@@ -41,75 +41,91 @@ node.cli("submit", json.dumps({"action": "generate_nft", "nft": {
 node.cli("submit", json.dumps({"action": "vote_proposal", "proposal": {
     "id": "P" * 20, "description": "M" * 1000}}))
 
-browser = Browser()
-tab = Tab(browser)
-seen = []
-for scheme in ("light", "dark"):
-    tab.call("Emulation.setEmulatedMedia",
-             features=[{"name": "prefers-color-scheme", "value": scheme},
-                       {"name": "prefers-reduced-motion", "value": "reduce"}])
-    tab.open("about:blank")
-    tab.open(node.api + "/#block/1")
-    tab.wait("the checks", "document.querySelectorAll('.checks [data-state=yes]').length > 3")
-    tab.run("location.hash = '#record/students/S010'")
-    tab.wait("the history", "document.querySelectorAll('.versions .json').length === 1")
-    contrasts = tab.run(CONTRAST)
-    assert len(contrasts) > 100, contrasts
-    weak = [c for c in contrasts if c[0] < 4.5]
-    assert not weak, (scheme, weak)
-    seen.append(tab.run("getComputedStyle(document.body).backgroundColor"))
-assert seen[0] != seen[1], seen
+wait_until_idle([node])
+tab = Explorer(Browser(), node)
+all_roles, stops = set(), set()
 
-for width in (360, 768, 1280):
-    tab.size(width, 800)
-    assert tab.run("document.documentElement.scrollWidth") <= width, width
-    wide = tab.run("[...document.querySelectorAll('main *')].filter((n) => n.checkVisibility() && "
-                   "!n.closest('.scroll, nav') && n.getBoundingClientRect().right > innerWidth + 1)"
-                   ".map((n) => n.className + ' ' + n.textContent.slice(0, 40))")
-    assert not wide, (width, wide)
-tab.size(360, 800)
-short = tab.run("[...document.querySelectorAll('button, nav a, #block-list a, summary')].filter("
-                "(n) => n.checkVisibility()).map((n) => n.getBoundingClientRect().height)")
-assert min(short) >= 24, short  # WCAG 2.2, 2.5.8
 
-tree = [n for n in tab.call("Accessibility.getFullAXTree")["nodes"] if not n.get("ignored")]
-roles = [n["role"]["value"] for n in tree]
-for landmark in ("banner", "navigation", "main", "contentinfo", "status"):
-    assert roles.count(landmark) == 1, (landmark, roles.count(landmark))
-nameless = [n for n in tree if n["role"]["value"] in OPERATED and not n["name"]["value"].strip()]
-assert not nameless, nameless
-assert OPERATED - {"textbox"} <= set(roles), set(roles)
-levels = tab.run("[...document.querySelectorAll('h1, h2, h3, h4')].map((h) => +h.tagName[1])")
-assert levels[0] == 1 and levels.count(1) == 1, levels
-assert all(b - a <= 1 for a, b in zip(levels, levels[1:])), levels
+def check_contrast():
+    backgrounds = set()
+    for theme in "dark", "light":
+        tab.set_theme(theme)
+        contrasts = tab.run(CONTRAST)
+        assert len(contrasts) > 15 and min(contrasts)[0] >= 4.5, (theme, sorted(contrasts)[:5])
+        backgrounds.update(tab.each("html", "getComputedStyle(e).backgroundColor"))
+    assert len(backgrounds) == 2, backgrounds
 
-# With the keyboard, the first link skips the menu, and each element with the focus has an outline.
-tab.size(1280, 800)
-tab.open("about:blank")
-tab.open(node.api + "/")
-tab.wait("the page to be live", "document.querySelector('#live-text')?.textContent === 'live'")
-tab.key("Tab", 9)
-assert tab.run("document.activeElement.className") == "skip"
-tab.key("Enter", 13, "\r")
-tab.wait("the main part to have the focus", "document.activeElement.id === 'main'")
-stops = set()
-for _ in range(400):
-    tab.key("Tab", 9)
-    stop = tab.run("((n) => n === document.body ? null : [n.tagName, n.className || n.type || "
-                   "n.id, getComputedStyle(n).outlineStyle])(document.activeElement)")
-    if stop is None:
-        break
-    assert stop[2] != "none", stop
-    stops.add(tuple(stop[:2]))
-else:
-    raise AssertionError("the focus never leaves the page")
-for stop in (("BUTTON", "button"), ("INPUT", "search"), ("DIV", "scroll"), ("DIV", "raw")):
-    assert stop in stops, (stop, stops)
 
-# The filter searches all rows.
-tab.run("document.querySelector('input[aria-label=\"Filter Students\"]').focus()")
-tab.call("Input.insertText", text="faculty 7")
-tab.wait("one row", "document.querySelector('#registry-cards tbody').rows.length === 1")
-assert "Faculty 7" in tab.run("document.querySelector('#registry-cards tbody').innerText")
-assert tab.run("document.querySelector('#registry-cards .count').textContent") == "1 of 10"
+def check_widths():
+    for width in 360, 768, 1280:
+        tab.size(width, 800)
+        wide = tab.each("main *", "e.checkVisibility() && !e.closest('.chain, svg') && "
+                        "e.getBoundingClientRect().right > innerWidth + 1 && e.outerHTML.slice(0, 80)")
+        assert not any(wide), (width, set(wide))
+        assert tab.run("document.documentElement.scrollWidth") <= width, width
+
+
+def check_phone():
+    tab.size(360, 800)
+    low = tab.each("button, nav a, .chain a, [aria-label=Blocks] a, summary",
+                   "e.checkVisibility() && e.getBoundingClientRect().height < 24 && e.outerHTML")
+    assert not any(low), set(low)  # WCAG 2.2, 2.5.8
+    tree = [n for n in tab.call("Accessibility.getFullAXTree")["nodes"] if not n.get("ignored")]
+    roles = [n["role"]["value"] for n in tree]
+    assert [roles.count(role) for role in ("banner", "navigation", "main")] == [1, 1, 1] and "status" in roles, roles
+    nameless = [n for n in tree if n["role"]["value"] in OPERATED and not n["name"]["value"].strip()]
+    assert not nameless, nameless
+    all_roles.update(roles)
+
+
+def check_headings():
+    levels = tab.each("h1, h2, h3, h4", "+e.tagName[1]")
+    assert levels[0] == 1 and levels.count(1) == 1, levels
+    assert all(b - a <= 1 for a, b in zip(levels, levels[1:])), levels
+
+
+def check_keyboard():
+    """The first control skips the menu, and each element with the focus has an outline."""
+    assert "skip" in tab.each("a, button", "e.className")[0]
+    tab.each(".skip", "e.focus()")
+    tab.key("Enter", 13, "\r")
+    tab.wait("the content to have the focus", "document.activeElement.tagName === 'MAIN'")
+    for _ in range(400):
+        tab.key("Tab", 9)
+        focused = tab.each("main :focus", "[e.tagName, e.className || e.type, getComputedStyle(e).outlineStyle]")
+        if not focused:
+            return
+        (tag, kind, outline), = focused
+        assert outline != "none", focused
+        stops.add((tag, kind))
+    raise AssertionError("the focus never leaves the content")
+
+
+for address in ("#network", "#network/block/2", "#guide", "#home", "#proposals", "#nfts", "#records/nfts/" + "N" * 32,
+                "#records/votes", "#students/S010", "#students"):
+    print(address)
+    tab.visit(address)
+    if "block" in address:
+        tab.open_block(2)
+    for check in check_contrast, check_phone, check_widths, check_headings, check_keyboard:
+        check()
+    if address.startswith(("#network", "#guide")):
+        tab.check_accessibility()
+assert OPERATED - {"textbox"} <= all_roles, all_roles
+assert {("BUTTON", "button"), ("INPUT", "search"), ("PRE", "json"), ("PRE", "raw")} <= stops, stops
+
+# The search covers all rows.
+tab.fill("Search by", "faculty 7")
+tab.see("1–1 of 1", ".pages")
+assert len(tab.each("tbody tr")) == 1 and "Faculty 7" in tab.text("tbody")
 assert not tab.complaints(), tab.complaints()
+
+# The list of blocks has pages.
+while node.status()["height"] < 10:
+    node.cli("submit", student(100 + node.status()["height"]))
+head = wait_until_idle([node])["height"]
+tab.visit("#network")
+for button, top in (None, head), ("Older", head - 10), ("Newer", head):
+    if button:
+        tab.click(button)
+    tab.expect("[aria-label=Blocks] a", [f"Block {height}" for height in range(top, -1, -1)][:10])

@@ -2,116 +2,132 @@
 page notices if a node changes a block, a transaction or a key."""
 # Threat: script-in-record
 import json
+from urllib.parse import quote
 
-from devtools import Browser, Tab
-from harness import FOLDER, create_network, jotchain, wait_for, wait_until_idle
+from devtools import Browser
+from explorer import Explorer, allow_certificates, list_pages
+from harness import FOLDER, create_network, fetch, wait_for, wait_until_idle
+from jotchain.encoding import from_base64url, to_base64url
+from wallets import Wallet
 
 IMAGE = "<img src=x onerror=window.hacked=1>"
 SCRIPT = "\"><script>window.hacked=1</script>"
 LINK = "javascript:window.hacked=1"
 CLOSE = "</td></table><svg onload=window.hacked=1>\u202e'`${window.hacked=1}"
+LONG = [IMAGE, SCRIPT, LINK, CLOSE]
 SHORT = ["<a onclick=h()>", "\"><script>h=1", "__proto__", "<b/onmouseover=h=1>"]
-node = create_network(IMAGE, 1, "--founder", SCRIPT)[0].start("--alone")
-url = node.api
-
-mallory, token = FOLDER / "mallory", FOLDER / "mallory.token"
-jotchain("wallet", "new", "--home", mallory)
-token.write_text(jotchain("wallet", "token", "--home", mallory, "--name", IMAGE, "--network",
-                          node.network))
-node.cli("admit", token, "--role", "registrar")
-fields = []
+mallory = Wallet("alice")
+node = create_network(IMAGE, 1, "--founder", SCRIPT, "--interval", 1)[0].start("--alone", "--api-rate", 0)
+token = FOLDER / "mallory.token"
+token.write_text(mallory.registration_request(IMAGE, node.network))
+node.cli("admit", token, "--role", "registrar", "--role", "teacher")
+allow_certificates(node, IMAGE)
+fields, actions = [], []
 
 
-def submit(action, **arguments):
-    actions = FOLDER / "actions.json"
-    actions.write_text(json.dumps({"action": action, **arguments}, ensure_ascii=False))
-    jotchain("submit", actions, "--home", mallory, "--node", url)
+def add(action, **arguments):
+    actions.append({"action": action, **arguments})
 
     def strings(value):
         return [value] if isinstance(value, str) else sum(map(strings, value.values()), [])
     fields.extend(strings(arguments))
 
 
-for number, (short, long) in enumerate(zip(SHORT, [IMAGE, SCRIPT, LINK, CLOSE])):
-    submit("register_student", student={"id": short, "name": long, "department": long})
-    submit("add_course", course={"id": short, "name": long, "department": long})
-    submit("vote_proposal", proposal={"id": short, "description": long})
-    submit("generate_nft", nft={"id": short, "name": long, "metadata": {
+for short, long in zip(SHORT, LONG):
+    add("register_student", student={"id": short, "name": long, "department": long})
+    add("add_course", course={"id": short, "name": long, "department": long})
+    add("vote_proposal", proposal={"id": short, "description": long})
+    add("generate_nft", nft={"id": short, "name": long, "metadata": {
         "artist": long, "creation_date": LINK, "description": long}})
+    add("enrol_student", course=short, student=short)
+    add("issue_grade", course=short, student=short, grade=short)
+    sent = mallory.submit(node, *actions)
+    actions.clear()
+height = node.get(f"/v1/transactions/{sent['id']}")["height"]
+change_id = mallory.submit(node, {"action": "propose_change", "actions": [
+    {"action": "register_wallet", "roles": [], "token": Wallet("bob").registration_request(LINK, node.network)}]})["id"]
+fetch(node.api + "/v1/join-requests", Wallet("carol").registration_request(SHORT[0], node.network).encode(),
+      {"Content-Type": "application/jwt"})
 head = wait_until_idle([node])["height"]
-height = next(h for h in range(head, 2, -1) if any(
-    entry["receipt"]["gas"] for entry in node.get(f"/v1/blocks/{h}")["entries"][:1]))
 
 browser = Browser()
-tab = Tab(browser)
-tab.open(url + "/")
-tab.wait("the page to be live", "document.querySelector('#live-text')?.textContent === 'live'")
+tab = Explorer(browser, node)
+unvisited = list_pages()
 
 
 def assert_unharmed(where):
     assert tab.run("typeof window.hacked") == "undefined", where
     assert tab.run("typeof window.h") == "undefined", where
-    strange = tab.run("[...document.querySelectorAll('img,svg,iframe,object,embed,form,base,style,"
-                      "a[onclick],b,[style*=url],script:not([src=\"page.js\"])')].map((n) => "
-                      "n.outerHTML)")
+    strange = tab.each("img, svg:not([hidden], .icon, .rosette, .qr), iframe, object, embed, form[action], base, "
+                       "style, [style*=url], script:not([src='/app/main.js'])", "e.outerHTML")
     assert not strange, (where, strange)
-    links = tab.run("[...document.querySelectorAll('a')].map((a) => a.getAttribute('href'))")
-    assert all(link.startswith("#") for link in links), (where, links)
+    links = tab.each("a[href]", "e.getAttribute('href')")
+    assert all(link.startswith(("#", "https://ostervik.example/")) for link in links), (where, links)
     handlers = tab.run("[...document.querySelectorAll('*')].flatMap((n) => n.getAttributeNames())"
                        ".filter((name) => name.startsWith('on'))")
     assert not handlers, (where, handlers)
 
 
-texts = tab.run("document.querySelector('main').textContent")
-for field in fields:
-    assert field in texts, field
-for card in ("Students", "Courses", "Proposals", "NFTs"):
-    keys = tab.run("[...document.querySelectorAll('.card')].filter((c) => c.querySelector('h3')"
-                   f"?.textContent === '{card}').flatMap((c) => [...c.querySelectorAll("
-                   "'tbody th')].map((h) => h.textContent))")
-    assert sorted(keys) == sorted(SHORT), (card, keys)
-tab.wait("the owner's name", "document.querySelector('#registry-cards').textContent"
-         f".includes({json.dumps(IMAGE)})")
-assert tab.run("document.querySelector('h1').textContent") == IMAGE
-assert tab.run("document.title") == f"{head} · {IMAGE} · jotchain"
-assert_unharmed("registries")
+def visit(address, *texts):
+    """The page must show the texts letter by letter."""
+    tab.visit(address)
+    tab.wait_until((address, texts), lambda: all(text in tab.each("main")[0] for text in texts))
+    assert_unharmed(address)
+    unvisited.discard(address[1:].split("/")[0])
 
 
-def open_block(number):
-    tab.run(f"location.hash = '#block/{number}'")
-    tab.wait(f"block {number}", f"document.querySelector('#block-title').textContent === "
-             f"'Block {number}'")
-    tab.run("document.querySelectorAll('.entries details').forEach((d) => { d.open = true; })")
-    tab.wait("the checks", "document.querySelectorAll('#block .checks li').length > 0 && "
-             "[...document.querySelectorAll('#block .checks li')].every((c) => c.dataset.state)")
+visit("#sign-in", IMAGE)
+visit("#welcome")
+visit("#students", *SHORT, *LONG)
+assert tab.text(".side .brand") == IMAGE and tab.run("document.title") == f"Students · {IMAGE}"
+tab.open_wallet(node.home / "wallet.jwe")
+tab.see(SCRIPT, ".me")
+for address in "#students", "#courses", "#proposals":
+    visit(address, *SHORT, *LONG)
+visit("#nfts", *LONG)
+tab.see(IMAGE, ".tokens .under")  # the name of the owner
+for short, long in zip(SHORT, LONG):
+    for address in "#students/{}", "#courses/{}", "#courses/{}/grades", "#data/students/{}", "#issue/{}":
+        visit(address.format(quote(short, safe="")), long)
+visit(tab.issue_certificate("__proto__"), IMAGE, LINK)
+visit("#certificates", LINK)
+visit("#members", IMAGE, SCRIPT, SHORT[0])
+visit(f"#approvals/{change_id}", IMAGE, LINK)
+for name in "home", "approvals", "changes", "settings", "functions", "functions/transfer_nft", "network", "guide":
+    visit(f"#{name}")
+visit("#import/register_student")
+sheet = FOLDER / f"{IMAGE}.csv"
+sheet.write_text(f"id,name,department,{IMAGE}\n{SHORT[0]},{IMAGE},{LINK},{IMAGE}\n")
+tab.choose_file(sheet)
+visit("#import/register_student", IMAGE)
+tab.run("window.confirm = () => true")  # The import may ask before it is left.
 
+# Each key is a link to its record and history, also if it looks like HTML.
+for collection in "students", "courses", "proposals", "nfts":
+    visit(f"#records/{collection}", *SHORT)
+    links = dict(tab.each("tbody th a", "[e.textContent, e.getAttribute('href')]"))
+    assert sorted(links) == sorted(SHORT), links
+    for short, long in zip(SHORT, LONG):
+        visit(links[short], short, long)
+        tab.see(IMAGE, ".history")
+assert not unvisited, f"Visit these pages with hostile records: {unvisited}"
 
 texts = ""
 for number in range(head + 1):
-    open_block(number)
-    assert not tab.run("document.querySelector('#block .checks [data-state=no]')?.innerText"), number
+    tab.open_block(number)
+    assert not tab.each(".checks [data-state=no]"), number
     assert_unharmed(f"block {number}")
-    texts += tab.run("document.querySelector('#block').textContent")
+    texts += tab.each("main")[0]
 for field in fields:
     assert json.dumps(field, ensure_ascii=False) in texts, field
-# Each key is a link to the history of its record, also if it looks like HTML.
-links = tab.run("[...document.querySelectorAll('#registry-cards tbody th a')].map((a) => "
-                "[a.getAttribute('href'), a.textContent])")
-assert len(links) == 4 * len(SHORT), links
-open_block(height)
-for link, key in links:
-    tab.run(f"location.hash = {json.dumps(link)}")
-    title = f"History of {link.split('/')[1]}/{key}"
-    tab.wait(title, "document.querySelector('#record-title').textContent === "
-             f"{json.dumps(title)} && document.querySelectorAll('.versions li').length === 1")
-    assert key in tab.run("document.querySelector('.versions .json').textContent"), key
-    assert_unharmed(title)
-for link in ("#record/students/%E0%A4%A", "#record/students/nobody", "#record/<b>/x"):
-    tab.run(f"location.hash = {json.dumps(link)}")
-    assert_unharmed(link)
-tab.wait("no version", "document.querySelector('#record').innerText.includes('has no versions')")
-assert IMAGE in tab.run("document.querySelector('#block-body').innerText")  # the signer's name
+tab.open_block(height)
+tab.see(IMAGE, ".entries summary")  # the name of the signer
 assert not tab.complaints(), tab.complaints()
+for address in "#records/students/%E0%A4%A", "#records/students/nobody", "#network/block/<b>", "#__proto__", "#<img>":
+    visit(address, "This page does not exist")
+tab.go("#records/<img>/x")
+tab.wait("a message", "!!document.querySelector('main :is(h1, [role=alert])')")
+assert_unharmed("a wrong collection")
 
 # The content security policy would stop a script that got into the page nevertheless.
 tab.run("document.body.append(Object.assign(document.createElement('script'), "
@@ -139,23 +155,32 @@ def change(block_too):
     return altered
 
 
-def states():
-    return tab.run("[...document.querySelectorAll('#block .checks li')].map((c) => "
-                   "[c.dataset.state, c.querySelector('.why').textContent])")
-
-
 for block_too in (False, True):
     tab.lie(f"/v1/blocks/{height}", change(block_too))
-    open_block(0)
-    open_block(height)
+    tab.open_block(0)
+    tab.open_block(height)
     tab.honest()
-    said = states()
-    block, entry = said[:4], said[4:]
+    said = tab.each(".checks li", "[e.dataset.state, e.textContent]")
+    block, entry = said[:4], said[-2:]
     assert [state for state, _ in entry] == ["no", "no"], said
     assert "is not valid" in entry[1][1] and "but the token has" in entry[0][1], said
     # The id covers the whole token, but work and entries root do not cover the signature.
     want = ["no", "yes", "no", "no"] if block_too else ["yes", "yes", "no", "yes"]
     assert [state for state, _ in block] == want, said
+
+
+# A node that claims more work than the block has.
+def raise_difficulty(body):
+    block = json.loads(body)
+    header, payload, signature = block["token"].split(".")
+    claims = json.loads(from_base64url(payload)) | {"difficulty": 2 ** 52}
+    return json.dumps(block | {"token": f"{header}.{to_base64url(json.dumps(claims).encode())}.{signature}"}).encode()
+
+
+tab.lie("/v1/blocks/0", raise_difficulty)
+tab.open_block(0)
+tab.honest()
+tab.see("The proof of work does not meet", ".checks [data-state=no]")
 
 
 # A node that returns a wrong key for the signer.  The tab is new, so it has no keys yet.
@@ -166,10 +191,8 @@ def other_key(body):
     return json.dumps(wallet).encode()
 
 
-tab = Tab(browser)
-tab.front()
+tab = Explorer(browser, node, "#guide")
 tab.lie("/v1/wallets/*", other_key)
-tab.open(f"{url}/#block/{height}")
-tab.wait("the wrong keys to be noticed", "[...document.querySelectorAll('#block .checks li')].filter("
-         "(c) => c.dataset.state === 'no' && c.innerText.includes('a wrong key'))"
-         ".length === 2")
+tab.open_block(height)
+refused = tab.each(".checks [data-state=no]")
+assert len(refused) == len(tab.each(".token")) >= 2 and all("a wrong key" in text for text in refused), refused

@@ -1,15 +1,17 @@
 """The page shows the records of the four use cases, blocks with their decoded and verified tokens, why
-a transaction failed, and the history of a record. It updates itself, but not while it is hidden."""
+a transaction failed, and the history of a record. It updates itself, but not while it is hidden.  The network
+pages also work without the read model."""
 import base64
 import hashlib
 import json
 import urllib.request
 
-from devtools import Browser, Tab
+from devtools import Browser
+from explorer import Explorer
 from harness import create_network, jotchain, wait_until_idle
 
 nodes = create_network("Registry of the north", 3)
-nodes[0].start()
+nodes[0].start("--api-rate", 0)
 
 
 def submit_and_continue(node, action, **arguments):
@@ -26,8 +28,8 @@ submit_and_continue(nodes[2], "register_student",
 submit_and_continue(nodes[2], "add_course",
                     course={"id": "C001", "name": "Ledgers", "department": "Études"})
 submit_and_continue(nodes[0], "enrol_student", course="C001", student="S001")
-for node in nodes[1:]:
-    node.start("--member", link=nodes[0].magnet, mine=False)
+nodes[1].start("--member", link=nodes[0].magnet, mine=False)
+nodes[2].start("--member", "--api-rate", 0, "--read-model", "off", link=nodes[0].magnet, mine=False)
 
 
 def submit(node, action, **arguments):
@@ -58,39 +60,42 @@ except urllib.error.HTTPError as error:
     assert error.code == 304 and error.headers["ETag"] == etag and error.read() == b""
 
 browser = Browser()
-tab = Tab(browser)
-tab.open(url + "/")
-tab.wait("the page to be live", "document.querySelector('#live-text')?.textContent === 'live'")
+tab = Explorer(browser, nodes[0])
 
 
-def rows(card):
-    """The rows of a table as lists of their cells' texts."""
-    return tab.run("[...document.querySelectorAll('.card')].filter((c) => c.querySelector('h3')"
-                   f"?.textContent === {json.dumps(card)}).flatMap((c) => "
-                   "[...c.querySelectorAll('tbody tr')].map((r) => [...r.cells].map("
-                   "(d) => d.innerText.trim())))")
+def expect_rows(*rows):
+    """Waits until the table has these names, IDs and departments."""
+    tab.expect("tbody tr", list(rows), "[e.querySelector('.sealed') ?? e.querySelector('a'), "
+               "...e.querySelectorAll('.wide')].slice(0, 3).map((cell) => cell.textContent)")
 
 
-tab.wait("the owner's name", "document.querySelector('#registry-cards').innerText.includes('peer 2')")
-assert rows("Students") == [["S001", "private", "CS"]], rows("Students")
-assert rows("Courses") == [["C001", "Ledgers", "Études"]]
-assert rows("Proposals") == [["P001", "Increase Funding", "2"], ["P002", "A second library", "1"]]
-assert rows("NFTs") == [["NFT001", "RareArt", "Alice\n2024-11-23\nA rare piece", "peer 2"]], \
-    rows("NFTs")
-assert len(rows("votes")) == 3, rows("votes")
-bars = tab.run("[...document.querySelectorAll('#bars li')].map((bar) => [bar.innerText.replace("
-               "/\\s+/g, ' '), bar.querySelector('i').getBoundingClientRect().width / "
-               "bar.getBoundingClientRect().width])")
-assert [text for text, _ in bars] == ["P001 Increase Funding 2 votes",
-                                      "P002 A second library 1 vote"], bars
-assert [round(width, 2) for _, width in bars] == [1, 0.5], bars
-assert {row[1] for row in rows("Peers")} == {"peer 2", "peer 3"}, rows("Peers")
-assert rows("Torrents")[0][0].startswith("registration_blocks.txt")
-tiles = tab.run("document.querySelector('#tiles').innerText")
-assert str(state["height"]) in tiles and state["head"][:8] in tiles, tiles
-assert tab.run("document.querySelector('h1').textContent") == "Registry of the north"
-assert tab.run("document.querySelector('#magnet-note').hidden") is False, "all peers are local"
-link, _, final = tab.run("document.querySelector('#magnet').textContent").partition("&x.final=")
+tab.visit("#students")
+expect_rows(["hidden", "S001", "CS"])
+tab.visit("#courses")
+expect_rows(["Ledgers", "C001", "Études"])
+tab.visit("#nfts")
+tab.see("RareArt peer 2")
+tab.click("RareArt")
+for text in "NFT001", "Alice", "2024-11-23", "A rare piece", "peer 2":
+    tab.see(text, ".facts")
+tab.visit("#records/votes")
+assert len(tab.each("tbody tr")) == 3
+tab.visit("#proposals")
+tab.see("Increase Funding P001 2 of 3 members")
+tab.see("A second library P002 1 of 3 members")
+assert sorted(tab.each(".meter b", "Math.round(30 * e.offsetWidth / e.parentElement.offsetWidth)")) == [10, 20]
+
+tab.visit("#network")
+tab.wait_until("the peers", lambda: set(tab.each("[aria-label='Other nodes'] tbody th")) == {"peer 2", "peer 3"})
+tab.see("registration_blocks.txt", "[aria-label=Torrents]")
+tab.see(f"Newest block {state['height']} ", ".strip")
+tab.see(state["head"])
+assert tab.text(".side .brand") == "Registry of the north"
+tab.click("Connect another node")
+tab.see("This link works only on the node’s own machine")
+tab.check_accessibility("connect")
+link, _, final = tab.text(".copy code").partition("&x.final=")
+tab.click("Close")
 height, _, id_ = final.partition(".")
 assert link == nodes[0].magnet and nodes[0].get(f"/v1/blocks/{height}")["id"] == id_, (link, final)
 
@@ -105,15 +110,13 @@ def shown_tokens():
     return tab.run("[...document.querySelectorAll('.token')].map((t) => ({"
                    "raw: t.querySelector('.raw').textContent,"
                    "json: [...t.querySelectorAll('.json')].map((j) => j.textContent),"
-                   "checks: [...t.parentElement.firstChild.children].map((c) => "
+                   "checks: [...t.querySelectorAll('.checks li')].map((c) => "
                    "[c.dataset.state, c.innerText])}))")
 
 
 def wait_for_block(height):
     """Waits until the page shows this block and all of its checks are done."""
-    tab.wait(f"block {height}", f"document.querySelector('#block-title').textContent === "
-             f"'Block {height}' && [...document.querySelectorAll('.checks li')]"
-             ".every((c) => c.dataset.state)")
+    tab.open_block(height)
     return nodes[0].get(f"/v1/blocks/{height}"), shown_tokens()
 
 
@@ -121,8 +124,15 @@ def wait_for_block(height):
 height = next(h for h in range(state["height"], 2, -1) if [
     entry["receipt"]["gas"] > 0
     for entry in nodes[0].get(f"/v1/blocks/{h}")["entries"]] == [True])
-tab.run(f"document.querySelector('#block-list a[href=\"#block/{height}\"]').focus()")
+LINKS = "[aria-label=Blocks] a"
+top = state["height"]
+while top - 10 >= height:
+    tab.click("Older")
+    top -= 10
+    tab.expect("[aria-label=Blocks] tr:first-child a", [f"Block {top}"])
+tab.each(f"{LINKS}[href$='/{height}']", "e.focus()")
 tab.key("Enter", 13, "\r")
+tab.expect("h1", [f"Block {height}"])
 block, tokens = wait_for_block(height)
 wanted = [block["token"], *(entry["token"] for entry in block["entries"])]
 assert [t["raw"] for t in tokens] == wanted, tokens
@@ -134,16 +144,14 @@ for token in tokens:
 assert len(tokens[0]["checks"]) == 4 and len(tokens[1]["checks"]) == 2, tokens
 receipt = tab.run("[...document.querySelectorAll('.json')].at(-1).textContent")
 assert json.loads(receipt) == block["entries"][0]["receipt"], receipt
-assert tab.run("document.activeElement.id") == "block"
+assert tab.run("document.activeElement.tagName") == "MAIN"
 
 # The wallet tokens inside registrations are shown and verified too.
-tab.run("location.hash = '#block/2'")
 block, _ = wait_for_block(2)
 registrations = block["entries"][:-1]  # the last entry gives roles to the founder
-tab.run("document.querySelectorAll('.entries details').forEach((d) => { d.open = true; })")
-tab.wait("the inner tokens", "document.querySelectorAll('.inner .checks [data-state=yes]').length"
+tab.wait("the inner tokens", "document.querySelectorAll('.inner-token .checks [data-state=yes]').length"
          f" === {len(registrations)}")
-inner = tab.run("[...document.querySelectorAll('.inner .raw')].map((r) => r.textContent)")
+inner = tab.run("[...document.querySelectorAll('.inner-token .raw')].map((r) => r.textContent)")
 assert inner == [e["payload"]["actions"][0]["token"] for e in registrations]
 
 # A failed transaction is shown with the reason and the line of the contract.
@@ -154,12 +162,11 @@ def failures(height):
 
 (height, failed), = [(h, failures(h)) for h in range(3, state["height"] + 1) if failures(h)]
 assert len(failed) == 1, failed
-tab.run(f"location.hash = '#block/{height}'")
-wait_for_block(height)
+tab.visit(f"#network/block/{height}")
 why = nodes[0].get("/v1/transactions/" + failed[0]["id"])["failure"]
 assert why["function"] == "enrol_student" and why["message"] == "there is no such course", why
 assert tab.run("document.querySelectorAll('.failure').length") == 0
-tab.run("document.querySelectorAll('.entries details').forEach((d) => { d.open = true; })")
+tab.open_block(height)
 tab.wait("the failure", "document.querySelector('.failure')?.innerText.includes('line')")
 assert tab.run("[...document.querySelectorAll('.failure')].map((f) => f.innerText)") == [
     f"Failed in enrol_student version {why['version']}, line {why['line']}: there is no such "
@@ -167,64 +174,63 @@ assert tab.run("[...document.querySelectorAll('.failure')].map((f) => f.innerTex
 assert 'require(exists(courses[course]), "there is no such course");' == why["source"]
 
 # The key of a record is a link to its history.  It works with the keyboard.
-assert tab.run("document.querySelector('#record').checkVisibility()") is False
-tab.run("document.querySelector('#registry-cards a[href=\"#record/proposals/P001\"]').focus()")
+tab.visit("#records/proposals")
+tab.each("a[href='#records/proposals/P001']", "e.focus()")
 tab.key("Enter", 13, "\r")
-tab.wait("the history", "document.activeElement.id === 'record'")
 
 
-def shown_history():
-    return tab.run("[...document.querySelectorAll('.versions li')].map((v) => [v.querySelector('a')"
-                   ".getAttribute('href'), v.querySelector('.json')?.textContent])")
+def expect_history(count):
+    versions = nodes[0].get("/v1/history/proposals/P001")["versions"]
+    assert len(versions) == count, versions
+    tab.expect(".history a", [f"#network/block/{version['height']}" for version in versions], "e.hash")
+    tab.see(f"from {count - 1} to {count}", ".history li:first-child")
 
 
-def expected_history(path):
-    return [[f"#block/{v['height']}", v.get("value")]
-            for v in nodes[0].get("/v1/history/" + path)["versions"]]
+expect_history(2)
+assert tab.run("document.activeElement.tagName") == "MAIN"
 
-
-assert tab.run("document.querySelector('#record-title').textContent") == \
-    "History of proposals/P001"
-versions = [[link, json.loads(text)] for link, text in shown_history()]
-assert versions == expected_history("proposals/P001") and len(versions) == 2, versions
-assert [value["votes"] for _, value in versions] == [2, 1], versions
-submit(nodes[2], "vote_proposal", proposal={"id": "P001", "description": "Increase Funding"})
-tab.wait("the new version", "document.querySelectorAll('.versions li').length === 3")
-assert json.loads(shown_history()[0][1])["votes"] == 3 and len(expected_history("proposals/P001")) == 3
-tab.run("location.hash = '#block/2'")
-wait_for_block(2)
-
-# The page updates itself.
+# The pages update themselves.
 tab.run("window.never_reloaded = true")
+overview = Explorer(browser, nodes[0], "#network")
+overview.see("Block", LINKS)
+submit(nodes[2], "vote_proposal", proposal={"id": "P001", "description": "Increase Funding"})
+tab.see("from 2 to 3")
+expect_history(3)
+tab.visit("#students")
+other = Explorer(browser, nodes[2], "#network")  # This node has no read model.
+other.see("Block", LINKS)
+other.open_block(2)
 submit(nodes[1], "register_student", student={"id": "S002", "name": "Grace", "department": "Math"})
-tab.wait("the new student", "document.querySelector('#registry-cards').innerText.includes('S002')")
-assert rows("Students") == [["S001", "private", "CS"], ["S002", "private", "Math"]]
+expect_rows(["hidden", "S001", "CS"], ["hidden", "S002", "Math"])
 head = wait_until_idle(nodes)["height"]
-tab.wait("the new block in the list",
-         f"document.querySelector('#block-list .height').textContent === '{head}'")
-assert "Registered student" in tab.run("document.querySelector('#news').textContent")
-assert tab.run("document.querySelector('#block-title').textContent") == "Block 2"  # the selection stays
+overview.expect("[aria-label=Blocks] tr:first-child a", [f"Block {head}"])
+overview.see("Registered student", ".news")
+assert other.text("h1") == "Block 2" and set(other.each(".checks li", "e.dataset.state")) == {"yes"}
+assert not other.complaints(), other.complaints()
 assert tab.run("window.never_reloaded") is True
 
-# A hidden tab sends no requests, while the tab in front updates itself.  Later it continues.
-other = Tab(browser)
-other.front()
-tab.wait("the tab to be hidden", "document.hidden")
-tab.wait("the page to pause", "document.querySelector('#live-text').textContent === 'paused'")
-tab.run("performance.clearResourceTimings()")
-other.open(url + "/")
-other.wait("Grace", "document.querySelector('#registry-cards')?.innerText.includes('S002')")
+# Hidden tabs send no requests, while the tab in front updates itself.  Later they continue.
+for hidden in tab, overview:
+    hidden.call("Emulation.setFocusEmulationEnabled", enabled=False)
+    hidden.front()
+    other.front()
+    hidden.wait("the tab to be hidden", "document.hidden")
+other = Explorer(browser, nodes[0], "#students")
+other.see("S002")
+for hidden in tab, overview:
+    hidden.wait_until("the end of all requests", lambda: not hidden.has_open_requests())
+before = tab.requested(), overview.requested()
 submit(nodes[0], "register_student", student={"id": "S003", "name": "Ada", "department": "Math"})
-other.wait("Ada", "document.querySelector('#registry-cards').innerText.includes('S003')")
-assert tab.run("performance.getEntriesByType('resource').length") == 0
-assert "S003" not in tab.run("document.querySelector('#registry-cards').innerText")
+other.see("S003")
+assert "S003" not in tab.text()
+assert (tab.requested(), overview.requested()) == before
 tab.front()
-tab.wait("the page to continue", "document.querySelector('#registry-cards').innerText.includes('S003')")
+tab.see("S003")
 
 elsewhere = [u for u in tab.requested() if not u.startswith((url + "/", "data:", "about:"))]
 assert not elsewhere, elsewhere
 assert not tab.complaints(), tab.complaints()
 # The page says that the node has stopped, and still shows the records.
 nodes[0].kill()
-tab.wait("the message", "document.querySelector('#live').dataset.state === 'off'")
-assert rows("Students")[0] == ["S001", "private", "CS"]
+tab.see("No answer from the node")
+expect_rows(["hidden", "S001", "CS"], ["hidden", "S002", "Math"], ["hidden", "S003", "Math"])

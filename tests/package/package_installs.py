@@ -161,6 +161,19 @@ def check_network():
     founder.stop()
 
 
+def check_web_build():
+    """The application can be bundled with what scripts/setup installs for it, which does not include npm."""
+    run(*inside("apt-get", "install", "-y", "--no-install-recommends", "esbuild", "nodejs", "ca-certificates"))
+    for folder in "web", "clients/js":
+        shutil.copytree(ROOT / folder, CHROOT / "root" / folder, ignore=shutil.ignore_patterns("node_modules"))
+    # The registry and the trusted certificates are those of this machine.
+    shutil.copy("/etc/ssl/certs/ca-certificates.crt", CHROOT / "root/trusted.crt")
+    registry = run("npm", "config", "get", "registry").strip()
+    run(*inside("NODE_EXTRA_CA_CERTS=/root/trusted.crt", f"npm_config_registry={registry}",
+                "/root/web/bundle", "/root/bundled"))
+    assert (CHROOT / "root/bundled/app.pack").stat().st_size > 0
+
+
 def main(deb):
     version = run("dpkg-deb", "-f", deb, "Version").strip()
     before = files()
@@ -189,6 +202,7 @@ package = ROOT / run(ROOT / "scripts/package").splitlines()[-1]
 try:
     create_minimal_system(archives)
     main(package)
+    check_web_build()
 finally:
     subprocess.run(["umount", CHROOT / "proc"], stderr=subprocess.DEVNULL)
     shutil.rmtree(CHROOT, ignore_errors=True)

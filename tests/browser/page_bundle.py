@@ -1,0 +1,31 @@
+"""TypeScript accepts the web application, its first page is small, and the package names the authors of its code."""
+import json
+import re
+import subprocess
+
+from devtools import Browser
+from explorer import Explorer
+from harness import TESTS, create_network
+import npm
+
+FIRST_PAGE_BYTES_MAX = 60_000
+WEB = TESTS.parent / "web"
+
+npm.install()
+subprocess.run([WEB / "install"], check=True)
+subprocess.run([npm.TREE / "node_modules/.bin/tsc", "--project", WEB], check=True)
+
+notices = (TESTS.parent / "packaging/copyright").read_text()
+for path, package in json.loads((WEB / "package-lock.json").read_text())["packages"].items():
+    if path:
+        assert package["license"] == "MIT" and package["integrity"] and "resolved" not in package, path
+        holder = re.search(r"Copyright \(c\) (.*)", (WEB / path / "LICENSE").read_text())[1]
+        assert holder in notices and path.removeprefix("node_modules/") in notices, f"packaging/copyright lacks {path}"
+
+page = Explorer(Browser(), create_network()[0].start("--alone", "--api-rate", 0))
+page.visit("#home")
+sizes = page.run("performance.getEntries().filter(({entryType, name}) => entryType === 'navigation' || "
+                 "name.includes('/app/')).map((file) => file.encodedBodySize)")
+total = (npm.TREE.parent / "web/app.pack").stat().st_size + (WEB / "index.html").stat().st_size
+print(f"The first page loads {sum(sizes):,} bytes in {len(sizes)} files. All pages and languages have {total:,}.")
+assert len(sizes) >= 3 and all(sizes) and sum(sizes) < FIRST_PAGE_BYTES_MAX, sizes
