@@ -14,9 +14,8 @@ def list_pages():
     return set(re.findall(r'^  \["([\w-]+)",', source, re.M)) - {"login"}
 
 
-def allow_certificates(node, issuer):
+def set_certificate_site(node, issuer):
     """The wallet of the node must be the only admin."""
-    node.cli("contract", "register", TESTS.parent / "contracts/certificates.jot")
     node.cli("submit", json.dumps(
         {"action": "set_certificate_site", "url": "https://ostervik.example/certificates", "name": issuer}))
 

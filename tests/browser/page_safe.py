@@ -5,7 +5,7 @@ import json
 from urllib.parse import quote
 
 from devtools import Browser
-from explorer import Explorer, allow_certificates, list_pages
+from explorer import Explorer, set_certificate_site, list_pages
 from harness import FOLDER, create_network, fetch, wait_for, wait_until_idle
 from jotchain.encoding import from_base64url, to_base64url
 from wallets import Wallet
@@ -21,7 +21,7 @@ node = create_network(IMAGE, 1, "--founder", SCRIPT, "--interval", 1)[0].start("
 token = FOLDER / "mallory.token"
 token.write_text(mallory.registration_request(IMAGE, node.network))
 node.cli("admit", token, "--role", "registrar", "--role", "teacher")
-allow_certificates(node, IMAGE)
+set_certificate_site(node, IMAGE)
 fields, actions = [], []
 
 

@@ -1,0 +1,68 @@
+"""screenshots.py JOTCHAIN DIR: takes the pictures for scripts/screenshots.  This is not a test."""
+import atexit
+import base64
+import json
+import pathlib
+import subprocess
+import sys
+
+from devtools import Browser
+from explorer import Explorer, list_pages, set_certificate_site
+from harness import ENV, FOLDER, JOTCHAIN, jotchain, wait_until_idle
+from office import ANNA, IVO, WEN, start_office
+
+OUT = pathlib.Path(sys.argv[2])
+ACTIONS = {"courses": "add_course", "students": "register_student", "enrolments": "enrol_student",
+           "grades": "issue_grade", "proposals": "vote_proposal", "nfts": "generate_nft"}
+
+
+def import_sample(node):
+    """Copies the records of `jotchain dev --sample`, whose own network has only one node and no real names."""
+    home = FOLDER / "dev"
+    dev = subprocess.Popen([JOTCHAIN, "dev", "--sample", "--json", "--home", home], env=ENV, stdout=subprocess.PIPE)
+    atexit.register(dev.kill)
+    assert any(json.loads(line)["event"] == "ready" for line in dev.stdout)
+    for collection, action in ACTIONS.items():
+        file = FOLDER / f"{collection}.csv"
+        jotchain("export", collection, "-o", file, "--home", home)
+        node.cli("import", file, "--action", action, "--yes", timeout=600)
+    dev.terminate()
+    dev.wait()
+
+
+def take(address, name=None):
+    page.visit(f"#{address}")
+    page.save_pictures(OUT / (name or address))
+    missing.discard(address.split("/")[0])
+
+
+OUT.mkdir(parents=True, exist_ok=True)
+node, *_ = nodes = start_office()
+set_certificate_site(node, "Ostervik University")
+import_sample(node)
+change = IVO.submit(node, {"action": "propose_change", "actions": [
+    {"action": "set_roles", "wallet": WEN.id, "give": ["reads_students"], "take": []}]})["id"]
+wait_until_idle(nodes)
+grade, token = (node.get(f"/v1/records/{name}?limit=1")["records"][0] for name in ("grades", "nfts"))
+student, course = grade["value"]["student"], grade["value"]["course"]
+
+page, missing = Explorer(Browser(), node), list_pages()
+take("welcome")
+take("sign-in")
+page.sign_in(ANNA)
+details = {"student": f"students/{student}", "course": f"courses/{course}", "grades": f"courses/{course}/grades",
+           "data": f"data/students/{student}", "issue": f"issue/{student}", "records": "records/enrolments",
+           "record": f"records/nfts/{token['key']}", "function": "functions/register_student",
+           "approval": f"approvals/{change}", "block": f"network/block/{token['height']}",
+           "certificate": page.issue_certificate(student)[1:]}
+page.see("All changes are final", ".me")
+page.expect(".toast p", [])
+for name, address in details.items():
+    take(address, name)
+for name in sorted(missing | {"students", "courses", "certificates", "functions", "approvals", "network"}):
+    take(name)
+
+page.size(1200, 720)
+page.visit("#students")
+(OUT / "readme.webp").write_bytes(base64.b64decode(page.call("Page.captureScreenshot", format="webp")["data"]))
+print(f"The pictures are in {OUT}.")
