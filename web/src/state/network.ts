@@ -11,7 +11,10 @@ type Network = {id: string; name: string; magnet: string; params: Record<string,
 type Status = {
   advice: string[]; connected_nodes: number;
   height: number; finality: {final: {height: number}};
-  private?: {is_current: boolean; reads: string[]; only_here: number; missing: number};
+  private?: {
+    is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;
+    cleared: number;
+  };
 };
 
 // No page is shown before `loadNetwork` has set these.
@@ -49,6 +52,7 @@ export const mayRead = (collection: string) =>
   readableCollections.value.split(",").includes(collection);
 
 const RETRY_MS = 3000;
+const DELETION_MS = 15_000;
 
 /** The promise is fulfilled with the first value. */
 function follow<T>(target: Signal<T>, topics: Topic[], load: () => Promise<T>) {
@@ -67,7 +71,10 @@ async function loadStatus() {
   const wasOffline = offlineSince.peek();
   offlineSince.value = undefined;
   const [before, now] = [status.peek()?.private, loaded.private];
-  if (wasOffline || (before && now && now.missing < before.missing)) notify();
+  // If one of these counts falls, private values have arrived or were deleted.
+  const hasFallen = before && now &&
+    (["missing", "cleared", "values"] as const).some((count) => now[count] < before[count]);
+  if (wasOffline || hasFallen) notify();
   if (before?.only_here !== now?.only_here) notify([":transaction"]);
   return loaded;
 }
@@ -78,12 +85,15 @@ async function loadMembers() {
 }
 
 export function loadNetwork() {
-  // No event says that private values have arrived or were copied.
+  // No event says that private values have arrived, or were copied or deleted.
   setInterval(() => {
     const values = status.value?.private;
     const isUnsettled = values && (!values.is_current || values.missing || values.only_here);
     if (offlineSince.value || (walletId.value && isUnsettled)) notify([":status"]);
   }, RETRY_MS);
+  setInterval(() => {
+    if (walletId.value && status.value?.private?.cleared && !document.hidden) notify([":status"]);
+  }, DELETION_MS);
   follow(attention, [":attention", ":transaction", "wallets", "changes"], () => client.attention());
   effect(() => void (walletId.value && queueMicrotask(notify)));
   return Promise.all([
