@@ -121,11 +121,11 @@ assert len(tab.each("tbody tr")) == 1 and "Faculty 7" in tab.text("tbody")
 assert not tab.complaints(), tab.complaints()
 
 # The list of blocks has pages.
-while node.status()["height"] < 10:
+while node.status()["height"] < 20:
     node.cli("submit", student(100 + node.status()["height"]))
 head = wait_until_idle([node])["height"]
 tab.visit("#network")
-for button, top in (None, head), ("Older", head - 10), ("Newer", head):
+for button, top in (None, head), ("Older", head - 20), ("Newer", head):
     if button:
         tab.click(button)
-    tab.expect("[aria-label=Blocks] a", [f"Block {height}" for height in range(top, -1, -1)][:10])
+    tab.expect("[aria-label=Blocks] a", [f"Block {height}" for height in range(top, -1, -1)][:20])

@@ -126,9 +126,9 @@ height = next(h for h in range(state["height"], 2, -1) if [
     for entry in nodes[0].get(f"/v1/blocks/{h}")["entries"]] == [True])
 LINKS = "[aria-label=Blocks] a"
 top = state["height"]
-while top - 10 >= height:
+while top - 20 >= height:
     tab.click("Older")
-    top -= 10
+    top -= 20
     tab.expect("[aria-label=Blocks] tr:first-child a", [f"Block {top}"])
 tab.each(f"{LINKS}[href$='/{height}']", "e.focus()")
 tab.key("Enter", 13, "\r")

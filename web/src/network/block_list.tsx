@@ -11,7 +11,7 @@ import {HeightBadge, Value} from "../ui/values";
 import type {BlockSummary} from "./documents";
 import {TableSection} from "./table";
 
-const BLOCKS_PER_PAGE = 10;
+const BLOCKS_PER_PAGE = 20;
 const NEIGHBOURS = 2;  // on each side of the selected block
 
 export const linkToBlock = (height: number) => linkTo("network", "block", height);
@@ -48,7 +48,8 @@ const toRow = (block: BlockSummary) => ({key: block.id, cells: [
     <a href={linkToBlock(block.height)}>{t.network.block(block.height)}</a>{" "}
     <HeightBadge height={block.height}/>
   </>,
-  <bdi>{summarise(block)}</bdi>, <Value value={block.miner}/>, formatTime(block.iat),
+  <bdi class={block.events.length + block.failed ? undefined : "under"}>{summarise(block)}</bdi>,
+  <Value value={block.miner}/>, formatTime(block.iat),
 ]});
 
 export function BlockList() {
