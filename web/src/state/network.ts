@@ -92,7 +92,7 @@ export function loadNetwork() {
     if (offlineSince.value || (walletId.value && isUnsettled)) notify([":status"]);
   }, RETRY_MS);
   setInterval(() => {
-    if (walletId.value && status.value?.private?.cleared && !document.hidden) notify([":status"]);
+    if (walletId.value && readableCollections.value && !document.hidden) notify([":status"]);
   }, DELETION_MS);
   follow(attention, [":attention", ":transaction", "wallets", "changes"], () => client.attention());
   effect(() => void (walletId.value && queueMicrotask(notify)));
