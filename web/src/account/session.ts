@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Begins and ends sessions.  A key is only in the memory of this tab, so a reload forgets it.
 import {signal} from "@preact/signals";
-import {ApiError, TerminalSigner, type Wallet} from "jotchain";
+import {ApiError} from "jotchain/errors";
+import {TerminalSigner} from "jotchain/terminal_signer";
+import type {Wallet} from "jotchain/wallet";
 import type {Signer} from "jotchain/types";
 import {linkTo, route} from "../state/router";
 import {client, terminalToken, walletId} from "../state/session";

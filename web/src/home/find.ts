@@ -9,7 +9,7 @@ import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
-import {presetSearch} from "../ui/record_table";
+import {presetSearch} from "../state/list_views";
 
 export type Result = {title: string; link: string; detail?: string; onOpen?: () => void};
 export type ResultGroup = {title: string; icon: string; results: Result[]};

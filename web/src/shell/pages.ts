@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pages, by the first part of their address.  Those that few people need are loaded on demand.
+// The pages, by the first part of their address.  Most of them are loaded on demand.
 import type {ComponentType} from "preact";
-import {SignInPage} from "../account/sign_in";
-import {StudentsPage} from "../campus/students";
 import {HomePage} from "../home/page";
 import type {PageProps} from "../state/router";
 import {ChangesPage} from "./changes";
@@ -13,15 +11,17 @@ export type Page = {
   isBare?: boolean;
 };
 
+const loadSignIn = async () => (await import("../account/sign_in")).SignInPage;
+
 export const PAGES = new Map<string, Page>([
   ["home", {load: () => HomePage}],
-  ["students",
-    {load: async ([id]) => id ? (await import("../campus/student")).StudentPage : StudentsPage}],
+  ["students", {load: async ([id]) => id ? (await import("../campus/student")).StudentPage
+    : (await import("../campus/students")).StudentsPage}],
   ["courses", {load: async () => (await import("../campus/courses")).CoursesPage}],
   ["proposals", {load: async () => (await import("../campus/votes")).VotesPage}],
   ["nfts", {load: async () => (await import("../campus/tokens")).TokensPage}],
-  ["sign-in", {load: () => SignInPage, isBare: true}],
-  ["login", {load: () => SignInPage, isBare: true}],
+  ["sign-in", {load: loadSignIn, isBare: true}],
+  ["login", {load: loadSignIn, isBare: true}],
   ["functions", {load: async () => (await import("../forms/functions_page")).FunctionsPage}],
   ["records", {load: async () => (await import("../records/records_page")).RecordsPage}],
   ["data", {load: async () => (await import("../records/data_page")).DataPage}],

@@ -4,7 +4,7 @@
 // Changes are sent in order.  While the node does not answer, they wait in this tab.  If it is not
 // known whether a transaction has arrived, the same token is sent again, so it cannot count twice.
 import {computed, effect, signal} from "@preact/signals";
-import {NetworkError, SignedOutError, UnconfirmedError} from "jotchain";
+import {NetworkError, SignedOutError, UnconfirmedError} from "jotchain/errors";
 import {hasStatus, isTemporary} from "jotchain/errors";
 import type {Accepted, Action, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import {ApiError, NetworkError, SignedOutError} from "jotchain";
+import {ApiError, NetworkError, SignedOutError} from "jotchain/errors";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 

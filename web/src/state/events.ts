@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // One stream of events tells the whole application what to read again.
 import {signal} from "@preact/signals";
-import {watchEvents} from "jotchain";
+import {watchEvents} from "jotchain/events";
 import {client} from "./session";
 
 /** The name of a collection, or one of the topics that begin with a colon. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What all pages need to know about the network.  These signals follow the events of the node.
 import {type Signal, computed, effect, signal} from "@preact/signals";
-import {NetworkError} from "jotchain";
+import {NetworkError} from "jotchain/errors";
 import type {Attention, LedgerFunction} from "jotchain/types";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import {client, walletId} from "./session";

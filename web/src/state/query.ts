@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import {NetworkError} from "jotchain";
+import {NetworkError} from "jotchain/errors";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {type Topic, keepRunning, markOffline} from "./events";
 import {readableCollections} from "./network";

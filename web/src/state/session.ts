@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
-import {Client} from "jotchain";
+import {Client} from "jotchain/client";
 import type {Login} from "jotchain/types";
 
 /**

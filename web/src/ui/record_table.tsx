@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lists of records.  The node searches, sorts and pages, so a collection can have any size.
-import {signal} from "@preact/signals";
 import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
+import {FIRST_VIEW, type View, setView, views} from "../state/list_views";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
-import {walletId} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Empty, Icon, Loaded, Note} from "./basics";
@@ -24,21 +23,6 @@ export type Column<V> = {
   /** Phones do not show a column of the class "wide". */
   class?: string;
 };
-
-type View = {q: string; filter: string; sort: string; offset: number};
-const FIRST_VIEW: View = {q: "", filter: "", sort: "", offset: 0};
-
-/** The user finds each list as it was left.  A search can contain a name, so it is not stored. */
-const views = signal(new Map<string, View>());
-walletId.subscribe(() => views.value = new Map());
-
-function setView(collection: string, view: View) {
-  views.value = new Map(views.value).set(collection, view);
-}
-
-/** Makes the list of a collection show the result of this search. */
-export const presetSearch = (collection: string, q: string) =>
-  setView(collection, {...FIRST_VIEW, q});
 
 export function SearchField(props: {label: string; value: string; onInput: (q: string) => void}) {
   return <label class="search">

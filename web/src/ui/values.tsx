@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Values of records, and how far they can be trusted.
-import {isSealed} from "jotchain";
+import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {type ChangeState, findChange} from "../state/changes";
 import {admins, finalHeight, hasRole, mayRead, me, members} from "../state/network";
