@@ -4,7 +4,7 @@ import json
 import subprocess
 
 from devtools import Browser
-from harness import TESTS
+from harness import FOLDER, TESTS
 from importer import STUDENT_HEADER, ImportPage, list_students
 from office import ANNA, INES, WEN, start_office
 
@@ -78,19 +78,20 @@ def test_480_rows():
 def test_corrections_in_place():
     page.check("register_student", STUDENT_HEADER, "S0;Zoë Brandt;;History", *students[1:],
                "s1;?ukasz;;Law", "T1;<img src=x>;;Histroy")
-    for text in "476 unchanged", "1 to correct", "differs from S1 only in capital letters", "Did you mean History?":
+    for text in "476 unchanged", "1 changed", "differs from S1 only in capital letters", "Did you mean History?":
         page.see(text)
     page.fill("Name, row 58", "=1+1")
     page.fill("Date of birth, row 212", "2004-02-28")
     page.fill("ID, row 340", "S338")
     page.see("6 rows are ready.")
     assert page.run("document.activeElement.ariaLabel") == "ID, row 340"
+    assert page.run("!document.querySelector('[aria-invalid=true]')")
     page.click("Leave out", within="482")
     page.see("5 rows are ready.")
     page.check_accessibility("import_corrected")
     page.click("4 new")
     page.see("<img src=x>")
-    page.click("1 to correct")
+    page.click("1 changed")
     page.see("Name: Zoë O'Neil 0 Zoë Brandt")
     page.check_accessibility("import_corrections")
     page.save(5)
@@ -140,6 +141,31 @@ def test_refusal_after_the_check():
     page.see("This course is full.")
 
 
+def test_grades():
+    page.check("issue_grade", "course;student;grade", "C1;S10;A", "C1;S11;B", "C1;S11;C")
+    page.see("C1/S11 is also in row 3.")
+    page.save(2)
+    page.check("issue_grade", "course;student;grade", "C1;S10;A", "C1;S11;C")
+    page.see("Grade: B C")
+    page.save(1)
+
+
+def test_any_function():
+    contract = FOLDER / "essays.jot"
+    contract.write_text("""version 1;
+        type Place { town: string(1..32); }
+        type Essay { id: string(1..32); late: bool; place: Place; text: string(1..100_000); }
+        collection essays: Essay;
+        action hand_in(essay: Essay) { essays[essay.id] = essay; }""")
+    node.cli("contract", "register", contract)
+    page.check("hand_in", "id;late;town;text", f"long;no;Oslo;{'x' * 60_000}", "odd;maybe;Oslo;x",
+               *(f"E{i};TRUE;Oslo;{'x' * 2_000}" for i in range(30)))
+    page.see("The row is too long.")
+    page.see("Late must be true or false.")
+    page.save(30)
+    assert node.get("/v1/state/essays/E29") == {"id": "E29", "late": True, "place": {"town": "Oslo"}, "text": "x" * 2_000}
+
+
 def test_large_file():
     page.check("register_student", STUDENT_HEADER, *list_students("L", 10_000))
     page.see("10,000 rows are ready.")
@@ -165,6 +191,8 @@ test_corrections_in_place()
 test_old_file()
 test_columns()
 test_refusal_after_the_check()
+test_grades()
+test_any_function()
 test_large_file()
 test_roles()
 test_shared_cases()

@@ -37,7 +37,8 @@ function Lists({job}: {job: Job}) {
   return <>
     <div class="segments">{lists.map(({name, rows}) =>
       <button key={name} aria-pressed={name === shown.name} onClick={() => setChosen(name)}>
-        {formatNumber(rows.length)} {t.import.lists[name]}
+        {formatNumber((name === "attention" ? rows.filter(needsAttention) : rows).length)}{" "}
+        {t.import.lists[name]}
       </button>)}
     </div>
     <RowTable key={shown.name} job={job} rows={shown.rows} isEditable={shown.name === "attention"}/>

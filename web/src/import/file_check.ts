@@ -13,10 +13,11 @@ import {ACTIONS_MAX} from "./batch";
 import type {Columns} from "./columns";
 import {isPartOfKey} from "./comparison";
 import type {Journal} from "./journal";
-import {paced} from "./pacer";
+import {paced, yieldToBrowser} from "./pacer";
 import {markUnchanged} from "./record_search";
 import {type Finding, type Remark, type Risk, type Row, isChange, recordOf} from "./row";
 import {RowChecker} from "./row_checker";
+import {poll} from "./sender";
 import {SimilarKeys} from "./similar_keys";
 
 /** Puts the text beside the first cell that is a part of the key. */
@@ -29,33 +30,31 @@ export class FileCheck {
   #checker: RowChecker;
   #similarKeys = new SimilarKeys();
 
-  constructor(private columns: Columns, readonly journal: Journal) {
+  constructor(private columns: Columns, readonly journal: Journal, private signal: AbortSignal) {
     this.#checker = new RowChecker(columns);
   }
 
-  /** Returns a finding for each row.  `onProgress` may throw to end the check. */
+  /** Returns a finding for each row. */
   async examine(rows: string[][], onProgress?: (done: number) => void) {
     const findings: Finding[] = [];
-    const valid: Finding[] = [];
-    for (let done = 0; done < rows.length; done += ACTIONS_MAX) {
-      onProgress?.(done);
-      const part: Finding[] = [];
-      for await (const cells of paced(rows.slice(done, done + ACTIONS_MAX)))
-        part.push(await this.#read(cells));
-      const readable = part.filter(({fault}) => !fault);
-      await this.#checker.check(readable);
-      findings.push(...part);
-      valid.push(...readable);
+    while (findings.length < rows.length) {
+      const part = rows.slice(findings.length, findings.length + ACTIONS_MAX);
+      findings.push(...await poll(this.signal, () => this.#examinePart(part)));
+      onProgress?.(findings.length);
     }
-    await this.#searchCollections(valid);
-    for (const finding of valid) this.#complete(finding);
+    const readable = findings.filter(({fingerprint}) => fingerprint);
+    await poll(this.signal, () => this.#searchCollections(readable).then(() => true));
+    for (const finding of readable) this.#complete(finding);
     return findings;
   }
 
-  async #read(cells: string[]) {
-    const finding = this.columns.read(cells);
-    if (!finding.fault) finding.fingerprint = await this.journal.fingerprint(finding.action);
-    return finding;
+  async #examinePart(rows: string[][]) {
+    const findings = rows.map((cells) => this.columns.read(cells));
+    const readable = findings.filter(({fault}) => !fault);
+    for (const row of readable) row.fingerprint = await this.journal.fingerprint(row.action);
+    // Without a request, nothing else would let the browser draw.
+    await (readable.length > 0 ? this.#checker.check(readable) : yieldToBrowser());
+    return findings;
   }
 
   async #searchCollections(rows: Finding[]) {

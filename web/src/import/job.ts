@@ -50,12 +50,12 @@ export class Job {
     this.allowed.delete("repeat");  // It would now include the rows that this job has saved.
     this.#run(async () => {
       const {name, rows} = this.source;
-      this.#seq = await poll(this.#controller.signal, () => this.#readSeqUnlessPending());
-      this.#check = new FileCheck(this.columns, await Journal.open(this.columns.target.name, name));
-      const findings = await this.#check.examine(rows.map(({cells}) => cells), (done) => {
-        this.#controller.signal.throwIfAborted();
-        this.checkedRows.value = done;
-      });
+      const {signal} = this.#controller;
+      this.#seq = await poll(signal, () => this.#readSeqUnlessPending());
+      const journal = await poll(signal, () => Journal.open(this.columns.target.name, name));
+      this.#check = new FileCheck(this.columns, journal, signal);
+      const findings = await this.#check.examine(rows.map(({cells}) => cells),
+        (done) => this.checkedRows.value = done);
       this.rows.value = findings.map((finding, index) =>
         ({...this.rows.value[index] ?? rows[index], finding, status: finding.status}));
       await this.#applyEdits();
@@ -89,7 +89,7 @@ export class Job {
       await journal.prepare(this.rows.value);
       const sender = new Sender(this.rows.value.filter(isUnsaved), {
         seq: this.#seq, journal, signal: this.#controller.signal,
-        onProgress: () => this.#showRows(), onPending: (last) => this.#showChange(last),
+        onProgress: () => this.#showRows(), onPending: (accepted) => this.#showChange(accepted),
       });
       await sender.send();
       this.phase.value = "saved";
@@ -132,7 +132,7 @@ export class Job {
     const rows = this.rows.value.filter((row) =>
       !row.isLeftOut && (this.#outdated.has(row) || this.#outdated.has(row.duplicateOf ?? row)));
     this.#outdated.clear();
-    const findings = await this.#check.examine(rows.map(({cells}) => cells));
+    const findings = rows.length ? await this.#check.examine(rows.map(({cells}) => cells)) : [];
     rows.forEach((row, index) => row.finding = findings[index]);
     await this.#check.decide(this.rows.value, this.allowed);
     this.#showRows();

@@ -3,7 +3,7 @@
 const WORK_MS = 20;
 
 /** Unlike a timer, a message is not delayed in a hidden tab. */
-const yieldToBrowser = () => new Promise<void>((resolve) => {
+export const yieldToBrowser = () => new Promise<void>((resolve) => {
   const {port1, port2} = new MessageChannel();
   port1.onmessage = () => resolve(port1.close());
   port2.postMessage(null);

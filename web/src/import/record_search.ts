@@ -48,7 +48,8 @@ async function isCreatedBy(name: string, collection: string, records: {key: stri
 
 /** A counter or flag may be the reason of the refusal, for example a limit that is reached. */
 const hasState = (record: unknown, {action}: Finding) => entriesOf(record).some(([name, value]) =>
-  ["number", "boolean"].includes(typeof value) && !(name in valuesOf(action)) && !/_at$/.test(name));
+  ["number", "boolean"].includes(typeof value) && !(name in valuesOf(action)) &&
+    !name.endsWith("_at"));
 
 async function isLastChangedBy(name: string, record: RecordName) {
   const last = (await readVersions(record).next()).value;

@@ -12,6 +12,8 @@ import {type Row, isChange} from "./row";
 const PAGE_ROWS = 10;
 
 type RowProps = {job: Job; row: Row};
+type EditorProps = RowProps &
+  {column: number; label: string; isInvalid: boolean; isLeftOut?: boolean};
 
 const MemberChange = ({member, before, after}: Difference) => <p class="hint">
   {labelOf(member)}:{" "}
@@ -31,27 +33,31 @@ function Result({row: {number, status, remark, finding, isLeftOut}}: {row: Row})
   </td>;
 }
 
-function CellEditor({job, row, column, label}: RowProps & {column: number; label: string}) {
+/** Rows change in place, and this component is drawn again only if a property differs. */
+function CellEditor({job, row, column, label, isInvalid, isLeftOut}: EditorProps) {
   const value = row.cells[column] ?? "";
   // An input would hide line breaks, and join the lines with the first key.
-  const [hasLines] = useState(hasLineBreak(value));
+  const [original] = useState(value);
   const props = {
-    value, disabled: row.isLeftOut,
+    value, disabled: isLeftOut,
     // Browsers would otherwise store private values, or send them to a spelling service.
     autocomplete: "off", spellcheck: false,
     "aria-label": t.import.cell(label, row.number),
-    "aria-invalid": row.status === "faulty" && row.remark?.column === column,
+    "aria-invalid": isInvalid,
     "aria-describedby": `result-${row.number}`,
     onInput: (event: {currentTarget: {value: string}}) =>
       job.edit(row, column, event.currentTarget.value),
   };
-  return hasLines ? <textarea rows={3} {...props}/> : <input {...props}/>;
+  return hasLineBreak(original) ? <textarea rows={3} {...props}/>
+    : <input size={Math.max(original.length, 3)} {...props}/>;
 }
 
 const Line = ({job, row, isEditable}: RowProps & {isEditable?: boolean}) => <tr>
   <th scope="row" data-name={t.import.row}>{row.number}</th>
   {job.columns.matches.map((field, column) => field && <td data-name={field.label}>
-    {isEditable ? <CellEditor job={job} row={row} column={column} label={field.label}/>
+    {isEditable ? <CellEditor job={job} row={row} column={column} label={field.label}
+        isInvalid={row.status === "faulty" && row.remark?.column === column}
+        isLeftOut={row.isLeftOut}/>
       : <bdi>{row.cells[column]}</bdi>}
   </td>)}
   <Result row={row}/>

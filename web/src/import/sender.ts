@@ -29,8 +29,8 @@ type Settings = {
   journal: Journal;
   signal: AbortSignal;
   onProgress: () => void;
-  /** Gets the last one of several transactions that now wait for a block. */
-  onPending: (last: Accepted) => void;
+  /** Gets the first and the last one of the transactions that now wait for a block. */
+  onPending: (accepted: Accepted) => void;
 };
 
 const hasCode = (error: unknown, code: string) => error instanceof ApiError && error.code === code;
@@ -38,6 +38,7 @@ const hasCode = (error: unknown, code: string) => error instanceof ApiError && e
 /** Repeats `attempt` until it has a result, also while the node does not answer. */
 export async function poll<T>(signal: AbortSignal, attempt: () => Promise<T | undefined>) {
   for (const end = Date.now() + WAIT_MS_MAX; Date.now() < end; await sleep(POLL_SECONDS, signal)) {
+    signal.throwIfAborted();
     try {
       const result = await attempt();
       if (result !== undefined) return result;
@@ -79,7 +80,7 @@ export class Sender {
       const before = this.queue.length;
       while (this.queue.length > 0 && this.#pending.length < PENDING_MAX)
         if (!await poll(this.settings.signal, () => this.#submitNext())) break;
-      if (this.#pending.length > 0) this.settings.onPending(this.#pending.at(-1)!.accepted);
+      if (this.#pending.length > 1) this.settings.onPending(this.#pending.at(-1)!.accepted);
       const again: Row[] = [];
       for (; this.#pending.length > 0; this.#pending.shift()) {
         again.push(...await this.#waitForBlock(this.#pending[0]));
@@ -113,6 +114,7 @@ export class Sender {
     try {
       const sent = {accepted: await this.#submit(rows), rows, seq: this.settings.seq++};
       this.#pending.push(sent);
+      if (this.#pending.length === 1) this.settings.onPending(sent.accepted);
       this.queue.splice(0, rows.length);
       setReceipts(sent);
     } catch (error) {

@@ -404,7 +404,7 @@ const texts: typeof english = {
     faultyAdvice: "Fehlerhafte Zeilen werden weggelassen, wenn Sie sie nicht korrigieren.",
     warningAdvice: "Zeilen mit einer Warnung werden gespeichert.",
     warning: "Warnung:",
-    lists: {attention: "zu prüfen", new: "neu", corrected: "zu ändern", unchanged: "unverändert"},
+    lists: {attention: "zu prüfen", new: "neu", corrected: "geändert", unchanged: "unverändert"},
     is: {new: "Neu", unchanged: "Unverändert", faulty: "Fehlerhaft"},
     row: "Zeile",
     result: "Ergebnis",
@@ -441,7 +441,7 @@ const texts: typeof english = {
     saving: (done: string, all: string) => `${done} von ${all} Zeilen gespeichert`,
     pending: (count: string) => `Wartend: ${count}`,
     keepOpen:
-      "Lassen Sie diesen Tab offen. Nach einem Abbruch importieren Sie die Datei einfach erneut.",
+      "Lassen Sie diesen Tab offen. Sonst importieren Sie dieselbe Datei in diesem Browser erneut.",
     saved: (count: string) =>
       count === "1" ? "1 Zeile ist gespeichert." : `${count} Zeilen sind gespeichert.`,
     wereLeftOut: (count: string) =>
@@ -452,7 +452,7 @@ const texts: typeof english = {
       "Der Beleg enthält alle Werte Ihrer Datei. Löschen Sie ihn, wenn Sie ihn nicht mehr brauchen.",
     another: "Weitere Datei importieren",
     walletUsed: "Ihr Wallet hat seit der Prüfung der Zeilen etwas anderes gespeichert.",
-    noProgress: "Seit zehn Minuten wurde nichts gespeichert. Die Seite Netzwerk nennt den Grund.",
+    noProgress: "Der Import hat zehn Minuten gewartet. Die Seite Netzwerk nennt den Grund.",
     lost: "Das Netzwerk hat nicht alle Zeilen bestätigt.",
     stoppedAdvice: "Der Import wurde angehalten. Eine neue Prüfung findet die fehlenden Zeilen.",
     checkAgain: "Erneut prüfen",

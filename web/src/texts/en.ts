@@ -388,7 +388,7 @@ const texts = {
     faultyAdvice: "Faulty rows are left out unless you correct them.",
     warningAdvice: "Rows with a warning are saved.",
     warning: "Warning:",
-    lists: {attention: "to look at", new: "new", corrected: "to correct", unchanged: "unchanged"},
+    lists: {attention: "to look at", new: "new", corrected: "changed", unchanged: "unchanged"},
     is: {new: "New", unchanged: "Unchanged", faulty: "Faulty"},
     row: "Row",
     result: "Result",
@@ -398,7 +398,7 @@ const texts = {
     list: "a list in JSON, such as [1, 2]",
     tooManyCells: "The row has more cells than the first row. Correct it in your file.",
     lineBreak:
-      "A cell has a line break, so it may contain private values of other rows. Remove it.",
+      "A cell has a line break, so it may hold private values of other rows. Look for stray quotes.",
     rowTooLong: "The row is too long. Shorten its values.",
     errorValue: (label: string) => `${label} is an error value of a spreadsheet.`,
     lostLetter: (label: string) => `${label} may have lost a letter.`,
@@ -424,7 +424,7 @@ const texts = {
     saving: (done: string, all: string) => `${done} of ${all} rows saved`,
     pending: (count: string) => `Waiting: ${count}`,
     keepOpen:
-      "Keep this tab open. If it closes, import the file again: it goes on where it stopped.",
+      "Keep this tab open. If it closes, import the same file in this browser to continue.",
     saved: (count: string) => count === "1" ? "1 row is saved." : `${count} rows are saved.`,
     wereLeftOut: (count: string) =>
       count === "1" ? "1 row was left out" : `${count} rows were left out`,
@@ -433,7 +433,7 @@ const texts = {
     receiptAdvice: "The receipt has all values of your file. Delete it when you no longer need it.",
     another: "Import another file",
     walletUsed: "Your wallet has saved something else since the rows were checked.",
-    noProgress: "Nothing was saved for ten minutes. The page Network says why.",
+    noProgress: "The import has waited for ten minutes. The page Network says why.",
     lost: "The network has not confirmed all rows.",
     stoppedAdvice: "The import has stopped. A new check finds the rows that are missing.",
     checkAgain: "Check again",
