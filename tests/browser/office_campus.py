@@ -1,6 +1,6 @@
 """The registry pages: search, students, enrolment, grades, the class list, votes and tokens, for a registrar, a teacher,
 a clerk who may not read names, and a visitor."""
-# Threat: script-in-record
+# Threat: script-in-record, formula-in-record
 import csv
 import json
 
@@ -117,7 +117,8 @@ def search_and_correct_a_name():
     page.click("Save")
     page.see("Zoë Jensen-Berg", "h1")
     page.see(IVO.name, ".history")
-    assert "jensen" not in page.run("JSON.stringify([location.href, document.title, localStorage, sessionStorage])").lower()
+    kept = page.run("JSON.stringify([location.href, document.title, localStorage, sessionStorage])")
+    assert "jensen" not in kept.lower()
 
 
 def enrol_until_the_course_is_full():
@@ -136,7 +137,7 @@ def enrol_until_the_course_is_full():
     page.fill("Search", "tove okoye")
     page.click("Tove Okoye")
     page.click("Enrol")
-    page.see("This course is full. Not enrolled: C001/S038. Entered 1 enrolment.", "dialog")
+    page.see("This course is full. Not enrolled: Tove Okoye (S038). Entered 1 enrolment.", "dialog")
     page.see("6 of 6")
     page.check_accessibility("enrol")
     page.click("Enrol")
@@ -145,7 +146,8 @@ def enrol_until_the_course_is_full():
 
 
 def vote_and_hand_on_a_token():
-    ANNA.submit(node, {"action": "vote_proposal", "proposal": {"id": "P1", "description": "Open the library on Sundays"}})
+    proposal = {"id": "P1", "description": "Open the library on Sundays"}
+    ANNA.submit(node, {"action": "vote_proposal", "proposal": proposal})
     page.go("#home")
     page.see("1 vote is open")
     page.see("68 grades are missing")

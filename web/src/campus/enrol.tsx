@@ -38,22 +38,30 @@ async function findChoices(props: EnrolProps, q: string, signal: AbortSignal) {
   return {choices, more: total - choices.length};
 }
 
-/** Returns the number of new enrolments, and the keys of the refused ones by their reason. */
-async function enrol(actions: Map<string, Action>) {
+type Refusal = {reason: string; choice: Choice; label: string};
+type Result = {count: number; refusals: Refusal[]};
+
+async function enrol(props: EnrolProps, chosen: Choice[]): Promise<Result> {
+  const actions = makeActions(props, chosen.map(({id}) => id));
   const [{course}] = actions.values();
   const outcomes = await saveEach("enrolments", actions,
     (count) => ({title: t.campus.enrolled(count), link: linkTo("courses", String(course))}));
-  const refusals = new Map<string, string[]>();
-  for (const [key, {refusal}] of outcomes)
-    if (refusal) refusals.set(refusal, [...refusals.get(refusal) ?? [], key]);
-  return {refusals, count: [...outcomes.values()].filter(({change}) => change).length};
+  const refusals = chosen.flatMap((choice) => [...makeActions(props, [choice.id])]
+    .flatMap(([key, {student}]) => {
+      const reason = outcomes.get(key)?.refusal;
+      return reason ? {reason, choice, label: `${choice.title} (${student})`} : [];
+    }));
+  return {refusals, count: actions.size - refusals.length};
 }
 
-function Refusals({refusals, count}: Awaited<ReturnType<typeof enrol>>) {
+function Refusals({refusals, count}: Result) {
+  const listLabels = (reason: string) =>
+    refusals.filter((one) => one.reason === reason).map(({label}) => label).join(", ");
   return <>
-    {[...refusals].map(([reason, keys]) => <Note kind="bad" title={reason}>
-      {t.campus.notEnrolled(keys.join(", "))} {count === 0 && t.common.nothingChanged}
-    </Note>)}
+    {[...new Set(refusals.map(({reason}) => reason))].map((reason) =>
+      <Note kind="bad" title={reason}>
+        {t.campus.notEnrolled(listLabels(reason))} {count === 0 && t.common.nothingChanged}
+      </Note>)}
     {count > 0 && <Note kind="good" title={`${t.campus.enrolled(count)}.`}/>}
   </>;
 }
@@ -61,18 +69,16 @@ function Refusals({refusals, count}: Awaited<ReturnType<typeof enrol>>) {
 export function EnrolSheet(props: EnrolProps) {
   const [q, setQ] = useState("");
   const [chosen, setChosen] = useState<Choice[]>([]);
-  const [result, setResult] = useState<Awaited<ReturnType<typeof enrol>>>();
+  const [result, setResult] = useState<Result>();
   const found = useQuery([props.collection, "enrolments"],
     (signal) => findChoices(props, q, signal), [q]);
   async function submit() {
     setResult(undefined);
     if (chosen.length === 0) throw new Error(t.campus.chooseOne);
-    const outcome = await enrol(makeActions(props, chosen.map(({id}) => id)));
-    const refused = new Set([...outcome.refusals.values()].flat());
-    setChosen(chosen.filter(({id}) =>
-      [...makeActions(props, [id])].some(([key]) => refused.has(key))));
+    const outcome = await enrol(props, chosen);
+    setChosen([...new Set(outcome.refusals.map(({choice}) => choice))]);
     setResult(outcome);
-    return refused.size === 0;
+    return outcome.refusals.length === 0;
   }
   function showChoice(choice: Choice) {
     const others = chosen.filter(({id}) => id !== choice.id);

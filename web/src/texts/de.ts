@@ -201,7 +201,7 @@ const texts: typeof english = {
     chooseOne: "Wählen Sie mindestens eine Zeile aus.",
     searchForMore: (count: number) => `Die übrigen ${count} finden Sie mit der Suche.`,
     enrolled: (count: number) => `${count} ${count === 1 ? "Belegung" : "Belegungen"} eingetragen`,
-    notEnrolled: (keys: string) => `Nicht eingetragen: ${keys}.`,
+    notEnrolled: (names: string) => `Nicht eingetragen: ${names}.`,
     enterGrades: "Noten eintragen",
     noGrade: "Noch keine",
     gradesSoFar: "Bisherige Noten",

@@ -191,7 +191,7 @@ const texts = {
     chooseOne: "Tick at least one line.",
     searchForMore: (count: number) => `The search finds the other ${count}.`,
     enrolled: (count: number) => `Entered ${count} ${count === 1 ? "enrolment" : "enrolments"}`,
-    notEnrolled: (keys: string) => `Not enrolled: ${keys}.`,
+    notEnrolled: (names: string) => `Not enrolled: ${names}.`,
     enterGrades: "Enter grades",
     noGrade: "None yet",
     gradesSoFar: "Grades so far",
