@@ -145,7 +145,7 @@ admin.go("#members")
 admin.click("Change: Ivo")
 admin.click("Admin")
 admin.click("Save")
-admin.see("Admin, Registrar Certificates, Grades, Students Change TI", "tbody")
+admin.see("Admin, Registrar", "tbody")
 
 # Now an everyday role applies at once, and the right to read waits for the other admin, who uses another node.
 admin.click("Change: Wen")

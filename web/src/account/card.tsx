@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts of the pages that have no navigation.
 import type {ComponentChildren as Children} from "preact";
-import {useId, useState} from "preact/hooks";
+import {useState} from "preact/hooks";
+import {Field} from "../forms/field";
 import {Brand} from "../shell/navigation";
 import {Note} from "../ui/basics";
 import {FieldError, explainFailure} from "./failures";
@@ -14,17 +15,10 @@ type InputProps = {
   error?: FieldError;
 };
 
-export function Input({label, hint, error, ...rest}: InputProps) {
-  const id = useId();
-  const message = error?.field === rest.name ? error.message : "";
-  return <div class="field">
-    <label for={id}>{label}</label>
-    {hint && <p class="hint" id={`${id}-hint`}>{hint}</p>}
-    <input id={id} required aria-invalid={!!message} aria-describedby={`${id}-hint ${id}-error`}
-      {...rest as object}/>
-    <p class="error" id={`${id}-error`} role="alert">{message}</p>
-  </div>;
-}
+export const Input = ({label, hint, error, ...rest}: InputProps) =>
+  <Field label={label} hint={hint} error={error?.field === rest.name ? error.message : ""}>
+    {(control) => <input required {...control} {...rest as object}/>}
+  </Field>;
 
 type FormProps = {
   action: string; onSubmit: (data: FormData) => Promise<unknown>;

@@ -14,6 +14,8 @@ export const notice = signal<"idle" | "ended" | "linkUsed" | "signOutFirst" | un
 /** An open wallet whose key the network does not know yet. */
 export const applicant = signal<Wallet | undefined>(undefined);
 
+const TERMINAL_CHECK_MS = 5000;
+
 let returnAddress = "#home";
 
 export async function signIn(signer: Signer) {
@@ -52,11 +54,17 @@ function showSignInAfterSessions() {
   });
 }
 
+/** No event says that the command has ended, but the next request ends the session. */
+function checkTerminal() {
+  if (walletId.value && !client.signer?.hasKey) client.request("/v1/sessions").catch(() => {});
+}
+
 /** Call this once, before the first request. */
 export async function startSessions() {
   const token = terminalToken.read();
   if (token) await client.signIn(new TerminalSigner({token})).catch(() => {});
   showSignInAfterSessions();
+  setInterval(checkTerminal, TERMINAL_CHECK_MS);
   watchIdleTime(() => {
     applicant.value = undefined;
     if (walletId.value) signOut("idle");

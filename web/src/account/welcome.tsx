@@ -5,6 +5,7 @@ import {
 } from "jotchain";
 import type {JoinRequest} from "jotchain/types";
 import {useState} from "preact/hooks";
+import {Field} from "../forms/field";
 import {SharedLink, nameMember, sortedMembers} from "../members/common";
 import {nameOf, network} from "../state/network";
 import {useQuery} from "../state/query";
@@ -65,13 +66,12 @@ function readName(data: FormData) {
 const requestNewKey = async (wallet: Wallet, replaces: string) => readJoinRequest(
   await wallet.registrationRequest({name: nameOf(replaces), network: network.value.id, replaces}));
 
-const OwnerField = () => <div class="field">
-  <label for="owner">{t.account.name}</label>
-  <select id="owner" name="owner" required>
+const OwnerField = ({error}: {error?: string}) => <Field label={t.account.name} error={error}>
+  {(control) => <select name="owner" required {...control}>
     <option/>
     {sortedMembers.value.map(({id}) => <option key={id} value={id}>{nameMember(id)}</option>)}
-  </select>
-</div>;
+  </select>}
+</Field>;
 
 const PassphraseFields = ({error}: {error?: FieldError}) => <>
   <Input name="passphrase" type="password" autocomplete="new-password" error={error}
@@ -122,7 +122,7 @@ function Apply({isLost, waiting}: {isLost: boolean; waiting?: JoinRequest}) {
   }
   async function submit(data: FormData) {
     const owner = String(data.get("owner"));
-    if (isLost && !owner) throw new Error(t.account.chooseName);
+    if (isLost && !owner) throw new FieldError("owner", t.account.chooseName);
     const name = isLost ? nameOf(owner) : readName(data);
     const wallet = applicant.value ?? await makeWallet(name, readPassphrase(data));
     setRequest(await (isLost ? requestNewKey(wallet, owner) : requestToJoin(client, wallet, name)));
@@ -133,8 +133,9 @@ function Apply({isLost, waiting}: {isLost: boolean; waiting?: JoinRequest}) {
     <p>{isLost ? t.account.lostIntro : isNew ? t.account.makeIntro : t.account.notAdmitted}</p>
     <CardForm action={isNew ? t.account.makeAndSave : t.account.askAdmins} onSubmit={submit}>
       {(error) => <>
-        {isLost ? <OwnerField/> : <Input name="name" autocomplete="name" error={error}
-          label={t.account.name} hint={t.account.nameHint}/>}
+        {isLost ? <OwnerField error={error?.field === "owner" ? error.message : ""}/>
+          : <Input name="name" autocomplete="name" error={error}
+            label={t.account.name} hint={t.account.nameHint}/>}
         {isNew && <PassphraseFields error={error}/>}
       </>}
     </CardForm>

@@ -8,7 +8,7 @@ import {functions, mayCall, members} from "../state/network";
 import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
-import {labelOf} from "../texts/format";
+import {fold, labelOf} from "../texts/format";
 import {presetSearch} from "../state/list_views";
 
 export type Result = {title: string; link: string; detail?: string; onOpen?: () => void};
@@ -16,9 +16,6 @@ export type ResultGroup = {title: string; icon: string; results: Result[]};
 
 const RESULTS_PER_GROUP = 5;
 const TYPING_PAUSE_SECONDS = 0.08;
-
-/** Removes case and accents, so that "zoe" finds "Zoë". */
-const fold = (text: string) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
 function keepMatches(results: Result[], q: string) {
   const words = fold(q).split(/\s+/);

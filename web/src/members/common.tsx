@@ -3,6 +3,7 @@ import {computed} from "@preact/signals";
 import {admins, hasRole, members} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import {fold} from "../texts/format";
 import {Copyable, Note} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
 import {Sheet, showDialog} from "../ui/sheet";
@@ -21,16 +22,13 @@ export const showInvisible = (text: string) =>
   text.replace(/(?![\n\t])[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu,
     (character) => `\\u{${character.codePointAt(0)!.toString(16)}}`);
 
-export const removeAccents = (text: string) =>
-  text.toLowerCase().normalize("NFKD").replace(/\p{M}/gu, "").trim();
-
 const nameCounts = computed(() => {
   const counts = new Map<string, number>();
-  for (const name of sortedMembers.value.map((member) => removeAccents(member.name)))
+  for (const name of sortedMembers.value.map((member) => fold(member.name).trim()))
     counts.set(name, (counts.get(name) ?? 0) + 1);
   return counts;
 });
-export const countNamed = (name: string) => nameCounts.value.get(removeAccents(name)) ?? 0;
+export const countNamed = (name: string) => nameCounts.value.get(fold(name).trim()) ?? 0;
 
 /** Adds the beginning of the id if several members have the name. */
 export function nameMember(id: string) {

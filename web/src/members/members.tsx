@@ -4,13 +4,12 @@ import {useState} from "preact/hooks";
 import {type Member, hasRole, me} from "../state/network";
 import type {PageProps} from "../state/router";
 import {t} from "../texts";
+import {fold} from "../texts/format";
 import {Avatar, Button, Empty, Heading, Icon, Note} from "../ui/basics";
 import {Pager} from "../ui/record_table";
 import {showDialog} from "../ui/sheet";
 import {RecordBadge, listAdmins} from "../ui/values";
-import {
-  TerminalNote, mayAdminister, nameMember, removeAccents, showInvitation, sortedMembers,
-} from "./common";
+import {TerminalNote, mayAdminister, nameMember, showInvitation, sortedMembers} from "./common";
 import {JoinRequests, KeyRequest, linkToProposal} from "./requests";
 import {describeDuties, describeReading, describeRoles} from "./roles";
 import {MemberSheet, RestoreSheet} from "./sheets";
@@ -41,7 +40,7 @@ function MemberTable() {
   const [{search, offset}, setView] = useState({search: "", offset: 0});
   const searchFor = (search: string) => setView({search, offset: 0});
   const found = sortedMembers.value.filter(({id, name, roles}) => id === search ||
-    removeAccents(`${name} ${describeRoles(roles)}`).includes(removeAccents(search)));
+    fold(`${name} ${describeRoles(roles)}`).includes(fold(search.trim())));
   return <>
     <div class="tools"><div class="search">
       <Icon name="search"/>

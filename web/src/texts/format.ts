@@ -13,6 +13,9 @@ export const formatTime = (time: number) => formatDay(time) === formatDay(Date.n
 export const formatList = (items: string[], type: "conjunction" | "disjunction" = "conjunction") =>
   new Intl.ListFormat(t.locale, {type}).format(items);
 
+/** Removes case and accents, so that "zoe" finds "Zoë". */
+export const fold = (text: string) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+
 const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 /** The label for the name of a function, collection, member or role: "Room bookings". */
 export const labelOf = (name: string) =>
