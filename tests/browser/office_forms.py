@@ -5,12 +5,12 @@ import json
 
 from devtools import Browser
 from harness import FOLDER, TESTS, wait_for
-from office import ANNA, INES, IVO, Page, start_office
+from office import ANNA, INES, IVO, OFFICES, Page, start_office
 
 node, *_ = start_office()
 node.cli("contract", "register", TESTS / "browser/garden.jot")
 ANNA.submit(node, *({"action": "set_roles", "wallet": one.id, "give": ["reads_gardeners"], "take": []}
-                    for one in (ANNA, IVO)))
+                    for one in (ANNA, IVO, *OFFICES)))
 page = Page(Browser(), node)
 
 
