@@ -113,7 +113,9 @@ export class Draft {
   }
 
   focus() {
-    document.getElementById(this.id)?.focus();
+    const element = document.getElementById(this.id);
+    element?.focus();
+    element?.closest(".field")?.scrollIntoView({block: "nearest"});
   }
 
   focusFirstField() {

@@ -12,7 +12,8 @@ export const functionsUsing = (collection: string) =>
 /** Returns the name of the argument that takes a key of the collection. */
 export function findKeyArgument(called: LedgerFunction, collection: string) {
   const takesOwnKey = !createsRecord(called) && (findSubject(called) ?? collection) === collection;
-  return Object.entries(called.params.properties ?? {}).find(([name, {type}]) => type === "string" &&
+  const {properties = {}} = called.params;
+  return Object.entries(properties).find(([name, {type}]) => type === "string" &&
     (name === "id" || name === "key" ? takesOwnKey : findCollection(name) === collection))?.[0];
 }
 

@@ -63,7 +63,7 @@ function RelatedTable({records, collections}: Found) {
         <RecordBadge collection={collection} id={key} height={height}/>
       </>},
       {title: t.records.content, cell: ({value}) => listMembers(value, collections).map((member) =>
-        <span class="pair"><small>{labelOf(member.name)}</small> <Value {...member}/> </span>)},
+        <><span class="pair"><small>{labelOf(member.name)}</small> <Value {...member}/></span> </>)},
       {title: t.records.erasable, cell: ({value}) => describeErasure(value, collections)},
     ]}/>
     {records.length > PAGE_SIZE &&

@@ -37,7 +37,8 @@ function toText(value: unknown, isPrivate: boolean) {
 }
 
 export async function exportRows(collection: string, rows: Row<unknown>[], name = collection) {
-  const members = (await client.collections()).find((one) => one.name === collection)?.members ?? [];
+  const members =
+    (await client.collections()).find((one) => one.name === collection)?.members ?? [];
   const privateNames = members.filter((one) => one.private).map((one) => one.name);
   const records = rows.map(({key, value}) => new Map([["key", key], ...flatten(value)]));
   const names = new Set(rows.length ? [] : members.map((one) => one.name));

@@ -2,7 +2,7 @@
 // #records/COLLECTION and #records/COLLECTION/KEY show the records of any contract.
 import {isSealed} from "jotchain";
 import {isObject} from "jotchain/encoding";
-import type {Collection, Row} from "jotchain/types";
+import type {Collection} from "jotchain/types";
 import {CallSheet} from "../forms/call";
 import {CorrectSheet} from "../forms/correct";
 import {compareNames, findCollection, titleOf} from "../forms/schema";
@@ -20,6 +20,7 @@ import {HiddenNote, RecordBadge, Value} from "../ui/values";
 import {corrects, findKeyArgument, functionsUsing, isCorrection} from "./actions";
 import {membersOf} from "./differences";
 import {History, usePrivateMembers} from "./history";
+import type {SeenRecord} from "./overwrites";
 
 const COLUMNS_MAX = 5;
 
@@ -44,8 +45,9 @@ function makeColumns(collection: string, members: Collection["members"]): Column
     ...shown.map(({name, private: isPrivate}, index): Column<unknown> => ({
       title: labelOf(name), class: index > 1 ? "wide" : undefined,
       sort: isPrivate && !mayRead(collection) ? undefined : name,
-      cell: ({value}) =>
-        <div class="excerpt"><Value value={membersOf(value).get(name)} isPrivate={isPrivate}/></div>,
+      cell: ({value}) => <div class="excerpt">
+        <Value value={membersOf(value).get(name)} isPrivate={isPrivate}/>
+      </div>,
     })),
   ];
 }
@@ -62,13 +64,13 @@ function CollectionPage({collection}: {collection: string}) {
         onClick={() => showDialog(<CallSheet name={name}/>)}>{labelOf(name)}</Button>)}
     </Heading>
     {found?.members.some((member) => member.private) && <HiddenNote collection={collection}/>}
-    <Loaded query={query}>{() =>
-      <RecordTable collection={collection} columns={makeColumns(collection, found?.members ?? [])}/>}
+    <Loaded query={query}>{() => <RecordTable collection={collection}
+      columns={makeColumns(collection, found?.members ?? [])}/>}
     </Loaded>
   </>;
 }
 
-const RecordButtons = ({collection, row: {key, value}}: {collection: string; row: Row<unknown>}) => <>
+const RecordButtons = ({record: {collection, key, value}}: {record: SeenRecord}) => <>
   {functionsUsing(collection).filter(({name}) => mayCall(name)).map((called) => {
     const {name} = called;
     const argument = findKeyArgument(called, collection);
@@ -95,8 +97,7 @@ function RecordPage({collection, id}: {collection: string; id: string}) {
         back={[linkTo("records", collection), labelOf(collection)]}
         under={<RecordBadge collection={collection} id={id} height={height}/>}>
         {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
-        {value !== undefined &&
-          <RecordButtons collection={collection} row={{key: id, value, height}}/>}
+        {value !== undefined && <RecordButtons record={{collection, key: id, value}}/>}
       </Heading>
       {privateNames.length > 0 && <HiddenNote collection={collection}/>}
       <div class="split">

@@ -45,7 +45,8 @@ async function searchCollection(person: RecordName, collection: string, signal: 
   // The search ignores case and punctuation, so it finds too much.
   const rows = (await listAllRecords(collection, {q: `"${person.key}"`, signal}))
     .filter((row) => !isOwn(row) && rateReference(person, collection, row));
-  const own = collection === person.collection && await readRecord(collection, person.key, {signal});
+  const own =
+    collection === person.collection && await readRecord(collection, person.key, {signal});
   if (own) rows.unshift(own);
   const stored = await readRecords(collection, rows.map(({key}) => key), {private: false, signal});
   return rows.map((row): Related => ({...row, collection, stored: stored.get(row.key)?.value,
@@ -57,7 +58,8 @@ function erases({status, changes}: Outcome, record: Related, all: Related[]) {
   const remaining = findDigests(changes.map(({after}) => after));
   const erased = changes.filter(({before, after}) => findDigests(before).length
     ? findDigests(before).some((digest) => !remaining.includes(digest)) : after === undefined)
-    .map(({collection, key}) => all.find((one) => one.collection === collection && one.key === key));
+    .map(({collection, key}) =>
+      all.find((one) => one.collection === collection && one.key === key));
   return status === "applied" && erased.includes(record) &&
     erased.every((one) => one === record || one?.isCertain);
 }

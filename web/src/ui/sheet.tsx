@@ -4,7 +4,7 @@ import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {describeError} from "../state/errors";
 import {route} from "../state/router";
-import {walletId} from "../state/session";
+import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import {Button, Note} from "./basics";
 
@@ -42,6 +42,11 @@ type SheetProps = {
 export function Sheet({title, children, action, isDangerous, onSubmit}: SheetProps) {
   const [refusal, setRefusal] = useState("");
   const [isBusy, setBusy] = useState(false);
+  const body = useRef<HTMLDivElement>(null);
+  const isInTerminal = isBusy && client.signer?.hasKey === false;
+  useLayoutEffect(() => {
+    if (refusal || isInTerminal) body.current!.scrollTo(0, 0);
+  }, [refusal, isInTerminal]);
   async function submit(event: SubmitEvent) {
     event.preventDefault();
     if (isBusy) return;
@@ -62,7 +67,8 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
         <h2>{title}</h2>
         <Button class="quiet" icon="close" label={t.common.close} onClick={closeDialog}/>
       </header>
-      <div class="body">
+      <div class="body" ref={body}>
+        <div role="status">{isInTerminal && <Note kind="lock" title={t.changes.inTerminal}/>}</div>
         {refusal && <Note kind="bad" title={refusal}>{t.common.nothingChanged}</Note>}
         {children}
       </div>
