@@ -135,29 +135,31 @@ class Demo {
     void create_network() {
         step(2, "Generate JWT tokens for function and wallet registration");
         const auto& home = peers_[0].home;
-        const auto output = programs::run({"network",
-                                           "create",
-                                           "--home",
-                                           home,
-                                           "--passphrase-file",
-                                           home + "/passphrase",
-                                           "--name",
-                                           "demo",
-                                           "--founder",
-                                           "peer 1",
-                                           "--single-admin",
-                                           "--wallet",
-                                           peers_[1].token_file + "=miner,reads_students,registrar",
-                                           "--wallet",
-                                           peers_[2].token_file + "=miner,registrar",
-                                           "--private-keep-seconds",
-                                           "0",
-                                           "--interval",
-                                           "1",
-                                           "--miner-spacing",
-                                           "2",
-                                           "--segment-blocks",
-                                           std::to_string(kSegmentBlocks)});
+        const auto output =
+            programs::run({"network",
+                           "create",
+                           "--home",
+                           home,
+                           "--passphrase-file",
+                           home + "/passphrase",
+                           "--name",
+                           "demo",
+                           "--founder",
+                           "peer 1",
+                           "--single-admin",
+                           "--wallet",
+                           peers_[1].token_file + "=miner,reads_certificates,"
+                                                  "reads_grades,reads_students,registrar",
+                           "--wallet",
+                           peers_[2].token_file + "=miner,registrar",
+                           "--private-keep-seconds",
+                           "0",
+                           "--interval",
+                           "1",
+                           "--miner-spacing",
+                           "2",
+                           "--segment-blocks",
+                           std::to_string(kSegmentBlocks)});
         const auto genesis = read_text(home + "/registration_blocks.txt");
         std::string_view rest{genesis};
         (void)chain::read_next_block(rest);  // block 0 has no entries

@@ -63,7 +63,8 @@ async function forge({certificate: {facts, credential}}) {
     [await sign(alice, {}, await prove(alice, own, ["name"])), /does not show a grade/],
   ];
   const trust = {network: await client.networkId(), pins: []};
-  for (const [text, reason] of cases) await assert.rejects(jot.verifyCredential(text, trust), reason);
+  for (const [text, reason] of cases)
+    await assert.rejects(jot.verifyCredential(text, trust), reason);
   await assert.rejects(jot.verifyCredential(credential, {...trust, network: "0".repeat(64)}));
   return {
     forged: cases.map(([text]) => text),

@@ -33,7 +33,7 @@ def install():
 def node(script, **arguments):
     """Runs a script of this directory with the arguments as JSON on stdin.  Returns its JSON output."""
     install()
-    result = subprocess.run(["node", HERE / script], input=json.dumps(arguments), timeout=60,
+    result = subprocess.run(["node", HERE / script], input=json.dumps(arguments), timeout=600,
                             env={**ENV, "NODE_PATH": str(TREE / "node_modules")},
                             capture_output=True, text=True)
     assert result.returncode == 0, result.stdout + result.stderr

@@ -12,7 +12,8 @@ const get = async (url) => (await fetch(url)).json();
 
 async function verify(token) {
   const findKey = async ({kid}) => jose.importJWK(await get(kid), "RS256");
-  const {payload} = await jose.jwtVerify(token, findKey, {algorithms: ["RS256"], clockTolerance: 60});
+  const {payload} =
+    await jose.jwtVerify(token, findKey, {algorithms: ["RS256"], clockTolerance: 60});
   await jsonld.toRDF(payload, {documentLoader, safe: true});  // It refuses terms without a context.
   const {id, issuer, credentialSubject, credentialStatus, validFrom} = payload;
   assert.deepEqual([payload.iss, payload.jti, payload.sub, payload.nbf],

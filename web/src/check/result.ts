@@ -11,9 +11,8 @@ const KINDS: Record<Check["verdict"], Kind> = {
   outdated: "warn", offline: "warn", foreign: "warn", unreadable: "warn", unreachable: "warn",
 };
 
-/** The day is that of UTC, so that it is the same in every country. */
 const formatDay = (t: Texts, seconds = 0) =>
-  new Date(seconds * 1000).toLocaleDateString(t.locale, {dateStyle: "long", timeZone: "UTC"});
+  new Date(seconds * 1000).toLocaleDateString(t.locale, {dateStyle: "long"});
 
 function renderVerdict(t: Texts, {verdict, facts, withdrawnAt}: Check, site: PublishedSite) {
   const {title, says, advice} = t.verdicts[verdict];
