@@ -124,6 +124,13 @@ def check_exports_equal_those_of_the_command():
         assert exported == expected.read_bytes(), (exported, expected.read_bytes())
 
 
+def check_person_whose_key_is_a_wallet():
+    oddity = {"__proto__": {"polluted": "no"}, "toString": ""}
+    ANNA.submit(node, {"action": "add_oddity", "id": INES.id, "oddity": oddity})
+    page.go(f"#data/oddities/{INES.id}")
+    page.see("Inspector Ines Duarte", "table")
+
+
 def check_erasures_are_found_by_their_effect():
     page.go("#data/gardeners/G2")
     page.click("Delete…")
@@ -189,6 +196,7 @@ check_lists_and_references()
 check_hostile_names()
 check_history()
 check_exports_equal_those_of_the_command()
+check_person_whose_key_is_a_wallet()
 check_erasures_are_found_by_their_effect()
 check_data_of_one_person()
 check_missing_roles()

@@ -42,8 +42,10 @@ function rateReference(person: RecordName, collection: string, {key, value}: Row
 
 async function searchCollection(person: RecordName, collection: string, signal: AbortSignal) {
   const isOwn = (row: Row<unknown>) => collection === person.collection && row.key === person.key;
-  // The search ignores case and punctuation, so it finds too much.
-  const rows = (await listAllRecords(collection, {q: `"${person.key}"`, signal}))
+  // The search ignores case and punctuation, so it finds too much.  It does not index the ids of
+  // wallets, so for such a key all records must be read.
+  const q = /^[\w-]{43}$/.test(person.key) ? undefined : `"${person.key}"`;
+  const rows = (await listAllRecords(collection, {q, signal}))
     .filter((row) => !isOwn(row) && rateReference(person, collection, row));
   const own =
     collection === person.collection && await readRecord(collection, person.key, {signal});
