@@ -14,7 +14,8 @@ page = ImportPage(Browser(), node)
 
 
 def test_shared_cases():
-    modules = "".join(f"export * from './src/{name}';" for name in ("import/csv", "import/columns", "forms/schema"))
+    modules = "".join(f"export * from './src/{name}';"
+                      for name in ("import/csv", "import/columns", "forms/schema", "records/export"))
     page.run(subprocess.check_output(["esbuild", "--bundle", "--global-name=tested"], input=modules, text=True,
                                      cwd=TESTS.parent / "web"))
     for case in CASES["read"] + CASES["refuse"]:
@@ -24,6 +25,8 @@ def test_shared_cases():
             assert case["error"].replace("a text", "a CSV file") in table, (case, table)
         else:
             assert table | {"rows": {str(row["number"]): row["cells"] for row in table["rows"]}} == case["table"], table
+    for case in CASES["write"]:
+        assert page.run(f"tested.writeCell({json.dumps(case['cell'])})") == case["text"], case
     target = {"name": "register_student", "params": node.get("/v1/functions/register_student")["params"]}
 
     def match(header):

@@ -10,7 +10,7 @@ import {client} from "../state/session";
 import {downloadFile} from "../ui/basics";
 
 /** A spreadsheet may split at any separator, so a formula can begin after each of them. */
-function writeCell(cell: string) {
+export function writeCell(cell: string) {
   const text = /^-\d*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
   return /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
