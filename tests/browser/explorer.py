@@ -15,7 +15,7 @@ def list_pages():
 
 
 def set_certificate_site(node, issuer):
-    """The wallet of the node must be the only admin."""
+    """The wallet of the node must be an admin."""
     node.cli("submit", json.dumps(
         {"action": "set_certificate_site", "url": "https://ostervik.example/certificates", "name": issuer}))
 

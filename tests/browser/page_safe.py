@@ -20,7 +20,7 @@ mallory = Wallet("alice")
 node = create_network(IMAGE, 1, "--founder", SCRIPT, "--interval", 1)[0].start("--alone", "--api-rate", 0)
 token = FOLDER / "mallory.token"
 token.write_text(mallory.registration_request(IMAGE, node.network))
-node.cli("admit", token, "--role", "registrar", "--role", "teacher")
+node.cli("admit", token, "--role", "admin")
 set_certificate_site(node, IMAGE)
 fields, actions = [], []
 

@@ -25,7 +25,7 @@ def import_sample(node):
     for collection, action in ACTIONS.items():
         file = FOLDER / f"{collection}.csv"
         jotchain("export", collection, "-o", file, "--home", home)
-        node.cli("import", file, "--action", action, "--yes", timeout=600)
+        node.cli("import", file, "--action", action, "--yes")
     dev.terminate()
     dev.wait()
 
@@ -40,6 +40,7 @@ OUT.mkdir(parents=True, exist_ok=True)
 node, *_ = nodes = start_office()
 set_certificate_site(node, "Ostervik University")
 import_sample(node)
+ANNA.submit(node, {"action": "set_roles", "wallet": IVO.id, "give": ["admin"], "take": []})
 change = IVO.submit(node, {"action": "propose_change", "actions": [
     {"action": "set_roles", "wallet": WEN.id, "give": ["reads_students"], "take": []}]})["id"]
 wait_until_idle(nodes)
