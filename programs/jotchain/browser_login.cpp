@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Neither the page nor the node is trusted here: either can send any request.  So the command
-// builds the transaction itself, from exactly the actions that it has shown to the user.
+// builds each transaction and certificate itself, from exactly what it has shown to the user.
 #include "programs/jotchain/browser_login.hpp"
 
 #include <fcntl.h>
@@ -18,6 +18,7 @@
 #include "api/browser_sessions.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/login_token.hpp"
+#include "programs/jotchain/certificate_draft.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/sign_in.hpp"
@@ -142,7 +143,10 @@ class PageConnection {
         return origin_ + "/#login/" + code;
     }
 
-    /// Returns `has_page`, `number`, and `actions` if the page waits for an answer.
+    [[nodiscard]] const Credential& credential() const { return credential_; }
+
+    /// Returns `has_page`, `number`, and `actions` or `certificate` if the page waits for an
+    /// answer.
     Json poll(Json answer = Json::object()) {
         if (now().seconds - logged_in_.seconds >= ledger::kLoginSecondsMax / 2) {
             credential_ = request_token();
@@ -181,6 +185,10 @@ void show_requested_actions(const Json::Array& actions) {
             throw RefusedError{
                 "A page cannot submit " + *name +
                 ", which is an action of the protocol. Use the commands of jotchain for it."};
+        if (*name == "issue_certificate" || *name == "continue_certificate")
+            throw RefusedError{"A page cannot submit " + *name +
+                               ", because you could not read its credential. Open the student and "
+                               "choose Certificate."};
         names.append(names.empty() ? "" : ", ").append(*name);
     }
     print("\nThe page wants to submit this transaction:");
@@ -198,19 +206,44 @@ bool wait_for_yes(AnswerReader& reader, PageConnection& connection) {
     return false;
 }
 
-/// Returns the result for the page: `id` and the `warning` of the node, or `refusal`.
-Json sign_for_page(const Json::Array& actions, jose::Signer& signer, const std::string& origin,
+/// Returns the `id` of the transaction and the `warning` of the node.
+Json submit_for_page(const Json::Array& actions, jose::Signer& signer, const std::string& origin) {
+    const auto accepted = submit_token(origin, sign_transaction(signer, origin, actions));
+    print("accepted " + text_of(accepted, "id"));
+    auto result = Json::object({{"id", text_of(accepted, "id")}});
+    if (const Json* warning = accepted.find("warning")) result.set("warning", *warning);
+    return result;
+}
+
+/// One yes covers the proof, the credential and the transactions that store it.
+Json certify_for_page(const Json& request, jose::Signer& signer, const std::string& origin,
+                      AnswerReader& reader, PageConnection& connection) {
+    CertificateDraft draft{request, origin, connection.credential(), signer.key()};
+    reader.discard_input();  // only now, because the node decides how long the draft takes
+    draft.show();
+    if (!wait_for_yes(reader, connection))
+        throw RefusedError{"The certificate was declined in the terminal."};
+    auto result = Json::object();
+    for (const auto& actions : draft.sign(signer)) {
+        connection.poll();
+        result = submit_for_page(actions, signer, origin);
+    }
+    result.set("certificate", draft.id());
+    return result;
+}
+
+/// Returns the result for the page, which can be a `refusal`.
+Json sign_for_page(const Json& request, jose::Signer& signer, const std::string& origin,
                    AnswerReader& reader, PageConnection& connection) {
     try {
+        if (const Json* certificate = request.find("certificate"))
+            return certify_for_page(*certificate, signer, origin, reader, connection);
+        const auto& actions = list_of(request, "actions");
         reader.discard_input();
         show_requested_actions(actions);
         if (!wait_for_yes(reader, connection))
             throw RefusedError{"The transaction was declined in the terminal."};
-        const auto accepted = submit_token(origin, sign_transaction(signer, origin, actions));
-        print("accepted " + text_of(accepted, "id"));
-        auto result = Json::object({{"id", text_of(accepted, "id")}});
-        if (const Json* warning = accepted.find("warning")) result.set("warning", *warning);
-        return result;
+        return submit_for_page(actions, signer, origin);
     } catch (const SignedOutError&) {
         throw;
     } catch (const std::runtime_error& error) {
@@ -239,9 +272,9 @@ void run_browser_login(jose::Signer& signer, const std::string& origin, const st
                 redirect.reset();
                 print("The page is signed in.");
             }
-            if (request.find("actions") == nullptr) continue;
-            const auto result =
-                sign_for_page(list_of(request, "actions"), signer, origin, reader, connection);
+            if (request.find("actions") == nullptr && request.find("certificate") == nullptr)
+                continue;
+            const auto result = sign_for_page(request, signer, origin, reader, connection);
             connection.poll(
                 Json::object({{"number", number_of(request, "number")}, {"result", result}}));
         }

@@ -6,9 +6,9 @@
 
 namespace programs {
 
-/// Signs in the web page of the node at `origin`.  Then shows each transaction that the page wants
-/// to submit, and signs it if the user agrees.  Returns when the session ends, stdin is closed, or
-/// the user presses Control-C.  Writes a temporary file to `home` if it opens a browser.
+/// Signs in the web page of the node at `origin`.  Then shows each transaction or certificate
+/// of the page, and signs it if the user agrees.  Returns when the session ends, stdin is closed,
+/// or the user presses Control-C.  Writes a temporary file to `home` if it opens a browser.
 void run_browser_login(jose::Signer& signer, const std::string& origin, const std::string& home,
                        bool opens_browser);
 

@@ -9,23 +9,23 @@ namespace api {
 
 using base::Json;
 
-bool SigningRequest::ask(Json actions) {
-    if (actions_) return false;
+bool SigningRequest::ask(Json subject) {
+    if (subject_) return false;
     ++number_;
-    actions_ = std::move(actions);
+    subject_ = std::move(subject);
     result_.reset();
     return true;
 }
 
 void SigningRequest::answer(std::int64_t number, Json result) {
-    if (number != number_ || !actions_) return;
-    actions_.reset();
+    if (number != number_ || !subject_) return;
+    subject_.reset();
     result_ = std::move(result);
 }
 
 Json SigningRequest::to_json() const {
     auto json = Json::object({{"number", number_}});
-    if (actions_) json.set("actions", *actions_);
+    if (subject_) json.set(subject_->array() != nullptr ? "actions" : "certificate", *subject_);
     if (result_) json.set("result", *result_);
     return json;
 }

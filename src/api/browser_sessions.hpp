@@ -17,21 +17,22 @@ namespace api {
 /// The user must be able to read all actions of a request in a terminal.
 inline constexpr std::size_t kSigningRequestBytesMax = 8 * 1024;
 
-/// The last request of a page to sign a transaction, and its answer.  A request cannot change while
+/// The last request of a page to sign something, and its answer.  A request cannot change while
 /// the user reads it.
 class SigningRequest {
   public:
+    /// `subject` is a list of actions, or an object that requests a certificate.
     /// Returns false if the previous request has no answer yet.
-    bool ask(base::Json actions);
-    /// Deletes the actions, which may contain private values.  Ignores an answer to another
+    bool ask(base::Json subject);
+    /// Deletes the subject, which may contain private values.  Ignores an answer to another
     /// request.
     void answer(std::int64_t number, base::Json result);
-    /// Returns `number`, and `actions` or `result` unless the number is 0.
+    /// Returns `number`, and `actions`, `certificate` or `result` unless the number is 0.
     [[nodiscard]] base::Json to_json() const;
 
   private:
     std::int64_t number_ = 0;
-    std::optional<base::Json> actions_;
+    std::optional<base::Json> subject_;
     std::optional<base::Json> result_;
 };
 

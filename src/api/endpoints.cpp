@@ -253,7 +253,7 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/browser/renew", ask_logins<LoginRequest::renew_page>, browser_page,
              "Replaces the access token of the page.", "application/json"},
     Endpoint{"POST", "/v1/browser/request", ask_logins<LoginRequest::ask_signature>, browser_page,
-             "Asks the command to sign a transaction.", "application/json"},
+             "Asks the command to sign a transaction or a certificate.", "application/json"},
     Endpoint{"GET", "/v1/browser/request", ask_logins<LoginRequest::read_answer>, browser_page,
              "Returns the signing request and its result."},
     Endpoint{"GET", "/v1/network", get_network, anyone,

@@ -62,9 +62,12 @@ Json describe_session(const AccessClaims& token, const Logins::Call& call) {
 Response ask_for_signature(api::SigningRequest& request, const Json& body) {
     const auto* actions =
         base::has_members(body, {"actions"}) ? body.find("actions")->array() : nullptr;
-    if (actions == nullptr || actions->empty())
-        return refuse_login_body(R"({"actions":[ACTION,…]}, with at most 8 KiB and no fractions)");
-    if (!request.ask(*actions))
+    const bool is_certificate =
+        base::has_members(body, {"certificate"}) && body.find("certificate")->members() != nullptr;
+    if (!is_certificate && (actions == nullptr || actions->empty()))
+        return refuse_login_body(R"({"actions":[ACTION,…]} or {"certificate":{…}}, )"
+                                 "with at most 8 KiB and no fractions");
+    if (!request.ask(body.members()->front().value))
         return api::problem(
             409, "Conflict",
             "The previous transaction still waits. Answer the question in the terminal first.");

@@ -21,8 +21,16 @@ bool is_digest_or_id(const std::string& text) {
     return text.size() == contract::kDigestLength && base::base64url_decode(text).has_value();
 }
 
+/// A long token, such as the credential of a certificate, would leave no space for other words.
+bool is_long_token(const std::string& text) {
+    constexpr std::size_t kTokenBytesMin = 512;
+    constexpr std::string_view kAlphabet =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.";
+    return text.size() >= kTokenBytesMin && text.find_first_not_of(kAlphabet) == text.npos;
+}
+
 void append_text(const std::string& text, std::string& words) {
-    if (is_digest_or_id(text)) return;
+    if (is_digest_or_id(text) || is_long_token(text)) return;
     const auto part = text.substr(0, kWordsBytesMax);
     words += ' ' + fold(part);
     // `obrien` finds O'Brien too, and `mueller` finds Müller.

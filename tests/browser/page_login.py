@@ -1,40 +1,18 @@
 """`jotchain login --browser` signs in one page in Chromium.  The command shows each transaction of the page,
 and signs it only after a yes.  The page, the command and the operator can each end the session."""
 # Threat: unwanted-signature, stolen-access-token
-import atexit
 import json
 import pathlib
-import re
 import signal
-import subprocess
 
 from devtools import Browser
-from harness import ENV, FOLDER, JOTCHAIN, clock_ahead, create_network, student, wait_for
+from harness import ENV, FOLDER, clock_ahead, create_network, student, wait_for
 from office import Page
 from signin import call
+from terminal import Login
 
 node = create_network()[0].start("--alone")
 tab = Page(Browser(), node)
-
-
-class Login:
-    """The running command."""
-
-    def __init__(self, name, *arguments, env=ENV):
-        self.output = FOLDER / f"{name}.txt"
-        self.process = subprocess.Popen(
-            [JOTCHAIN, "login", "--browser", "--home", node.home, *arguments], env=env, bufsize=0,
-            stdin=subprocess.PIPE, stdout=self.output.open("w"), stderr=subprocess.STDOUT)
-        atexit.register(self.process.kill)
-        self.link = re.search(r"http\S+", self.wait("Keep this command running"))[0]
-
-    def wait(self, text, count=1):
-        wait_for(text, lambda: self.output.read_text().count(text) >= count or self.process.poll() is not None)
-        assert self.output.read_text().count(text) >= count, self.output.read_text()
-        return self.output.read_text()
-
-    def type(self, line):
-        self.process.stdin.write(line.encode() + b"\n")
 
 
 def read_token():
@@ -70,7 +48,7 @@ def check_ended(login, token):
 opener, opened = FOLDER / "opener", FOLDER / "opened"
 opener.write_text(f'#!/bin/sh\necho "$@$JOTCHAIN_PASSPHRASE" > {opened}\n')
 opener.chmod(0o700)
-login = Login("first", env={**ENV, "BROWSER": str(opener)})
+login = Login(node.home, env={**ENV, "BROWSER": str(opener)})
 redirect = pathlib.Path(wait_for("the browser", lambda: opened.exists() and opened.read_text().strip()))
 assert redirect.stat().st_mode & 0o777 == 0o600
 tab.open(redirect.as_uri())
@@ -128,7 +106,7 @@ clock = FOLDER / "clock"
 clock.write_text("-100s")
 env = {**clock_ahead(0), "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1"}
 del env["FAKETIME"]
-login = Login("second", "--no-open", env=env)
+login = Login(node.home, "--no-open", env=env)
 token, before = sign_in(login.link), sessions()["browser private"]
 (FOLDER / "later").write_text("+200s")
 (FOLDER / "later").replace(clock)
@@ -138,7 +116,7 @@ login.process.send_signal(signal.SIGINT)
 check_ended(login, token)
 
 # A revocation also ends a question that is open.
-login = Login("third", "--no-open")
+login = Login(node.home, "--no-open")
 token = sign_in(login.link)
 submit(4, "Ada")
 login.wait("Sign register_student?")

@@ -5,6 +5,7 @@
 // time and the number of grades.  A verifier writes the credential again and compares the texts, so
 // no member can say something else than the ledger.  Issued credentials must verify permanently:
 // do not change what `writeCredential` writes, but add a second version beside it.
+// programs/jotchain/open_badge.cpp writes the same text.
 /** @import * as T from "./types.js" */
 import {decodeJson, encodeJson, isObject} from "./encoding.js";
 import {verify} from "./errors.js";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import {Client} from "./client.js" */
-/** @import {Accepted, Action, Login, Signer, SubmitOptions} from "./types.js" */
+/** @import {Accepted, Action, CertificateRequest, Login, Signer, SubmitOptions} from "./types.js" */
 import {InputError, JotchainError, RefusedError, isTemporary} from "./errors.js";
 import {sealActions} from "./submit.js";
 import {sleep} from "./time.js";
@@ -9,7 +9,7 @@ const REQUEST_PATH = "/v1/browser/request";
 const POLL_SECONDS = 0.5;
 
 /**
- * Asks `jotchain login --browser` to sign, which shows each transaction to its user.
+ * Asks `jotchain login --browser` to sign, which shows each transaction and certificate to its user.
  * @implements {Signer}
  */
 export class TerminalSigner {
@@ -43,7 +43,22 @@ export class TerminalSigner {
   async submit(client, actions, {signal} = {}) {
     // This reports wrong arguments as a wallet does.  The command must show the plain values.
     await sealActions(client, actions);
-    let request = await client.request(REQUEST_PATH, {body: {actions}, signal});
+    return this.#ask(client, {actions}, signal);
+  }
+
+  /**
+   * The command reads the records itself, asks once, signs the credential and submits it.
+   * Returns the ids of the last transaction and of the certificate.
+   * @param {Client} client @param {CertificateRequest} certificate @param {SubmitOptions} options
+   * @returns {Promise<Accepted & {certificate: string}>}
+   */
+  issueCertificate(client, certificate, {signal} = {}) {
+    return this.#ask(client, {certificate}, signal);
+  }
+
+  /** @param {Client} client @param {object} body @param {AbortSignal} [signal] */
+  async #ask(client, body, signal) {
+    let request = await client.request(REQUEST_PATH, {body, signal});
     const {number} = request;
     while (!request.result) {
       await sleep(POLL_SECONDS, signal);

@@ -55,9 +55,9 @@ void add_login(CommandLine& line) {
                     "transactions.",
          .example = "jotchain login --browser"});
     auto& options = command.make_options<LoginOptions>();
-    const auto browser = command.add_flag(
-        "--browser", options.browser,
-        "sign in the web page, keep running, and sign each transaction of the page after a yes");
+    const auto browser = command.add_flag("--browser", options.browser,
+                                          "sign in the web page, keep running, and sign its "
+                                          "transactions and certificates after a yes");
     command.add_flag("--no-open", options.no_open, "only print the link to the page")
         .needs(browser);
     command

@@ -749,6 +749,8 @@ const texts = {
     oneEach: "Each selected student who has grades gets one.",
     issueRest: "Issue the rest",
     progress: (count: number, total: number) => `${count} of ${total} issued`,
+    issuing: "The certificate is being issued.",
+    openAll: "Open for printing",
     stop: "Stop",
     leave: "Not all transcripts are issued yet. Leave anyway?",
     leftOut: (count: number) => `Left out, because they are not valid: ${count}.`,

@@ -1,0 +1,136 @@
+"""An office issues, prints, replaces and withdraws certificates in the web application.  A stranger scans their codes
+and checks them on the static web site after all nodes have stopped."""
+# Threat: script-in-record
+from devtools import Browser
+from harness import wait_for, wait_for_same_head
+from office import ANNA, INES, IVO, Page, start_office
+from papers import WebSite, add_students, count_printed_pages, grade, scan, submit_final, wait_for_issued
+
+MARKUP = '<img src=x onerror="alert(1)"> & Co'
+nodes = start_office()
+courses = {"C001": "Medieval History", "C002": "Latin", "C003": "Archaeology"}
+courses |= {f"C{number:03}": f"Sources and Methods of History {number}" for number in range(4, 41)}
+add_students(nodes[0], courses, {"Zoë Ünal": 3, "Yan Li": 40, MARKUP: 1, "Noor Haddad": 0})
+browser = Browser()
+site = WebSite(browser)
+page = Page(browser, nodes[0], "#certificates")
+
+
+def publish():
+    nodes[0].cli("site", site.folder)
+
+
+# An admin sets the address before the first certificate.
+page.see("Certificates show names and grades")
+page.check_accessibility("locked")
+page.sign_in(ANNA)
+page.see("No certificates yet")
+page.click("Set the address")
+page.fill("Address", "javascript:alert(1)")
+page.click("Save")
+page.see("Write it like https://")
+page.check_accessibility("site")
+page.fill("Address", site.url)
+page.click("Save")
+page.see(site.url, "main")
+
+# A registrar issues a transcript, and a certificate with one grade.
+page.sign_in(IVO)
+page.go("#issue/S004")
+page.see("Nothing to certify yet")
+page.go("#students/S001")
+page.see("Certificate", ".head")
+page.click("Certificate")
+page.see("Transcript of records", ".paper")
+page.check_accessibility("issue")
+page.click("Issue")
+transcript = wait_for_issued(page)
+page.check_accessibility("issued")
+assert count_printed_pages(page, "transcript") == 1
+old_link = scan(page)
+assert old_link.startswith(site.url + "/#"), old_link
+
+page.go("#issue/S001")
+page.click("None")
+page.click("Latin")
+page.click("Issue")
+wait_for_issued(page)
+assert "Medieval History" not in page.text(".paper")
+single = [scan(page), page.download("Save as a file"), page.download("Save as a picture")]
+
+# Each of many students gets one transcript, also if the clerk tries again.  40 grades fit on one page.
+page.go("#issue/S002/S003/S004")
+page.click("Issue")
+page.click("Issue the rest")
+page.see("2 of 3 issued")
+page.see("needs a name and at least one grade")
+page.check_accessibility("transcripts")
+page.click("Open for printing")
+page.see(MARKUP, ".paper")
+page.check_accessibility("several")
+assert count_printed_pages(page, "several") == 2 and not page.run("!!document.querySelector('main img')")
+assert len(nodes[0].records("certificates")) == 4
+long_link = scan(page)
+publish()
+
+# A withdrawal reaches the web site with its next update.
+page.go("#certificates")
+page.click(MARKUP)
+page.see("Can be checked")
+withdrawn = [scan(page), page.download("Save as a picture")]
+page.click("Withdraw")
+page.check_accessibility("withdraw")
+page.click("Withdraw")
+page.see("The web site still shows it as genuine")
+page.check_accessibility("withdrawn")
+site.check(withdrawn[0], "Genuine")
+submit_final(nodes[0], grade(1, "C001", "A"))
+publish()
+page.see("Anyone who checks it is told not to accept it.")
+
+# A correction affects only the certificate that shows the grade.
+site.check(old_link, "Out of date")
+page.go("#certificates/outdated")
+page.see("Zoë Ünal Transcript of records", "tbody")
+page.check_accessibility("outdated_list")
+for address in "#home", "#courses/C001", "#students/S001":
+    page.go(address)
+    page.see("1 certificate is out of date")
+page.click("Look")
+page.see("Medieval History was corrected from B to A.")
+page.check_accessibility("outdated")
+page.click("Replace it")
+page.see("Issued. The old one is withdrawn.")
+new_link = scan(page)
+publish()
+
+# A teacher in another office sees the same list and the same paper, but cannot change them.
+wait_for_same_head(nodes)
+wait_for("the private values", lambda: not nodes[1].status()["private"]["missing"])
+teacher = Page(browser, nodes[1], "#issue/S001")
+teacher.sign_in(INES)
+teacher.see("You cannot issue certificates")
+teacher.go("#certificates")
+teacher.see("Replaced", "tbody")
+teacher.see("Yan Li", "tbody")
+teacher.check_accessibility("list")
+teacher.fill("Search by name", "zoe unal")
+teacher.see("1–2 of 2")
+teacher.go(f"#certificates/{transcript}")
+teacher.see("Replaced by Ivo Petrov")
+teacher.click("Show the new one")
+teacher.see("Medieval History A", ".paper")
+assert scan(teacher) == new_link and "Withdraw" not in teacher.text(".head")
+assert not [text for text in page.complaints() if "Failed to load resource" not in text], page.complaints()
+
+for node in nodes:
+    node.kill()
+page.see("No answer from the node")
+assert scan(page) == new_link and count_printed_pages(page, "offline") == 1
+assert "Medieval History A" in site.check(new_link, "Genuine")
+assert "History 40 B" in site.check(long_link, "Genuine")
+for copy in single:
+    shown = site.check(copy, "Genuine, partly shown")
+    assert "Zoë Ünal" in shown and "Latin B" in shown and "Medieval" not in shown, shown
+for copy in old_link, *withdrawn:
+    site.check(copy, "Withdrawn")

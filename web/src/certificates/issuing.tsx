@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// Signs certificates, with the wallet in the page or with `jotchain login --browser`.
+import {NotFinalError, TerminalSigner} from "jotchain";
+import {createCertificate} from "jotchain/certificates";
+import type {CertificateRequest} from "jotchain/types";
+import type {Wallet} from "jotchain/wallet";
+import {useState} from "preact/hooks";
+import {type Change, findChange, save} from "../state/changes";
+import {describeError} from "../state/errors";
+import {finalHeight, mayRead} from "../state/network";
+import {useQuery} from "../state/query";
+import {listAllRecords, readRecord, readRecords} from "../state/records";
+import {linkTo, navigate, route} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Empty, Heading, Note} from "../ui/basics";
+import {HiddenNote} from "../ui/values";
+import {SOURCES} from "./notices";
+import {SITE, readSite} from "./site";
+import {numberOf} from "./status";
+
+/** The page for a user who may not read certificates, or may not issue them. */
+export function Locked() {
+  const hidden = SOURCES.find((collection) => !mayRead(collection));
+  return <>
+    <Heading title={labelOf("certificates")}/>
+    {hidden && <HiddenNote collection={hidden}/>}
+    <Empty icon="lock" title={hidden ? t.certificates.locked : t.certificates.mayNotIssue}>
+      {!hidden && t.errors.missing_role}
+    </Empty>
+  </>;
+}
+
+/** Returns what a certificate of this student can say, or null if there is no such student. */
+export async function readSources(id: string) {
+  const [site, student, rows] = await Promise.all([readSite(),
+    readRecord<{name: unknown; department: string}>("students", id),
+    listAllRecords<{course: string; grade: unknown}>("grades", {where: {student: id}})]);
+  if (!student) return null;
+  const courses = await readRecords<{name: string}>("courses", rows.map(({value}) => value.course));
+  const grades = rows.flatMap(({key, height, value: {course, grade}}) => {
+    const row = courses.get(course);
+    return !row || typeof grade !== "string" ? []
+      : {key, course, grade, name: row.value.name, height: Math.max(height, row.height)};
+  });
+  const {name, department} = student.value;
+  // A publication also writes the record of the site, but it does not delay certificates.
+  const height = Math.max(student.height, site && !site.value.published ? site.height : 0);
+  return {site: site?.value, grades, height,
+    student: {id, department, name: typeof name === "string" ? name : ""}};
+}
+
+export type Sources = NonNullable<Awaited<ReturnType<typeof readSources>>>;
+export const useSources = (student: string) =>
+  useQuery([SITE, "students", "grades", "courses"], () => readSources(student), [student]);
+export const canCertify = ({student, grades}: Sources) => !!student.name && grades.length > 0;
+
+/** The user's own corrections also count while they wait for a block. */
+export function areFinal({student, height, grades}: Sources, courses?: string[]) {
+  const isFinal = (collection: string, key: string, changedAt: number) =>
+    changedAt <= finalHeight.value && findChange(collection, key)?.state.value !== "waiting";
+  const chosen = grades.filter(({course}) => courses?.includes(course) ?? true);
+  return isFinal("students", student.id, height) &&
+    chosen.every((grade) => isFinal("grades", grade.key, grade.height));
+}
+
+export const describeRefusal = (error: unknown) =>
+  error instanceof NotFinalError ? t.certificates.notFinal : describeError(error);
+
+async function requireSaved(changes: Change[]) {
+  for (const change of changes)
+    if (!await change.waitUntilSaved()) throw new Error(change.note.value);
+}
+
+/** Returns when the node has accepted the certificate.  `saved` is settled by its block. */
+export async function issue(request: CertificateRequest) {
+  const {signer} = client;
+  if (signer instanceof TerminalSigner) {
+    const accepted = await signer.issueCertificate(client, request);
+    return {id: accepted.certificate, saved: client.follow(accepted.id, {until: "block"})};
+  }
+  const {id, transactions} = await createCertificate(client, signer as Wallet, request);
+  const description = {title: `${t.certificates.certificate} ${numberOf(id)}`,
+    link: linkTo("certificates", id), records: [{collection: "certificates", key: id}]};
+  const changes = [];
+  for (const actions of transactions) changes.push(await save(actions, description));
+  return {id, saved: requireSaved(changes)};
+}
+
+export const describeSigning = () => client.signer?.hasKey ? "" : t.changes.inTerminal;
+
+/** `start` issues one certificate and opens its page.  `notes` say what happens meanwhile. */
+export function useIssuing() {
+  const [step, setStep] = useState<"signing" | "saving">();
+  const [refusal, setRefusal] = useState("");
+  async function start(request: CertificateRequest) {
+    if (step) return;
+    const page = route.value;
+    setRefusal("");
+    setStep("signing");
+    try {
+      const {id, saved} = await issue(request);
+      setStep("saving");
+      await saved;
+      if (route.value === page) navigate(linkTo("certificates", id));
+    } catch (error) {
+      setRefusal(describeRefusal(error));
+      setStep(undefined);
+    }
+  }
+  const notes = <div role="status">
+    {refusal && <Note kind="bad" title={refusal}/>}
+    {step && <Note kind="lock" title={t.certificates.issuing}>
+      {step === "signing" && describeSigning()}
+    </Note>}
+  </div>;
+  return {start, notes, isBusy: !!step};
+}
