@@ -27,7 +27,7 @@ function moveFocus(event: KeyboardEvent) {
 }
 
 /**
- * Puts each line into the field of a seat; an empty line changes nothing.  If the lines do not fit,
+ * Puts each line into the field of a student; an empty line changes nothing.  If the lines do not fit,
  * grades could go to the wrong students, so it only returns the reason.
  */
 function pasteColumn(text: string, seats: Row<Seat>[], drafts: GradeDrafts) {
@@ -53,7 +53,7 @@ function Conflict({seat, drafts, onDecide}: SeatProps & {onDecide: () => void}) 
   </>;
 }
 
-/** `shown` has the seats of the table, in its order. */
+/** `shown` has the rows of the table, in its order. */
 function GradeField({seat, drafts, shown}: SeatProps & {shown: Row<Seat>[]}) {
   const {student, name, grade} = seat.value;
   const [pasteError, setPasteError] = useState<string>();
