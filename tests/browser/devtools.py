@@ -19,6 +19,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
 from harness import wait_for  # noqa: E402
 
 ANSWER_SECONDS = 60
+NAVIGATION_ERRORS = ["target navigated", "context was destroyed", "Cannot find default execution context"]
 
 
 class Browser:
@@ -125,13 +126,19 @@ class Tab:
         assert "exceptionDetails" not in said, (expression, said["exceptionDetails"])
         return said["result"].get("value")
 
+    def poll(self, condition):
+        """Returns the value of a condition, or None if the tab has just left its document."""
+        self.answer_altered()
+        try:
+            return condition()
+        except AssertionError as error:
+            if not any(text in str(error) for text in NAVIGATION_ERRORS):
+                raise
+
     def wait(self, what, expression):
         """Waits until a JavaScript expression is true, and returns its value."""
-        def value():
-            self.answer_altered()
-            return self.run(expression)
         try:
-            return wait_for(what, value)
+            return wait_for(what, lambda: self.poll(lambda: self.run(expression)))
         except AssertionError:
             print(self.run("document.body.innerText"))
             raise

@@ -147,11 +147,8 @@ class Page(Tab):
         self.wait("the application", "!!document.querySelector('main')")
 
     def wait_until(self, what, condition):
-        def check():
-            self.answer_altered()
-            return condition()
         try:
-            return wait_for(what, check, WAIT_SECONDS / 10)
+            return wait_for(what, lambda: self.poll(condition), WAIT_SECONDS / 10)
         except AssertionError:
             print(self.text(), *self.complaints(), sep="\n")
             raise
