@@ -1,6 +1,7 @@
 """Attacks on the page: HTML and scripts in records and names are shown as text and never run, and the
 page notices if a node changes a block, a transaction or a key."""
 # Threat: script-in-record
+# Threat: altered-block-in-page
 import json
 from urllib.parse import quote
 

@@ -47,7 +47,7 @@ wait_until_idle(nodes)
 grade, token = (node.get(f"/v1/records/{name}?limit=1")["records"][0] for name in ("grades", "nfts"))
 student, course = grade["value"]["student"], grade["value"]["course"]
 
-page, missing = Explorer(Browser(), node), list_pages()
+page, missing = Explorer(Browser("--hide-scrollbars"), node), list_pages()
 take("welcome")
 take("sign-in")
 page.sign_in(ANNA)
@@ -63,7 +63,7 @@ for name, address in details.items():
 for name in sorted(missing | {"students", "courses", "certificates", "functions", "approvals", "network"}):
     take(name)
 
-page.size(1200, 720)
+page.size(1200, 750)
 page.visit("#students")
 (OUT / "readme.webp").write_bytes(base64.b64decode(page.call("Page.captureScreenshot", format="webp")["data"]))
 print(f"The pictures are in {OUT}.")

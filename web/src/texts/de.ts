@@ -922,7 +922,7 @@ const texts: typeof english = {
       import: ["Liste importieren", "Speichern Sie die Tabelle als CSV und wählen Sie die Datei.",
         "Ordnen Sie die Spalten zu und korrigieren Sie die markierten Zeilen.",
         "Bestätigen Sie. Importieren Sie nach einem Abbruch dieselbe Datei erneut."],
-      grade: ["Kurs benoten", "Öffnen Sie den Kurs und wählen Sie Noten eingeben.",
+      grade: ["Kurs benoten", "Öffnen Sie den Kurs und wählen Sie Noten eintragen.",
         "Drücken Sie nach jeder Note Enter, oder fügen Sie eine Spalte ein.", "Speichern Sie."],
       certify: ["Zeugnis ausstellen", "Öffnen Sie die Person und wählen Sie Zeugnis.",
         "Kreuzen Sie die Noten an, stellen Sie es aus und drucken Sie es.",
