@@ -105,9 +105,7 @@ void CertificateDraft::read_replaced(const std::string& id) {
 
 void CertificateDraft::read_issuer(const jose::PublicKey& key) {
     const auto member = get(origin_, "/v1/wallets/" + base::text(key.id()));
-    if (std::ranges::none_of(texts_of(member, "roles"), [](const auto& role) {
-            return role == "admin" || role == "registrar";
-        }))
+    if (std::ranges::none_of(texts_of(member, "roles"), is_issuer_role))
         throw RefusedError{"Only an admin or a registrar can issue certificates."};
     expect({"wallets", text_of(member, "id")},
            Json::object({{"jwk", jose::to_jwk(key)}, {"roles", member_of(member, "roles")}}));
@@ -214,23 +212,10 @@ std::vector<Json::Array> CertificateDraft::sign(jose::Signer& signer) {
 }
 
 Json CertificateDraft::write_record(const std::string& credential, const SignedProof& proof) const {
-    Json::Array courses;
-    Json::Array grades;
-    for (const auto& grade : badge_.grades) {
-        courses.emplace_back(grade.course);
-        grades.emplace_back(grade.value);
-    }
-    auto record =
-        Json::object({{"courses", courses},
-                      {"file", base::base64url(wallet::random_bytes(16))},
-                      {"id", badge_.id},
-                      {"key", base::base64url(wallet::random_bytes(32))},
-                      {"kid", base::text(proof.content.iss)},
-                      {"proven", proof.content.block.header.height.value},
-                      {"sha256", base::hex(base::sha256(credential))},
-                      {"shows", Json::object({{"grades", grades}, {"name", badge_.student_name}})},
-                      {"student", student_},
-                      {"transcript", badge_.is_transcript()}});
+    auto record = badge_.summarise(credential, student_, proof.content.block.header.height.value,
+                                   proof.content.iss);
+    record.set("file", base::base64url(wallet::random_bytes(16)));
+    record.set("key", base::base64url(wallet::random_bytes(32)));
     if (!replaces_.empty()) record.set("replaces", replaces_);
     return record;
 }

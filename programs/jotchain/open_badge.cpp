@@ -8,7 +8,7 @@
 #include <algorithm>
 
 #include "api/request.hpp"
-#include "base/json.hpp"
+#include "base/hash.hpp"
 
 namespace programs {
 
@@ -122,6 +122,24 @@ std::string OpenBadge::signing_input(const base::KeyId& key) const {
                                       {"typ", "JWT"}});
     return base::base64url(base::write_json(header)) + '.' +
            base::base64url(base::write_json(write_badge_payload(*this)));
+}
+
+Json OpenBadge::summarise(const std::string& credential, const std::string& student,
+                          std::int64_t proven, const base::KeyId& key) const {
+    Json::Array courses;
+    Json::Array values;
+    for (const auto& grade : grades) {
+        courses.emplace_back(grade.course);
+        values.emplace_back(grade.value);
+    }
+    return Json::object({{"courses", courses},
+                         {"id", id},
+                         {"kid", base::text(key)},
+                         {"proven", proven},
+                         {"sha256", base::hex(base::sha256(credential))},
+                         {"shows", Json::object({{"grades", values}, {"name", student_name}})},
+                         {"student", student},
+                         {"transcript", is_transcript()}});
 }
 
 }  // namespace programs

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/id.hpp"
+#include "base/json.hpp"
 
 namespace programs {
 
@@ -31,6 +32,13 @@ struct OpenBadge {
     [[nodiscard]] std::string title() const;
     /// Returns the credential without its signature.
     [[nodiscard]] std::string signing_input(const base::KeyId& key) const;
+    /// Returns those members of the record in `certificates` that follow from the credential.
+    [[nodiscard]] base::Json summarise(const std::string& credential, const std::string& student,
+                                       std::int64_t proven, const base::KeyId& key) const;
 };
+
+inline bool is_issuer_role(const std::string& role) {
+    return role == "admin" || role == "registrar";
+}
 
 }  // namespace programs

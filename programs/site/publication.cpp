@@ -3,11 +3,13 @@
 
 #include <algorithm>
 
+#include "api/request.hpp"
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
 #include "jose/value_jwe.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/proofs.hpp"
 #include "programs/site/check_page.hpp"
 
 namespace programs {
@@ -41,14 +43,35 @@ std::string encrypt_credential(const std::string& credential, const jose::Secret
 }
 
 /// The check page believes everything that follows from a pin.
-void require_final_pin(const std::string& url, const Json& pin) {
+bool is_final_pin(const std::string& url, const Json& pin) {
     const auto height = std::to_string(number_of(pin, "height"));
     const auto block = find(url, "/v1/blocks/" + height);
     const auto final = number_of(get(url, "/v1/collections"), "final");
-    if (!block || text_of(*block, "id") != text_of(pin, "id") || number_of(pin, "height") > final)
-        throw RefusedError{"The pin at height " + height +
-                           " is not a final block of this node. "
-                           "An admin can correct it with set_certificate_pins."};
+    return block && text_of(*block, "id") == text_of(pin, "id") &&
+           number_of(pin, "height") <= final;
+}
+
+bool has_grade_value(const Json* record) {
+    const Json* grade = record ? record->find("grade") : nullptr;
+    return grade && contract::digest_in(*grade);
+}
+
+/// Looks at the last version of the grade that is older than `time`, or not newer than the proof.
+bool was_graded(const std::string& url, const Json& row, std::int64_t proven, std::int64_t time) {
+    if (number_of(row, "height") <= proven) return has_grade_value(row.find("value"));
+    const auto path = record_path("/v1/history", {"grades", text_of(row, "key")});
+    bool had_value = false;
+    for_each_page([&](const std::string& after) {
+        auto page = get(url, path + "?limit=100" + after);
+        for (const Json& version : list_of(page, "versions")) {
+            if (number_of(version, "height") > proven && number_of(version, "iat") >= time)
+                continue;
+            had_value = has_grade_value(version.find("value"));
+            return Json{};
+        }
+        return page;
+    });
+    return had_value;
 }
 
 }  // namespace
@@ -63,7 +86,7 @@ Publication::Publication(CommonOptions common, jose::Signer* wallet, Json site,
 
 Publication::Summary Publication::write() {
     write_page();
-    read_withdrawals();
+    write_withdrawals();
     read("certificates", {.where = {{"state", "issued"}}},
          [this](const ListedRecord& record) { add_issued(record); });
     find_outdated("students", "name", names_);
@@ -78,13 +101,15 @@ Publication::Summary Publication::write() {
 }
 
 void Publication::read(const std::string& collection, const RecordSelection& selection,
-                       const std::function<void(ListedRecord)>& visit) {
+                       const std::function<void(ListedRecord)>& visit, Values values) {
     const auto all = request_collections(url_);
     const auto listed = std::ranges::find(all, collection, &ListedCollection::name);
     if (listed == all.end() || listed->count == 0) return;
     RecordReader reader{common_, *listed, wallet_};
+    if (values == Values::only_public) reader.skip_private_values();
     const auto require_access = [&] {
-        if (listed->has_private() && !reader.can_read_private()) throw RefusedError{reader.note()};
+        if (values == Values::all && listed->has_private() && !reader.can_read_private())
+            throw RefusedError{reader.note()};
     };
     require_access();
     reader.read(selection, [&](ListedRecord record) {
@@ -95,12 +120,20 @@ void Publication::read(const std::string& collection, const RecordSelection& sel
 }
 
 void Publication::write_page() {
-    for (const Json& pin : list_of(site_, "pins")) require_final_pin(url_, pin);
+    const auto network = text_of(get(url_, "/v1/network"), "id");
+    trusted_.insert(network);
+    Json::Array pins;
+    for (const Json& pin : list_of(site_, "pins")) {
+        if (is_final_pin(url_, pin)) {
+            pins.push_back(pin);
+            trusted_.insert(text_of(pin, "id"));
+        } else {
+            summary_.false_pins.push_back(number_of(pin, "height"));
+        }
+    }
     const auto address = text_of(site_, "url");
-    const auto description = Json::object({{"name", text_of(site_, "name")},
-                                           {"network", text_of(get(url_, "/v1/network"), "id")},
-                                           {"pins", list_of(site_, "pins")},
-                                           {"url", address}});
+    const auto description = Json::object(
+        {{"name", text_of(site_, "name")}, {"network", network}, {"pins", pins}, {"url", address}});
     directory_.write_json("site.json", description);
     directory_.write("index.html", make_check_page(description));
     directory_.write_json("issuer.json", Json::object({{"id", address + "/issuer.json"},
@@ -109,19 +142,30 @@ void Publication::write_page() {
                                                        {"url", address + '/'}}));
 }
 
-void Publication::read_withdrawals() {
-    read("certificates", {.where = {{"state", "withdrawn"}}}, [this](const ListedRecord& record) {
+void Publication::write_withdrawals() {
+    const auto add = [this](const ListedRecord& record) {
         if (!is_certificate_id(record.key)) return;
         withdrawn_.emplace(record.key, number_of(record.value, "withdrawn_at"));
         write_key(record.value);
-    });
-    const auto before = base::parse_json(directory_.read("withdrawn.json"));
-    if (!before) return;
-    for (const Json& entry : list_of(*before, "revokedCredential"))
-        if (!withdrawn_.contains(text_of(entry, "id")))
-            throw RefusedError{"The site lists " + text_of(entry, "id") +
-                               " as withdrawn, but this node does not. Wait until the node has "
-                               "caught up, or withdraw the certificate again."};
+    };
+    read("certificates", {.where = {{"state", "withdrawn"}}}, add, Values::only_public);
+    std::string unknown;
+    if (const auto before = base::parse_json(directory_.read("withdrawn.json")))
+        for (const Json& entry : list_of(*before, "revokedCredential"))
+            if (withdrawn_.emplace(text_of(entry, "id"), number_of(entry, "revokedAt")).second)
+                unknown = text_of(entry, "id");
+
+    const auto address = text_of(site_, "url");
+    Json::Array revoked;
+    for (const auto& [id, time] : withdrawn_)
+        revoked.push_back(Json::object({{"id", id}, {"revoked", true}, {"revokedAt", time}}));
+    directory_.write_json("withdrawn.json", Json::object({{"id", address + "/withdrawn.json"},
+                                                          {"issuer", address + "/issuer.json"},
+                                                          {"revokedCredential", revoked}}));
+    if (!unknown.empty())
+        throw RefusedError{"The site lists " + unknown +
+                           " as withdrawn, but this node does not. Wait until the node has "
+                           "caught up, or withdraw the certificate again."};
 }
 
 bool Publication::write_key(const Json& certificate) {
@@ -144,37 +188,60 @@ bool Publication::write_key(const Json& certificate) {
 }
 
 void Publication::add_issued(const ListedRecord& record) {
-    if (!is_certificate_id(record.key) || !write_key(record.value))
-        return summary_.damaged.push_back(record.key);
-    if (lacks_private_value(record.value)) return summary_.undelivered.push_back(record.key);
+    const Json& value = record.value;
+    const auto leave_out = [&](const char* reason) { summary_.left_out[record.key] = reason; };
+    if (!is_certificate_id(record.key)) return leave_out("Its id is not valid.");
+    if (!write_key(value)) return leave_out("Its key does not belong to its sender.");
+    if (lacks_private_value(value)) return summary_.undelivered.push_back(record.key);
+    IssuedCredential credential;
     try {
-        write_certificate(record.key, record.value);
+        credential = verify_certificate(value, trusted_, verifier_);
     } catch (const RefusedError&) {
-        summary_.damaged.push_back(record.key);
+        return leave_out("Its credential is not valid, or differs from its record.");
     }
+    const auto* file = member_of(value, "file").string();
+    const auto* secret = member_of(value, "key").string();
+    const jose::Secret key{base::base64url_decode(secret ? *secret : "").value_or("")};
+    if (!file || key.bytes.size() != 32) return leave_out("Its link is not valid.");
+
+    // The signer chooses the block of the proof and the date, so neither can hide a grade here.
+    const OpenBadge& badge = credential.badge;
+    const auto time = std::max(number_of(value, "issued_at"), badge.time.seconds);
+    if (std::ssize(badge.grades) + count_omitted_grades(credential, time) > badge.grades_recorded)
+        return leave_out("The student had more grades than it says.");
+
+    directory_.write("certificate-" + base::hex(base::sha256(record.key + '.' + *file)) + ".jwe",
+                     encrypt_credential(credential.text, key));
+    list_certificate(credential);
+    if (const auto kid = text_of(value, "kid"); !keys_.at(kid).is_valid)
+        ++summary_.invalid_keys[kid];
 }
 
-void Publication::write_certificate(const std::string& id, const Json& certificate) {
-    std::string credential;
-    for (const auto& part : texts_of(certificate, "credential")) credential += part;
-    const auto hash = base::hex(base::sha256(credential));
-    const jose::Secret key{base::base64url_decode(text_of(certificate, "key")).value_or("")};
-    const auto student = text_of(certificate, "student");
-    const auto courses = texts_of(certificate, "courses");
-    const auto name = text_of(member_of(certificate, "shows"), "name");
-    const auto grades = texts_of(member_of(certificate, "shows"), "grades");
-    if (hash != text_of(certificate, "sha256") || key.bytes.size() != 32 ||
-        grades.size() != courses.size())
-        throw RefusedError{"The members of the record do not match."};
+std::int64_t Publication::count_omitted_grades(const IssuedCredential& credential,
+                                               std::int64_t time) {
+    const auto path =
+        "/v1/records/grades?limit=1000&where.student=" + api::percent_encode(credential.student);
+    std::int64_t count = 0;
+    for_each_page([&](const std::string& after) {
+        auto page = get(url_, path + after);
+        for (const Json& row : list_of(page, "records")) {
+            const auto course = text_of(member_of(row, "value"), "course");
+            if (std::ranges::count(credential.badge.grades, course, &OpenBadge::Grade::course) ==
+                    0 &&
+                was_graded(url_, row, credential.proven, time))
+                ++count;
+        }
+        return page;
+    });
+    return count;
+}
 
-    const auto file =
-        "certificate-" + base::hex(base::sha256(id + '.' + text_of(certificate, "file"))) + ".jwe";
-    directory_.write(file, encrypt_credential(credential, key));
-
-    issued_.emplace(id, hash);
-    names_[student].push_back({id, name});
-    for (std::size_t i = 0; i < courses.size(); ++i)
-        grades_[courses[i] + '/' + student].push_back({id, grades[i]});
+void Publication::list_certificate(const IssuedCredential& credential) {
+    const OpenBadge& badge = credential.badge;
+    issued_.emplace(badge.id, base::hex(base::sha256(credential.text)));
+    names_[credential.student].push_back({badge.id, badge.student_name});
+    for (const auto& grade : badge.grades)
+        grades_[grade.course + '/' + credential.student].push_back({badge.id, grade.value});
 }
 
 // Compares values, not digests: a corrected department gives the same name a new digest.  A value
@@ -194,13 +261,6 @@ void Publication::find_outdated(const std::string& collection, const std::string
 }
 
 void Publication::write_lists() {
-    const auto address = text_of(site_, "url");
-    Json::Array revoked;
-    for (const auto& [id, time] : withdrawn_)
-        revoked.push_back(Json::object({{"id", id}, {"revoked", true}, {"revokedAt", time}}));
-    directory_.write_json("withdrawn.json", Json::object({{"id", address + "/withdrawn.json"},
-                                                          {"issuer", address + "/issuer.json"},
-                                                          {"revokedCredential", revoked}}));
     const Json::Array outdated(outdated_.begin(), outdated_.end());
     directory_.write_json("outdated.json", Json::object({{"outdated", outdated}}));
     for (const char digit : std::string_view{"0123456789abcdef"}) {

@@ -3,7 +3,8 @@
 //
 // A registrar can put any text into a record.  So the name of a certificate's file is a hash that
 // includes the key of its record, and a key is published only if the ledger gives it to the sender.
-// A damaged record is left out, because it must not prevent the publication of withdrawals.
+// A record that differs from its credential is left out.  The withdrawals are written before the
+// certificates are read, so that no record, pin or lost role can prevent their publication.
 #pragma once
 #include <cstdint>
 #include <map>
@@ -12,6 +13,7 @@
 #include <vector>
 
 #include "programs/jotchain/records.hpp"
+#include "programs/site/issued_credential.hpp"
 #include "programs/site/site_directory.hpp"
 
 namespace programs {
@@ -22,9 +24,11 @@ class Publication {
         std::int64_t issued = 0;  // includes those that are out of date
         std::int64_t outdated = 0;
         std::int64_t withdrawn = 0;
-        std::int64_t last_change = 0;          // height of the newest record that was used
-        std::vector<std::string> damaged;      // ids of certificates
-        std::vector<std::string> undelivered;  // if there is one, no file was deleted
+        std::int64_t last_change = 0;                 // height of the newest record that was used
+        std::map<std::string, std::string> left_out;  // reasons by id of the certificate
+        std::map<std::string, int> invalid_keys;  // numbers of listed certificates by thumbprint
+        std::vector<std::int64_t> false_pins;     // heights
+        std::vector<std::string> undelivered;     // if there is one, no file was deleted
     };
 
     /// `site` is the record of the site.  `wallet` may be null, as for RecordReader.
@@ -48,15 +52,18 @@ class Publication {
         bool is_valid = false;  // it is neither replaced nor revoked
     };
 
+    enum class Values { all, only_public };
+
     void read(const std::string& collection, const RecordSelection& selection,
-              const std::function<void(ListedRecord)>& visit);
+              const std::function<void(ListedRecord)>& visit, Values values = Values::all);
     void write_page();
-    void read_withdrawals();
+    void write_withdrawals();
     /// Returns false if the key is not one of the sender of the record.
     bool write_key(const base::Json& certificate);
     void add_issued(const ListedRecord& record);
-    /// Throws RefusedError if the record is damaged.
-    void write_certificate(const std::string& id, const base::Json& certificate);
+    /// Counts the grades that the student had at this time, and that the credential does not show.
+    std::int64_t count_omitted_grades(const IssuedCredential& credential, std::int64_t time);
+    void list_certificate(const IssuedCredential& credential);
     void find_outdated(const std::string& collection, const std::string& member,
                        const ShownValues& shown);
     void write_lists();
@@ -69,6 +76,8 @@ class Publication {
     std::map<std::string, SigningKey> keys_;         // by thumbprint
     std::map<std::string, std::string> issued_;      // hashes of credentials by id
     std::map<std::string, std::int64_t> withdrawn_;  // times by id
+    std::set<std::string> trusted_;                  // ids of block 0 and the pins
+    jose::Verifier verifier_;
     std::set<std::string> outdated_;
     ShownValues names_;
     ShownValues grades_;

@@ -203,7 +203,30 @@ for text in "Withdrawn", "Approved", "1 of 2 approvals":
     admin.see(text)
 admin.check_accessibility()
 admin.click("Look")
-admin.see("Another member already has this name.")
+admin.see("Another member already has this name")
+
+# Neither a name nor a role can pass for another one.
+for person, name, warning in (impostor, "W\u0435n Tanaka", "different alphabets"), (thief, "Wen Tanaka\u2800", "look blank"):
+    IVO.submit(node, {"action": "register_wallet", "roles": ["admin_"],
+                      "token": person.registration_request(name, node.network)})
+    admin.go(propose({"action": "set_roles", "wallet": person.id, "give": ["admin"], "take": ["admin_"]}))
+    for text in warning, "or one that looks like it", "Gets Admin Loses admin_", "Ivo Petrov let this wallet in on":
+        admin.see(text)
+admin.see("Wen Tanaka\\u{2800}")
+admin.check_accessibility("similar_name")
+admin.go(propose({"action": "set_roles", "wallet": tomas, "give": ["admin"], "take": []}))
+admin.see("Anna Lindqvist replaced its key on")
+assert "The name" not in admin.text()
+
+# A text cannot reverse its letters, and a key that no URL can contain has its pages.
+dots = {"id": "..", "name": "Dot Jones", "born": "2004-02-29", "department": "Law"}
+IVO.submit(node, {"action": "vote_proposal", "proposal": {"id": "..", "description": "Pay \u202e001"}},
+           {"action": "register_student", "student": dots})
+IVO.submit(node, {"action": "update_student", "student": dots | {"department": "Art"}})
+for address, text in (("#proposals", "Pay \\u{202e}001"), ("#students/..", "Law"), ("#records/proposals/..", "Pay"),
+                      ("#data/students/..", "Dot Jones")):
+    admin.go(address)
+    admin.see(text)
 
 # The settings and the encrypted file outlast a reload, but the key does not.
 other.go("#settings")

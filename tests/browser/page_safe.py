@@ -70,9 +70,10 @@ def assert_unharmed(where):
 
 
 def visit(address, *texts):
-    """The page must show the texts letter by letter."""
+    """The page must show the texts letter by letter.  It may write out a change of direction."""
     tab.visit(address)
-    tab.wait_until((address, texts), lambda: all(text in tab.each("main")[0] for text in texts))
+    tab.wait_until((address, texts), lambda: all(
+        text in tab.each("main")[0].replace("\\u{202e}", "\u202e") for text in texts))
     assert_unharmed(address)
     unvisited.discard(address[1:].split("/")[0])
 

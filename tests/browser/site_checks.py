@@ -4,6 +4,7 @@ libraries verify the credentials."""
 import functools
 import http.server
 import json
+import subprocess
 import threading
 import types
 import uuid
@@ -11,7 +12,7 @@ import xml.etree.ElementTree
 import zlib
 
 from devtools import Browser, Tab
-from harness import FOLDER, claims_of, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, claims_of, wait_for
 from jotchain.encoding import from_base64url
 from office import ANNA, INES, IVO, OFFICES, WEN, Page, npm, start_office
 
@@ -52,6 +53,11 @@ def publish(*options):
     return json.loads(node.cli("site", SITE, "--json", *options))
 
 
+def read_warnings(directory=SITE):
+    return subprocess.run([JOTCHAIN, "site", directory, "--no-record", "--home", node.home], env=ENV, check=True,
+                          capture_output=True, text=True).stderr
+
+
 def list_files():
     return {file.name: file.stat().st_mtime_ns for file in SITE.iterdir()}
 
@@ -62,6 +68,12 @@ def student(key, name, action="register_student", department="History"):
 
 def grade(key, course, value):
     return {"action": "issue_grade", "course": course, "student": key, "grade": value}
+
+
+def enter_failed_grade():
+    """Returns the time of its block."""
+    IVO.submit(node, grade("S1", "C004", "F"))
+    return node.get("/v1/history/grades/C004%2FS1")["versions"][0]["iat"]
 
 
 def withdrawal(certificate):
@@ -100,14 +112,13 @@ assert (files, record) == (list_files(), node.get("/v1/state/certificate_site/si
 everything = "".join(file.name + file.read_text() for file in SITE.iterdir())
 assert not any(secret in everything for secret in ("Zoë", transcript["credential"][-40:], transcript["link"][-43:]))
 
-# A false pin is not published.  The next certificate begins with a real one, and replaces another certificate.
+# The next certificate begins with a pin, and replaces another certificate.
 pin = json.loads(node.cli("network", "pin", "--json"))["pin"]
-ANNA.submit(node, {"action": "set_certificate_pins", "pins": [pin | {"id": "0" * 64}]})
-assert "is not a final block" in node.cli("site", SITE, "--no-record", code=1)
 ANNA.submit(node, {"action": "set_certificate_pins", "pins": [pin]})
 [part] = issue(part=one_grade | {"replaces": withdrawn["id"]})
 assert claims_of(claims_of(claims_of(part["credential"])["ledgerProof"])["start"]["block"])["height"] == pin["height"]
 forgeries = run_step("forge", certificate=withdrawn, listed=transcript["id"])
+drafts = run_step("draft", requests=[{"student": "S2"}] * 6 + [one_grade | {"gradesRecorded": 1}] * 2 + [{"student": "S1"}])
 
 # Only a changed value makes a certificate out of date, not a new digest.
 IVO.submit(node, student("S1", "Zoë Ünal", "update_student", "Law"), grade("S1", "C001", "B"), grade("S2", "C001", "A"),
@@ -123,7 +134,7 @@ for name in "certificates", "students", "grades":
     wait_for(name, lambda: "not_delivered" not in json.dumps(other.get(f"/v1/private/{name}", signed_in=True)))
 assert "0 written, 0 deleted" in other.cli("site", SITE, "--no-record")
 
-# Hostile records neither choose files nor stop the publication.  Their withdrawal deletes only their own files.
+# Hostile records neither choose files nor stop the publication.  Their withdrawal deletes no other files.
 copy = transcript["transactions"][0][0]["certificate"]
 hostile = [copy | {"id": uuid.uuid4().urn} | change for change in (
     {}, {"file": "../../../../index.html"}, {"student": "\n&" + "€" * 30, "courses": ["€" * 32] * 3},
@@ -132,20 +143,51 @@ hostile = [copy | {"id": uuid.uuid4().urn} | change for change in (
 files = list_files()
 for start in range(0, len(hostile), 3):
     IVO.submit(node, *({"action": "issue_certificate", "certificate": one} for one in hostile[start:start + 3]))
-assert publish("--no-record")["issued"] == 5 + 3 and len(list_files()) == len(files) + 3
+assert publish("--no-record")["issued"] == 5 and list_files() == files
 assert corrected["id"] in run_step("findOutdated")
 IVO.submit(node, *map(withdrawal, hostile))
-assert publish("--no-record")["deleted"] == 3 and list_files().keys() == files.keys()
+assert publish("--no-record")["deleted"] == 0 and list_files().keys() == files.keys()
 assert all(list_files()[name] == files[name] for name in files if name.startswith(("certificate-", "key-", "index")))
+
+# A record cannot contradict its credential.  A transcript cannot omit a grade, not even with a proof from before it.
+# The transcript that was issued before this grade stays genuine.
+IVO.submit(node, {"action": "enrol_student", "course": "C004", "student": "S1"})
+graded_at = enter_failed_grade()
+wait_for("a block of a later second", lambda: enter_failed_grade() > graded_at)
+changes = ({"shows": {"name": "Yan Li", "grades": ["A", "B"]}}, {"student": "S1"}, {"proven": 10**9}, {"kid": ANNA.id},
+           {"key": "!" * 43}, {"file": []}, {"transcript": False}, {}, {})
+false = [one["transactions"][0][0]["certificate"] | change for one, change in zip(drafts, changes, strict=True)]
+for start in range(0, len(false), 3):
+    IVO.submit(node, *({"action": "issue_certificate", "certificate": one} for one in false[start:start + 3]))
+warnings = read_warnings()
+assert [warnings.count(text) for text in ("left out", "differs from its record", "more grades")] == [9, 4, 2], warnings
+office = Page(browser, node, "#sign-in")
+office.sign_in(IVO)
+office.go("#certificates/" + false[0]["id"])
+office.see("The record differs from its credential.")
+assert publish()["issued"] == 5
+office.go("#certificates")
+office.wait("the states", "document.querySelector('tbody')?.innerText.match(/Not valid/g)?.length === 9")
+office.go("#certificates/" + false[3]["id"])
+office.see("The web site has not accepted this certificate.")
+assert "Can be checked" not in office.text()
+office.open("about:blank")
+
+# A false pin is not published, and does not delay a withdrawal.
+ANNA.submit(node, {"action": "set_certificate_pins", "pins": [pin, pin | {"id": "0" * 64}]}, *map(withdrawal, false[1:]))
+assert "is not a final block" in read_warnings() and json.loads((SITE / "site.json").read_text())["pins"] == [pin]
+assert false[1]["id"] in (SITE / "withdrawn.json").read_text()
 
 # A node that is behind cannot undo a withdrawal, and a node without the role cannot empty the site.
 present = (SITE / "withdrawn.json").read_text()
 (SITE / "withdrawn.json").write_text(present.replace(withdrawn["id"], unsent["id"]))
 assert "but this node does not" in node.cli("site", SITE, "--no-record", code=1)
 (SITE / "withdrawn.json").write_text(present)
-ANNA.submit(node, {"action": "set_roles", "wallet": OFFICES[0].id, "give": [], "take": ["reads_certificates"]})
+ANNA.submit(node, {"action": "set_roles", "wallet": OFFICES[0].id, "give": [], "take": ["reads_certificates"]},
+            withdrawal(false[0]))
 wait_for("the roles", lambda: "reads_certificates" not in other.get(f"/v1/wallets/{OFFICES[0].id}")["roles"])
 assert "reads_certificates" in other.cli("site", SITE, "--no-record", code=1) and list_files().keys() == files.keys()
+assert false[0]["id"] in (SITE / "withdrawn.json").read_text()
 
 Tab(browser, 20, 20).screenshot(FOLDER / "blank.png", whole=False)
 opened = run_step("open", id=transcript["id"], png=list((FOLDER / "blank.png").read_bytes()))
@@ -156,7 +198,7 @@ assert opened["link"] == transcript["link"] and png[chunk_end:].startswith(zlib.
 # A revoked key stays on a site until all of its certificates are withdrawn.
 later = FOLDER / "later"
 ANNA.submit(node, {"action": "revoke_wallet", "wallet": IVO.id})
-node.cli("site", later, "--no-record")
+assert f"{IVO.id} is revoked or replaced, and has signed 5" in read_warnings(later)
 assert (later / f"key-{IVO.id}.json").exists()
 ANNA.submit(node, *map(withdrawal, (transcript, long, corrected, erased, part)))
 assert "6 deleted" in node.cli("site", later, "--no-record") and not list(later.glob("key-*"))

@@ -23,6 +23,17 @@ async function issue({requests}) {
   return made;
 }
 
+/** Returns certificates without sending them.  Each states the given number of grades. */
+async function draft({requests}) {
+  const {writeCredential} = await source("credential");
+  return Promise.all(requests.map(async ({gradesRecorded, ...request}) => {
+    const {facts, input} = await jot.draftCertificate(client, alice, request);
+    facts.gradesRecorded = gradesRecorded ?? facts.gradesRecorded;
+    const text = await writeCredential(facts, claimsOf(input).ledgerProof);
+    return jot.completeCertificate({facts, input: text}, await alice.signText(text));
+  }));
+}
+
 async function findOutdated() {
   const {records} = await client.list("certificates");
   return Object.fromEntries(await jot.findOutdated(client, records.map(({value}) => value)));
@@ -78,7 +89,7 @@ async function main() {
   alice = await openKey("alice");
   client = new jot.Client(url, {timeoutSeconds: 300, retrySeconds: 300});
   await client.signIn(alice);
-  const result = await {issue, findOutdated, open, forge}[step](input);
+  const result = await {issue, draft, findOutdated, open, forge}[step](input);
   await client.signOut();
   console.log(JSON.stringify(result));
 }

@@ -126,22 +126,30 @@ const writeLink = ({site, id}, file, key) =>
   `${site.url}/#${id.replace("urn:uuid:", "")}.${file}.${key}`;
 
 /**
- * @param {T.CertificateDraft} draft @param {string} signature RS256 of `draft.input`
- * @returns {Promise<T.SignedCertificate>}
+ * Returns those members of the record that follow from the credential.
+ * @param {T.CertificateFacts} facts @param {string} credential
  */
-export async function completeCertificate({facts, input, replaces}, signature) {
+async function summarise(facts, credential) {
   const {id, student, grades} = facts;
-  const credential = `${input}.${signature}`;
-  const file = toBase64url(randomBytes(16));
-  const key = toBase64url(randomBytes(32));
-  const record = {
-    id, student: student.id, courses: grades.map(({course}) => course), replaces, file, key,
+  return {
+    id, student: student.id, courses: grades.map(({course}) => course),
     transcript: isTranscript(facts), proven: facts.height,
     kid: await thumbprint(facts.signer.jwk), sha256: await hashText(credential),
     shows: {name: student.name, grades: grades.map(({grade}) => grade)},
   };
+}
+
+/**
+ * @param {T.CertificateDraft} draft @param {string} signature RS256 of `draft.input`
+ * @returns {Promise<T.SignedCertificate>}
+ */
+export async function completeCertificate({facts, input, replaces}, signature) {
+  const credential = `${input}.${signature}`;
+  const file = toBase64url(randomBytes(16));
+  const key = toBase64url(randomBytes(32));
+  const record = {...await summarise(facts, credential), replaces, file, key};
   const transactions = splitIntoTransactions(record, credential);
-  return {id, facts, credential, link: writeLink(facts, file, key), transactions};
+  return {id: facts.id, facts, credential, link: writeLink(facts, file, key), transactions};
 }
 
 /**
@@ -158,12 +166,15 @@ export async function createCertificate(client, wallet, request) {
  * Returns undefined if it is withdrawn or incomplete, or if a value is missing.
  * @param {Client} client @param {T.CertificateRecord} record
  */
-export async function openCertificate(client, {id, state, student, credential: parts, file, key}) {
+export async function openCertificate(client, record) {
+  const {state, credential: parts, file, key, shows} = record;
   if (state !== "issued" || !isText(file) || !isText(key) || !parts.every(isText)) return;
+  if (isSealed(shows)) return;
   const credential = parts.join("");
   const pins = (await readCertificateSite(client))?.pins ?? [];
   const facts = await verifyCredential(credential, {network: await client.networkId(), pins});
-  verify(facts.id === id && facts.student.id === student,
-    "The record contains the credential of another certificate.");
+  for (const [name, value] of Object.entries(await summarise(facts, credential)))
+    verify(canonicalJson(Object(record)[name]) === canonicalJson(value),
+      "The record differs from its credential.");
   return {facts, credential, link: writeLink(facts, file, key)};
 }

@@ -8,9 +8,12 @@ import {backoffSeconds, sleep} from "./time.js";
 
 const ANSWER_CHARACTERS_MAX = 128 << 20;
 
+/** A URL removes the parts "." and "..", also if they are encoded. @param {string} part */
+export const fitsInPath = (part) => !/^\.{0,2}$/.test(part);
+
 /** Returns the path of an endpoint.  A part can contain slashes. @param {string[]} parts */
 export function apiPath(...parts) {
-  if (parts.some((part) => /^\.{0,2}$/.test(part)))
+  if (!parts.every(fitsInPath))
     throw new InputError('A URL cannot name "", "." or "..". Use `list` with the option `key`.');
   return `/v1/${parts.map(encodeURIComponent).join("/")}`;
 }

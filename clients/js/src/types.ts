@@ -235,7 +235,7 @@ export interface Proof {
 /** The record `certificate_site/site`. */
 export interface CertificateSite {
   url: string; name: string; pins: BlockName[];
-  published?: {height: number; time: number; by: string};
+  published?: {height: number; time: number; by: string; left_out: string[]};
 }
 /** A record of `certificates`.  A withdrawal replaces its private values by `[]`. */
 export interface CertificateRecord {

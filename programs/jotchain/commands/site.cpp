@@ -20,8 +20,18 @@ struct SiteOptions {
 
 void print_publication(const SiteOptions& options, const SiteDirectory& directory,
                        const Publication::Summary& summary, const std::string& address) {
-    for (const auto& id : summary.damaged)
-        print_error("warning: The certificate " + id + " is damaged and left out. Withdraw it.");
+    for (const auto height : summary.false_pins)
+        print_error(
+            fmt::format("warning: The pin at height {} is not a final block of this node, and is "
+                        "left out. An admin can correct it with set_certificate_pins.",
+                        height));
+    for (const auto& [id, reason] : summary.left_out)
+        print_error(fmt::format("warning: The certificate {} is left out. {}", base::quote_json(id),
+                                reason));
+    for (const auto& [kid, count] : summary.invalid_keys)
+        print_error(fmt::format("warning: The key {} is revoked or replaced, and has signed {} of "
+                                "the listed certificates. If it was stolen, withdraw them.",
+                                kid, count));
     for (const auto& id : summary.undelivered)
         print_error("warning: The private values of " + id + " have not reached this node.");
     if (options.common.json)
@@ -36,8 +46,18 @@ void print_publication(const SiteOptions& options, const SiteDirectory& director
     print(fmt::format("The web server must show {} at {}/.", options.directory, address));
 }
 
-void record_publication(const std::string& url, jose::Signer& wallet, std::int64_t height) {
-    const auto action = base::Json::object({{"action", "record_publication"}, {"block", height}});
+base::Json::Array list_left_out(const Publication::Summary& summary) {
+    constexpr std::size_t kLeftOutMax = 50;  // the limit of contracts/certificates.jot
+    base::Json::Array ids;
+    for (const auto& entry : summary.left_out)
+        if (ids.size() < kLeftOutMax) ids.emplace_back(entry.first);
+    return ids;
+}
+
+void record_publication(const std::string& url, jose::Signer& wallet, std::int64_t height,
+                        const base::Json::Array& left_out) {
+    const auto action = base::Json::object(
+        {{"action", "record_publication"}, {"block", height}, {"left_out", left_out}});
     try {
         const auto submission = submit_or_propose(wallet, url, {action});
         wait_for_block(url, submission.id, WaitOptions{}.block_seconds);
@@ -63,8 +83,10 @@ void publish_site(const SiteOptions& options) {
         throw RefusedError{"The site is not complete, and no file was deleted. Run this command "
                            "again when the values have arrived, or withdraw these certificates."};
     const auto* published = site->find("published");
-    if (wallet && (!published || number_of(*published, "height") < summary.last_change))
-        record_publication(url, *wallet, height);
+    const auto left_out = list_left_out(summary);
+    if (wallet && (!published || number_of(*published, "height") < summary.last_change ||
+                   list_of(*published, "left_out") != left_out))
+        record_publication(url, *wallet, height, left_out);
 }
 
 }  // namespace

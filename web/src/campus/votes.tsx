@@ -6,7 +6,7 @@ import {findChange, save} from "../state/changes";
 import {members} from "../state/network";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import {formatNumber, labelOf} from "../texts/format";
+import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Empty, Heading, Meter} from "../ui/basics";
 import {RecordTable} from "../ui/record_table";
 import {Sheet, showDialog} from "../ui/sheet";
@@ -60,7 +60,9 @@ function PollList({title, rows}: {title: string; rows: Row<Poll>[]}) {
     <ul class="votes">{rows.map(({key, value, height}) => <li key={key}>
       <div>
         <h3><Value value={value.description}/></h3>
-        <p class="under">{key} <RecordBadge collection="proposals" id={key} height={height}/></p>
+        <p class="under">
+          {showDirections(key)} <RecordBadge collection="proposals" id={key} height={height}/>
+        </p>
       </div>
       <Meter count={value.votes} max={voters}>
         {t.campus.voters(formatNumber(value.votes), formatNumber(voters))}

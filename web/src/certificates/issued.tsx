@@ -26,7 +26,8 @@ import {type Certificate, StatePill, addStatus, isOutdated, numberOf} from "./st
 type Opened = Row<Certificate> & {isOnSite: boolean; verified?: Verified; fault?: string};
 
 /** A certificate that does not verify still has a page, so that it can be withdrawn. */
-async function verifyRecord(record: CertificateRecord) {
+async function verifyRecord(record: Certificate) {
+  if (record.isRejected) return {fault: t.certificates.rejected};
   try {
     return {verified: await openCertificate(client, record)};
   } catch (error) {
@@ -96,23 +97,23 @@ function ReplaceNote({value: {id, student, courses, transcript, corrections}, ve
 function StateNote(opened: Opened) {
   const {ready, readyInstead, handOver} = t.certificates;
   if (opened.value.state === "withdrawn") return <WithdrawnNote {...opened}/>;
-  if (isOutdated(opened)) return <ReplaceNote {...opened}/>;
+  if (isOutdated(opened) && !opened.fault) return <ReplaceNote {...opened}/>;
   if (opened.isOnSite || !opened.verified) return null;
   return <Note kind="good" title={opened.value.replaces ? readyInstead : ready}>{handOver}</Note>;
 }
 
-function About({value, height, isOnSite, verified}: Opened) {
+function About({value, height, isOnSite, verified, fault}: Opened) {
   const texts = t.certificates;
   const onSite = {issued: texts.published, withdrawn: texts.marked, incomplete: t.common.no};
   return <aside>
     <section>
       <h2>{texts.about} <RecordBadge collection="certificates" id={value.id} height={height}/></h2>
       <Facts rows={[
-        [texts.state, <StatePill certificate={value}/>],
+        [texts.state, <StatePill certificate={{...value, isRejected: !!fault}}/>],
         [texts.number, numberOf(value.id)],
         [texts.issuedBy, nameOf(value.issued_by)],
         [texts.issued, formatDay(value.issued_at)],
-        [texts.site, isOnSite ? onSite[value.state] : texts.unpublished],
+        [texts.site, fault ? t.common.no : isOnSite ? onSite[value.state] : texts.unpublished],
       ]}/>
     </section>
     {verified && <section>

@@ -14,7 +14,7 @@ import {RecordBadge} from "../ui/values";
 import {Issued} from "./issued";
 import {Locked} from "./issuing";
 import {SOURCES, mayReadCertificates} from "./notices";
-import {SiteSection} from "./site";
+import {SITE, SiteSection} from "./site";
 import {type Certificate, StatePill, addStatus, isOutdated, numberOf} from "./status";
 
 const VIEWS = ["all", "outdated", "withdrawn"] as const;
@@ -70,7 +70,7 @@ function CertificateList({state}: {state?: string}) {
     <Button icon="print" href={linkTo("certificates", ...ids)}>{t.certificates.openAll}</Button>;
   return <RecordTable collection="certificates" columns={listColumns()} sort="-issued_at"
     where={state ? {state} : undefined} searchLabel={t.certificates.search} empty={empty}
-    extend={addStatus} topics={SOURCES} bulk={openAll}/>;
+    extend={addStatus} topics={[...SOURCES, SITE]} bulk={openAll}/>;
 }
 
 export function CertificatesPage({args}: PageProps) {

@@ -9,10 +9,11 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {SOURCES, type Scope} from "./notices";
+import {SITE, readSite} from "./site";
 
 /** A record with what lists show about it.  `holder` is the present name, or else the ID. */
 export type Certificate =
-  CertificateRecord & {holder: string; subject: string; corrections: Correction[]};
+  CertificateRecord & {holder: string; subject: string; corrections: Correction[]; isRejected: boolean};
 
 const NEWEST_CHECKED = 50;
 const CHANGED_STUDENTS_CHECKED = 20;
@@ -33,16 +34,18 @@ export async function readNames(collection: "students" | "courses", keys: string
 
 export async function addStatus(rows: Row<CertificateRecord>[]): Promise<Row<Certificate>[]> {
   const records = rows.map(({value}) => value);
-  const [outdated, nameOfStudent, nameOfCourse] = await Promise.all([
+  const [outdated, nameOfStudent, nameOfCourse, site] = await Promise.all([
     findOutdated(client, records),
     readNames("students", records.map(({student}) => student)),
     readNames("courses", records.map(({courses}) => courses[0])),
+    readSite(),
   ]);
   return rows.map((row) => {
-    const {id, student, courses, transcript} = row.value;
+    const {id, state, student, courses, transcript} = row.value;
     const subject = courses.length === 1 ? nameOfCourse(courses[0]) : titleOf(transcript);
     const status = {subject, holder: nameOfStudent(student), corrections: outdated.get(id) ?? []};
-    return {...row, value: {...row.value, ...status}};
+    const isRejected = state === "issued" && !!site?.value.published?.left_out.includes(id);
+    return {...row, value: {...row.value, ...status, isRejected}};
   });
 }
 
@@ -94,16 +97,17 @@ export async function describeOutdated({student, course}: Scope) {
 }
 
 export function StatePill({certificate}: {certificate: Certificate}) {
-  const {state, replaced_by: successor, corrections} = certificate;
+  const {state, replaced_by: successor, corrections, isRejected} = certificate;
   const {states} = t.certificates;
   if (state === "withdrawn")
     return <span class="pill">{successor ? states.replaced : states.withdrawn}</span>;
-  const shown = corrections.length > 0 ? "outdated" : state;
+  const shown = isRejected ? "rejected" : corrections.length > 0 ? "outdated" : state;
   return <span class="pill" data-kind={shown === "issued" ? "good" : "warn"}>{states[shown]}</span>;
 }
 
 export function CertificatesOf({student}: {student: string}) {
-  const {data: rows} = useQuery(SOURCES, () => listOfStudent(student).then(addStatus), [student]);
+  const {data: rows} =
+    useQuery([...SOURCES, SITE], () => listOfStudent(student).then(addStatus), [student]);
   return !rows?.length ? null : <section>
     <h2>{labelOf("certificates")}</h2>
     <ul>{rows.map(({key, value}) => <li key={key} class="between">

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // One change that admins must approve: what it does, who has approved it, and the button.
 import {approveChange, withdrawChange} from "jotchain";
-import type {Action, OpenChange} from "jotchain/types";
+import type {Action, OpenChange, Version} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
+import {readVersions} from "../records/history";
 import {findChange, save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {hasRole, me, members, network} from "../state/network";
@@ -11,14 +12,15 @@ import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import {asSentence, formatDay, formatList} from "../texts/format";
+import {asSentence, formatClock, formatDay, formatList} from "../texts/format";
 import {Avatar, Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
 import {RecordBadge} from "../ui/values";
-import {TerminalNote, mayAdminister, nameMember, showInvisible} from "./common";
+import {NameWarning, TerminalNote, mayAdminister, nameMember} from "./common";
 import {
   type ActionText, type Line, describeActions, formatJson, titleChange,
 } from "./describe_actions";
 import {type EndedChange, readEndedChange} from "./ended_changes";
+import {showInvisible} from "./names";
 
 export const useOpenChanges = () => useQuery(["changes", "wallets", "functions", "params"],
   async () => (await client.attention()).changes);
@@ -44,12 +46,34 @@ function Lines({lines, isOpen}: {lines: Line[]; isOpen: boolean}) {
   </table>;
 }
 
+/** One admin can admit a wallet or replace its key, and then propose to give it more roles. */
+async function describeOrigin(wallet: string) {
+  const versions = await readVersions("wallets", wallet);
+  const first = versions.pop();
+  const newKey = versions.find(({changed}) => changed.includes("jwk"));
+  if (!first) return "";
+  const describe = (write: typeof t.members.admittedBy, {wallet = "", iat}: Version<unknown>) =>
+    write(nameMember(wallet), `${formatDay(iat)}, ${formatClock(iat)}`);
+  const admission = first.height > 0 ? describe(t.members.admittedBy, first) : t.members.fromStart;
+  return newKey ? `${admission} ${describe(t.members.keyReplacedBy, newKey)}` : admission;
+}
+
+function Identity({wallet, chosenName}: {wallet: string; chosenName?: string}) {
+  const name = chosenName ?? members.value.get(wallet)?.name;
+  const origin = useQuery(["wallets"], () => describeOrigin(wallet), [wallet]);
+  return <>
+    {name !== undefined && <NameWarning name={name} wallet={wallet}/>}
+    <Loaded query={origin}>{(text) => <p>{text}</p>}</Loaded>
+    <p class="under">{t.members.walletId} <code>{wallet}</code></p>
+  </>;
+}
+
 const ActionSection = ({text, title, isOpen}: {text: ActionText; title: string; isOpen: boolean}) =>
   <section>
     <h2>{title}</h2>
     <Lines lines={text.lines} isOpen={isOpen}/>
     <p class="after">{text.effects.join(" ")}</p>
-    {text.wallet && <p class="under">{t.members.walletId} <code>{text.wallet}</code></p>}
+    {text.wallet && <Identity wallet={text.wallet} chosenName={text.chosenName}/>}
     {text.details?.map(([title, text]) => <Details title={title} text={text}/>)}
   </section>;
 

@@ -3,10 +3,10 @@ import {computed} from "@preact/signals";
 import {admins, hasRole, members} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
-import {fold} from "../texts/format";
 import {Copyable, Note} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
 import {Sheet, showDialog} from "../ui/sheet";
+import {mixesScripts, showInvisible, simplifyName} from "./names";
 
 export const neededApprovals = computed(() => Math.floor(admins.value.length / 2) + 1);
 export const sortedMembers = computed(() => [...members.value.values()]
@@ -17,20 +17,25 @@ export const mayAdminister = () => hasRole("admin") && !!client.signer?.hasKey;
 export const TerminalNote = () =>
   hasRole("admin") && !mayAdminister() ? <Note kind="lock" title={t.members.needsFile}/> : null;
 
-/** Writes out the characters that are invisible, or that change the order of the others. */
-export const showInvisible = (text: string) =>
-  text.replace(/(?![\n\t])[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu,
-    (character) => `\\u{${character.codePointAt(0)!.toString(16)}}`);
-
 const nameCounts = computed(() => {
   const counts = new Map<string, number>();
-  for (const name of sortedMembers.value.map((member) => fold(member.name).trim()))
+  for (const name of sortedMembers.value.map((member) => simplifyName(member.name)))
     counts.set(name, (counts.get(name) ?? 0) + 1);
   return counts;
 });
-export const countNamed = (name: string) => nameCounts.value.get(fold(name).trim()) ?? 0;
+const countNamed = (name: string) => nameCounts.value.get(simplifyName(name)) ?? 0;
 
-/** Adds the beginning of the id if several members have the name. */
+/** Warns if the name of a member or an applicant can be mistaken for another one. */
+export function NameWarning({name, wallet}: {name: string; wallet: string}) {
+  const warnings = [
+    countNamed(name) > (members.value.has(wallet) ? 1 : 0) && t.members.sameName,
+    showInvisible(name) !== name && t.members.blankInName,
+    mixesScripts(name) && t.members.mixedName,
+  ].filter(Boolean);
+  return warnings.length > 0 ? <Note kind="warn" title={warnings.join(" ")}/> : null;
+}
+
+/** Adds the beginning of the id if several members have a similar name. */
 export function nameMember(id: string) {
   const name = members.value.get(id)?.name ?? id;
   return showInvisible(name) + (countNamed(name) > 1 ? ` (${id.slice(0, 10)})` : "");

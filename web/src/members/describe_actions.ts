@@ -8,7 +8,8 @@ import {findFunction, members, network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
-import {countNamed, nameMember, showInvisible} from "./common";
+import {nameMember} from "./common";
+import {showInvisible} from "./names";
 import {describeRoles, isPowerful, isReading, listArguments} from "./roles";
 
 export type Line = {what: string; now?: string; after: string};
@@ -16,6 +17,8 @@ export type ActionText = {
   title: string; lines: Line[]; effects: string[];
   /** The wallet that the action concerns.  Names can look alike. */
   wallet?: string;
+  /** The name of a wallet that the action registers. */
+  chosenName?: string;
   /** The action registers a program, which only a command can compare with its source. */
   hasProgram?: boolean;
   details?: [title: string, text: string][];
@@ -45,13 +48,11 @@ const findPerson = (wallet: string, changed: Changed) => changed.get(wallet) ??
 async function describeAdmission(token: string, roles: string[], changed: Changed) {
   const {code, wallet, name: chosenName} = await readJoinRequest(token);
   const name = showInvisible(chosenName);
-  const hasNamesake = countNamed(chosenName) > (members.value.has(wallet) ? 1 : 0);
   changed.set(wallet, {name: `${name} (${t.members.newMember})`, roles});
   return {
-    title: t.members.titles.admit(name), wallet,
+    title: t.members.titles.admit(name), wallet, chosenName,
     lines: [{what: t.members.roles, after: listRoles(roles)}, {what: t.members.code, after: code}],
-    effects: [...hasNamesake ? [t.members.sameName] : [], t.members.effects.compare,
-      ...explainRoles(roles)],
+    effects: [t.members.effects.compare, ...explainRoles(roles)],
   };
 }
 

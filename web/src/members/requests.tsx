@@ -13,7 +13,8 @@ import {t} from "../texts";
 import {Button, Loaded, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
 import {RecordBadge} from "../ui/values";
-import {mayAdminister, nameMember, showInvisible} from "./common";
+import {mayAdminister, nameMember} from "./common";
+import {showInvisible} from "./names";
 import {AdmitSheet, NewKeySheet} from "./sheets";
 
 /** Anyone can send requests, and they must not fill the page. */

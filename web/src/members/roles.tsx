@@ -10,6 +10,8 @@ import {neededApprovals} from "./common";
 
 const READS = "reads_";
 const IMPORTANT = ["admin", "miner", "witness"];
+const LABELLED =
+  [...IMPORTANT, "registrar", "teacher", "reads_students", "reads_grades", "reads_certificates"];
 
 export const isReading = (role: string) => role.startsWith(READS);
 /** To take such a role needs approval (docs/SPEC.md, section 5). */
@@ -17,13 +19,17 @@ export const isImportant = (role: string) => IMPORTANT.includes(role);
 /** To give such a role needs approval. */
 export const isPowerful = (role: string) => isImportant(role) || isReading(role);
 
-const labelRole = (role: string) => labelOf(isReading(role) ? role.slice(READS.length) : role);
+/** An admin can invent roles.  They get no label, because that of `admin_` would be "Admin". */
+function labelRole(role: string) {
+  const name = isReading(role) ? role.slice(READS.length) : role;
+  return LABELLED.includes(role) ? labelOf(name) : name;
+}
 export const describeDuties = (roles: string[]) =>
   roles.filter((role) => !isReading(role)).map(labelRole).join(", ") || t.members.member;
 export const describeReading = (roles: string[]) =>
   roles.filter(isReading).map(labelRole).join(", ") || t.members.nothingPrivate;
 export const describeRoles = (roles: string[]) => roles
-  .map((role) => isReading(role) ? t.members.reads(labelRole(role)) : labelOf(role)).join(", ");
+  .map((role) => isReading(role) ? t.members.reads(labelRole(role)) : labelRole(role)).join(", ");
 
 function isPrivate(schema: Schema) {
   try {

@@ -8,7 +8,8 @@ import {navigate} from "../state/router";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
-import {SharedLink, countNamed, nameMember, neededApprovals, showInvisible} from "./common";
+import {NameWarning, SharedLink, nameMember, neededApprovals} from "./common";
+import {showInvisible} from "./names";
 import {
   RoleFields, describeDuties, describeReading, isImportant, isPowerful, readChosenRoles,
 } from "./roles";
@@ -96,7 +97,7 @@ export function AdmitSheet({request: {name, code, token, wallet}}: {request: Joi
     navigate("#members");
   }
   return <Sheet title={title} action={t.members.admit} onSubmit={submit}>
-    {countNamed(name) > 0 && <Note kind="warn" title={t.members.sameName}/>}
+    <NameWarning name={name} wallet={wallet}/>
     <p class="big field"><code>{code}</code></p>
     <RoleFields chosen={[]}/>
   </Sheet>;

@@ -8,7 +8,7 @@ import {CorrectSheet} from "../forms/correct";
 import {compareNames, findCollection, titleOf} from "../forms/schema";
 import {collections, mayCall, mayRead, me} from "../state/network";
 import {useQuery} from "../state/query";
-import {listVersions} from "../state/records";
+import {listVersions, readRecord} from "../state/records";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -84,8 +84,8 @@ const RecordButtons = ({record: {collection, key, value}}: {record: SeenRecord})
 function RecordPage({collection, id}: {collection: string; id: string}) {
   const query = useQuery([collection], async () => {
     const [shown, stored] = await Promise.all(
-      [listVersions(collection, id, {limit: 1}), client.record(collection, id)]);
-    return shown.versions.length ? {...shown.versions[0], stored} : null;
+      [listVersions(collection, id, {limit: 1}), readRecord(collection, id, {private: false})]);
+    return shown.versions.length ? {...shown.versions[0], stored: stored?.value} : null;
   });
   const privateNames = usePrivateMembers(collection);
   return <Loaded query={query}>{(newest) => {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads records, with their private values if the user may read them.
-import type {ListOptions, Page, PageOptions, PrivateItem, Row} from "jotchain/types";
+import {apiPath, fitsInPath} from "jotchain/transport";
+import type {ListOptions, Page, PageOptions, PrivateItem, Row, Version} from "jotchain/types";
+import {t} from "../texts";
 import {mayRead} from "./network";
 import {client} from "./session";
 
@@ -15,8 +17,24 @@ function noteMissing<T extends Page>(page: T) {
 export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
   client.list<V>(collection, {private: mayRead(collection), ...options}).then(noteMissing);
 
-export const listVersions = <V>(collection: string, key: string, options: PageOptions = {}) =>
-  client.history<V>(collection, key, {private: mayRead(collection), ...options}).then(noteMissing);
+/** Finds one version in the list of records, which does not say who has written it. */
+async function findListedVersion<V>(collection: string, key: string, {after, signal}: PageOptions) {
+  const at = after ? Number(after) : undefined;
+  const row = await readRecord<V>(collection, key, {at, signal});
+  if (!row) return {versions: []};
+  const {height, value} = row;
+  const {iat} = await client.request(apiPath("blocks", String(height)), {signal});
+  const version: Version<V> = {height, iat, value, name: t.records.somebody, changed: []};
+  return {versions: [version], next: height > 0 ? String(height - 1) : undefined};
+}
+
+export function listVersions<V>(
+  collection: string, key: string, options: PageOptions = {},
+): Promise<{versions: Version<V>[]; next?: string}> {
+  if (!fitsInPath(key)) return findListedVersion<V>(collection, key, options);
+  return client.history<V>(collection, key, {private: mayRead(collection), ...options})
+    .then(noteMissing);
+}
 
 /** Reads all pages.  Use it only where a filter limits their number, or for an export. */
 export async function listAllRecords<V>(collection: string, options: ListOptions = {}) {

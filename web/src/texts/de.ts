@@ -296,6 +296,7 @@ const texts: typeof english = {
   records: {
     history: "Verlauf",
     older: "Ältere Änderungen zeigen",
+    somebody: "Jemand",
     theNetwork: "Das Netzwerk",
     inSentence: (label) => label,
     added: "legte diesen Eintrag an",
@@ -576,7 +577,12 @@ const texts: typeof english = {
       "Jeder kann diesen Namen angeben. Rufen Sie die Person an und vergleichen Sie den ganzen " +
       "Code:",
     sameCode: "Er stimmt überein",
-    sameName: "Ein anderes Mitglied hat schon diesen Namen.",
+    sameName: "Ein anderes Mitglied hat schon diesen Namen oder einen, der ähnlich aussieht.",
+    blankInName: "Der Name enthält Zeichen, die leer aussehen.",
+    mixedName: "Der Name mischt Buchstaben verschiedener Alphabete.",
+    fromStart: "Dieses Mitglied gehört dem Netzwerk seit der Gründung an.",
+    admittedBy: (name, time) => `${name} hat dieses Mitglied am ${time} aufgenommen.`,
+    keyReplacedBy: (name, time) => `${name} hat dessen Schlüssel am ${time} ersetzt.`,
     admit: "Aufnehmen",
     decline: "Ablehnen",
     declineAll: "Alle ablehnen",
@@ -727,7 +733,9 @@ const texts: typeof english = {
     certificate: "Zeugnis",
     transcript: "Leistungsübersicht",
     states: {issued: "Gültig", outdated: "Veraltet", withdrawn: "Zurückgezogen",
-      replaced: "Ersetzt", incomplete: "Unvollständig"},
+      replaced: "Ersetzt", incomplete: "Unvollständig", rejected: "Ungültig"},
+    rejected: "Die Website hat dieses Zeugnis nicht angenommen. Ziehen Sie es zurück und stellen " +
+      "Sie ein neues aus.",
     look: "Ansehen",
     students: (count: number) => `${count} Studierende`,
     issuedTo: (names: string) => `Ausgestellt für ${names}.`,

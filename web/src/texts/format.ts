@@ -16,8 +16,13 @@ export const formatList = (items: string[], type: "conjunction" | "disjunction" 
 /** Removes case and accents, so that "zoe" finds "Zoë". */
 export const fold = (text: string) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
+export const escapeCharacter = (one: string) => `\\u{${one.codePointAt(0)!.toString(16)}}`;
+/** Writes out the characters that change the order of the others. */
+export const showDirections = (text: string) =>
+  text.replace(/[\u202a-\u202e\u2066-\u2069]/g, escapeCharacter);
+
 const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
-/** The label for the name of a function, collection, member or role: "Room bookings". */
+/** The label for the name of a function, collection or member: "Room bookings". */
 export const labelOf = (name: string) =>
   Object.hasOwn(t.labels, name) ? t.labels[name] : capitalise(name.replaceAll("_", " "));
 export const asSentence = (text: string) => capitalise(text).replace(/[^.!?]$/, "$&.");

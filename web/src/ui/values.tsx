@@ -6,7 +6,7 @@ import {type ChangeState, findChange} from "../state/changes";
 import {admins, finalHeight, hasRole, mayRead, me, members} from "../state/network";
 import {missingValues} from "../state/records";
 import {t} from "../texts";
-import {formatList, labelOf} from "../texts/format";
+import {formatList, labelOf, showDirections} from "../texts/format";
 import {Button, Note} from "./basics";
 
 export const Badge = ({state, children}: {state: ChangeState; children?: Children}) =>
@@ -35,7 +35,7 @@ export function Value({value, isPrivate}: {value: unknown; isPrivate?: boolean})
   if (typeof value === "boolean") return <>{value ? t.common.yes : t.common.no}</>;
   if (typeof value !== "object") {
     const member = members.value.get(String(value));
-    return <bdi title={member?.id}>{member?.name ?? String(value)}</bdi>;
+    return <bdi title={member?.id}>{showDirections(member?.name ?? String(value))}</bdi>;
   }
   const isList = Array.isArray(value);
   if (isList && isPrivate && !value.length) return <span class="sealed">{t.private.deleted}</span>;
