@@ -37,9 +37,11 @@ class Browser:
             os.dup2(high[1], 4)
 
         root = ["--no-sandbox"] if os.getuid() == 0 else []
+        # As root, Chromium would raise its priority above that of the nodes and of other tests.
+        fair = ["setpriv", "--bounding-set=-sys_nice", "--inh-caps=-sys_nice"] if root else []
         with open(os.path.join(self.folder, "log"), "wb") as log:
             self.process = subprocess.Popen(
-                ["chromium", "--headless=new", "--remote-debugging-pipe", "--no-first-run",
+                [*fair, "chromium", "--headless=new", "--remote-debugging-pipe", "--no-first-run",
                  "--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking",
                  "--disable-component-update", "--no-proxy-server", *root, *options,
                  f"--user-data-dir={self.folder}/profile", "about:blank"],
