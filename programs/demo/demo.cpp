@@ -77,6 +77,7 @@ class Demo {
         execute_contracts();
         refuse_transactions();
         join_fourth_peer();
+        for (const auto& peer : peers_) peer.process->drain_output();
         show_private_values();
         compare_peers();
         if (!options_.keep) return;

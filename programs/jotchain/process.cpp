@@ -12,6 +12,7 @@
 #include <fstream>
 #include <stdexcept>
 #include <system_error>
+#include <thread>
 
 namespace programs {
 
@@ -57,6 +58,7 @@ struct Process::Impl {
     std::ofstream copy;  // may be closed
     bool ended = false;
     bool released = false;
+    std::jthread drain;
 
     std::optional<std::string> read_line(Clock::time_point until) {
         for (;;) {
@@ -90,6 +92,7 @@ Process::Process(const std::vector<std::string>& arguments, bool outlives)
 }
 
 Process::~Process() {
+    impl_->drain = {};
     while (impl_->copy.is_open() && impl_->read_line(Clock::now())) {
     }
     ::close(impl_->child.output);
@@ -128,6 +131,13 @@ base::Json Process::wait_for(const std::string& event, std::chrono::seconds time
     }
     throw std::runtime_error{"The node has not reported the event `" + event + "` after " +
                              std::to_string(timeout.count()) + " s. Its last message: " + last};
+}
+
+void Process::drain_output() {
+    impl_->drain = std::jthread{[impl = impl_.get()](const std::stop_token& stop) {
+        while (!stop.stop_requested() && !impl->ended)
+            impl->read_line(Clock::now() + std::chrono::milliseconds{100});
+    }};
 }
 
 void Process::copy_output_to(const std::string& path) { impl_->copy.open(path); }

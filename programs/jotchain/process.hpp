@@ -31,6 +31,9 @@ class Process {
                         const std::function<void(const base::Json&)>& on_line = {});
     /// Copies all output that is read from now on to this file.
     void copy_output_to(const std::string& path);
+    /// Reads all further output on a thread, because the process would block on a full pipe.
+    /// Afterwards, only `release` and `pid` may be called.
+    void drain_output();
     /// Lets the process continue after this one has ended.
     void release();
     /// True if the process has ended and its whole output was read.

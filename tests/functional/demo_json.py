@@ -1,13 +1,24 @@
 """`demo --json` prints one JSON document and nothing else."""
+import contextlib
+import http.client
 import json
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN
+from harness import ENV, FOLDER, JOTCHAIN, fetch, wait_for
 
-run = subprocess.run([JOTCHAIN, "demo", "--json", "--folder", str(FOLDER / "demo")], env=ENV,
-                     timeout=600, capture_output=True, text=True)
-assert run.returncode == 0, run.stdout + run.stderr
-document = json.loads(run.stdout)
+run = subprocess.Popen([JOTCHAIN, "demo", "--json", "--folder", str(FOLDER / "demo")], env=ENV,
+                       stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+
+# Each of these requests is a line in the log of peer 1.  Together they are more than a pipe holds.
+wait_for("peer 4", lambda: run.poll() is not None or (FOLDER / "demo/peer4/api.key").exists(), 60)
+with contextlib.suppress(OSError, http.client.HTTPException):  # The demo may end meanwhile.
+    url, key = ((FOLDER / "demo/peer1" / name).read_text().strip() for name in ("api.url", "api.key"))
+    for _ in range(200):
+        fetch(f"{url}/v1/private/courses/{'%20' * 128}", headers={"Authorization": f"Bearer {key}"})
+
+output, errors = run.communicate(timeout=600)
+assert run.returncode == 0, output + errors
+document = json.loads(output)
 assert [p["name"] for p in document["peers"]] == ["peer 1", "peer 2", "peer 3", "peer 4"]
 assert len({p["state_root"] for p in document["peers"]}) == 1
 assert len({p["wallet"] for p in document["peers"]}) == 4
