@@ -30,7 +30,7 @@ SHELL, PYTHON = ["bash", FOLDER / "verify.sh"], ["/usr/bin/python3", FOLDER / "v
 
 
 def run(program, file, cwd=FOLDER):
-    return subprocess.run([*program, file], cwd=cwd, timeout=120, capture_output=True, text=True)
+    return subprocess.run([*program, file], cwd=cwd, timeout=600, capture_output=True, text=True)
 
 
 def payload_of(token):

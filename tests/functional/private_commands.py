@@ -85,7 +85,7 @@ assert "students/S001/name (deleted)" in founder.cli("proof", "students/S001", "
 wait_for("the statement of the member",
          lambda: any(other["deleted_up_to"] for other in founder.status()["private"]["members"]))
 output = subprocess.run([JOTCHAIN, "status", "--home", founder.home], env=ENV, capture_output=True, text=True).stdout
-assert "this node may read grades, students" in output and "states that it has deleted up to block" in output, output
+assert "this node may read certificates, grades, students" in output and "states that it has deleted up to block" in output, output
 
 # The reader gets a block from a stranger, while the only node with the value is stopped.
 member.kill()
