@@ -77,7 +77,6 @@ class Demo {
         execute_contracts();
         refuse_transactions();
         join_fourth_peer();
-        for (const auto& peer : peers_) peer.process->drain_output();
         show_private_values();
         compare_peers();
         if (!options_.keep) return;
@@ -194,6 +193,7 @@ class Demo {
         line(fmt::format("   BitTorrent ports: {}, {}, {}", peers_[0].swarm_port,
                          peers_[1].swarm_port, peers_[2].swarm_port));
         running_ = 3;
+        for (std::size_t i = 0; i < running_; ++i) peers_[i].process->drain_output();
         wait_until("the peers are connected with each other", [&] {
             return all_peers([](const DemoPeer& peer) {
                 return number_of(peer.get("/v1/status"), "ready_peers") >= 2;
@@ -340,6 +340,7 @@ class Demo {
         create_wallet(peer);
         peer.start(peers_[0].magnet, options_, print_progress(peer));
         peer.process->wait_for("downloaded", std::chrono::seconds{60}, print_progress(peer));
+        peer.process->drain_output();
         running_ = 4;
         check_same_state();
         check_download(peer, "blocks.txt");
