@@ -56,8 +56,12 @@ DevNetwork::DevNetwork(const DevNetworkOptions& options)
     auto roles = find_bundled_reader_roles();
     roles.insert({"admin", "miner", "witness"});
     wallets_.push_back({kFounder, {roles.begin(), roles.end()}, {}, {}});
-    if (options.wallets.empty())
-        for (const char* option : {"alice=registrar", "bob"}) add_wallet(option);
+    if (options.wallets.empty()) {
+        std::string registrar = "alice=registrar";
+        for (const auto& role : find_bundled_reader_roles()) registrar += ',' + role;
+        add_wallet(registrar);
+        add_wallet("bob");
+    }
     for (const auto& option : options.wallets) add_wallet(option);
     common_.home = options.home.empty() ? temporary_home() : new_home(options.home);
     common_.passphrase_file = common_.home + "/passphrase";

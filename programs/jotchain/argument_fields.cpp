@@ -171,11 +171,15 @@ bool is_date_field(const ArgumentField& field) {
            (name == "born" || name == "day" || name == "date" || name.ends_with("_date"));
 }
 
-bool is_calendar_date(std::string_view text) {
+bool has_date_form(std::string_view text) {
     const auto fits = [](char c, char form) {
         return form == '-' ? c == '-' : c >= '0' && c <= '9';
     };
-    if (!std::ranges::equal(text, std::string_view{"YYYY-MM-DD"}, fits)) return false;
+    return std::ranges::equal(text, std::string_view{"YYYY-MM-DD"}, fits);
+}
+
+/// The text must have the form of a date.
+bool is_calendar_date(std::string_view text) {
     const auto number_at = [text](std::size_t at) {
         return std::stoi(std::string{text.substr(at)});
     };
@@ -233,9 +237,12 @@ std::string ArgumentField::describe() const {
 std::expected<Json, std::string> ArgumentField::parse(std::string_view text) const {
     if (!base::is_utf8(text) || text.contains('\0'))
         return std::unexpected{path + " is not valid text in UTF-8."};
-    if (is_date_field(*this) && !is_calendar_date(text))
-        return std::unexpected{path + " must be a date that exists, written as YYYY-MM-DD. For "
+    if (is_date_field(*this) && !has_date_form(text))
+        return std::unexpected{path + " must be a date, written as YYYY-MM-DD. For "
                                       "example, 3 April 2004 is 2004-04-03."};
+    if (is_date_field(*this) && !is_calendar_date(text))
+        return std::unexpected{path +
+                               " is a day that does not exist. Check the month and the day."};
     const auto type = text_of(schema, "type");
     auto value = convert_field_text(text, type);
     try {

@@ -37,7 +37,10 @@ int rate_column_name(const std::string& name, const ArgumentField& field) {
         if (folded == end.insert(0, fold_column_name(*step))) return 2;
     constexpr std::array kNamesOfBorn{"dateofbirth", "birthdate", "birthday", "dob"};
     if (field.steps.back() == "born" && std::ranges::count(kNamesOfBorn, folded) > 0) return 1;
-    return folded == end + "id" ? 1 : 0;
+    if (field.steps.back() == "name" && folded == "fullname") return 1;
+    // "Student no" means both `student` and `student.id`.
+    if (field.steps.size() > 1 && field.steps.back() == "id") end.resize(end.size() - 2);
+    return folded == end + "id" || folded == end + "no" || folded == end + "number" ? 1 : 0;
 }
 
 Json make_private_fields_optional(Json schema) {

@@ -244,11 +244,27 @@ def grade_a_large_class_without_a_connection():
     page.call("Network.setBlockedURLs", urls=["*/v1/*"])
     page.click("Save")
     page.see("Waiting", "tbody tr:last-child")
+    page.see("in Torts Waiting", ".toast")
     expect_fields(*["B"] * len(IDS))
     page.call("Network.setBlockedURLs", urls=[])
     page.see("B 62", ".spread")
     page.go("#courses/C002")
     assert ["C002", "S008", "'=1+1", "B"] in read_csv(page.download("Export"))
+
+
+def sort_the_grid_and_mistype_grades():
+    page.go("#courses/C001/grades")
+    page.click("All 6")
+    page.click("ID")
+    page.click("ID")
+    page.click("Grade of Élodie Haddad")
+    paste("b+\nZ9\nA-\n")
+    page.see("S006 Not saved Did you mean B+? Darragh Weiss S005 Not saved This is unlike the other grades.")
+    page.see("S004 Not saved Chiara Silva")
+    page.check_accessibility("grade_hints")
+    page.click("Save")
+    page.see("Z9 1", ".spread")
+    page.go("#home")
 
 
 def keep_a_grade_that_the_node_refuses():
@@ -269,7 +285,25 @@ def work_without_names():
     assert ["C001", "S001", "", ""] in read_csv(page.download("Export"))
     page.go("#students")
     page.fill("Search by ID", "jensen")
-    page.see("Nothing found")
+    page.see("Nothing found Names and other private values that are hidden from you were not searched.")
+    page.click("Clear the search")
+    press("/")
+    page.fill("Search everything", "certificate")
+    page.see("Withdraw certificate", "dialog")
+    assert "Continue" not in page.text("dialog")
+    page.fill("Search everything", "zoe")
+    page.see("were not searched", "dialog")
+    press("Escape")
+
+
+def filter_by_a_rare_department():
+    students = [{"id": f"T{index:03}", "name": "Ann", "department": department}
+                for index, department in enumerate(["Art"] * 119 + ["Economics"])]
+    for part in students[:60], students[60:]:
+        ANNA.submit(node, *({"action": "register_student", "student": student} for student in part))
+    page.go("#home")
+    page.go("#students")
+    page.see("Art Economics History Law", "select")
 
 
 def visit_on_a_phone():
@@ -289,6 +323,23 @@ def visit_on_a_phone():
     page.see("This page does not exist")
 
 
+def read_german_on_a_phone():
+    page.size(375, 667)
+    page.go("#settings")
+    page.click("Deutsch")
+    page.go("#functions")
+    page.see("Zeugnis ausstellen Admin oder Sekretariat")
+    assert not any(word in page.text("tbody") for word in ("certificate", "publication", "Teacher"))
+    page.go("#home")
+    page.see(ANNA.name, ".feed")
+    expect("""[...document.querySelectorAll(".feed .under")].every(({lastChild: time}) => {
+      const clock = new Range();
+      clock.setStart(time, time.length - "12:00".length);
+      clock.setEnd(time, time.length);
+      return clock.getClientRects().length === 1;
+    })""", True)
+
+
 node, *others = start_office()
 page = Page(Browser(), node)
 start_with_an_empty_registry()
@@ -300,8 +351,11 @@ type_and_paste_grades()
 save_with_conflicts_and_a_wrong_grade()
 print_and_export_the_class_list()
 grade_a_large_class_without_a_connection()
+sort_the_grid_and_mistype_grades()
 keep_a_grade_that_the_node_refuses()
 work_without_names()
+filter_by_a_rare_department()
 visit_on_a_phone()
+read_german_on_a_phone()
 assert not page.run("window.attacked")
 assert not [complaint for complaint in page.complaints() if '"source": "network"' not in complaint], page.complaints()

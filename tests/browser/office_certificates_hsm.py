@@ -69,7 +69,7 @@ assert login.output.read_text().count(QUESTION) == 4
 witness.kill()
 ANNA.submit(node, grade(1, "C001", "C"))
 page.go("#issue/S001")
-page.see("is not final yet")
+page.see("the grade in Latin is not final yet")
 assert page.run("document.querySelector('aside .main').disabled")
 
 # The command refuses these requests of a malicious page without a question.

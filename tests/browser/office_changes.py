@@ -1,12 +1,12 @@
 """Two clerks change the same record, and neither loses work unnoticed.  What a clerk saves while the node does not
 answer is kept, and takes effect exactly once."""
-# Threat: replay
+# Threat: replay, function-changed-meanwhile
 import signal
 import socket
 
 from devtools import Browser
-from harness import wait_for, wait_for_peers, wait_until_idle
-from office import ANNA, IVO, WEN, Page, start_office
+from harness import claims_of, wait_for, wait_for_peers, wait_until_idle
+from office import ANNA, IVO, OFFICES, WEN, Page, start_office
 
 # Holds back each transaction after it is signed, until the test calls `release`.  Counts the requests that fail.
 HOLD_TRANSACTIONS = """{
@@ -146,6 +146,36 @@ def check_node_that_is_killed():
     assert count_transactions() == before + 2 and set(node.records("courses")) == {"C1", "C2"}
 
 
+def check_function_that_changes_meanwhile():
+    before = count_transactions()
+    correct(ivo, "Zoë Ünal", Name="Zoë Secret")
+    ivo.call("Network.setBlockedURLs", urls=["*/v1/*"])
+    ivo.click("Save")
+    ivo.see("Kept in this tab.")
+    function = claims_of(node.get("/v1/functions/update_student")["token"]) | {"version": 9}
+    function["params"]["properties"]["student"]["properties"]["name"] = {"type": "string", "maxLength": 200}
+    ANNA.submit(node, {"action": "register_function", "token": ANNA.sign_token("function+jwt", function)})
+    ivo.call("Network.setBlockedURLs", urls=[])
+    ivo.go("#changes")
+    ivo.see("This function has a new version. Open its form again. Refused", ".feed")
+    assert count_transactions() == before
+
+
+def check_values_without_a_copy():
+    ANNA.submit(node, *({"action": "set_roles", "wallet": one.id, "give": [], "take": ["reads_grades"]}
+                        for one in (ANNA, OFFICES[1])), {"action": "enrol_student", "course": "C1", "student": "S1"})
+    wait_until_idle(nodes)
+    ivo.go("#courses/C1/grades")
+    ivo.fill("Grade of", "B")
+    ivo.click("Save")
+    ivo.see("Saved, no second copy yet", "tbody")
+    ivo.click("Close", within="only on this computer")
+    ivo.see_no("only on this computer")
+    ivo.go("#home")
+    ivo.see("Recent activity")
+    assert "only on this computer" not in ivo.text()
+
+
 ivo.sign_in(IVO)
 wen.sign_in(WEN)
 check_second_clerk_decides()
@@ -153,4 +183,6 @@ check_change_that_lands_just_before()
 check_change_that_is_still_pending()
 browser.call("Target.closeTarget", targetId=wen.target)
 check_node_that_stops_answering()
+check_function_that_changes_meanwhile()
 check_node_that_is_killed()
+check_values_without_a_copy()

@@ -45,7 +45,7 @@ def check_faults_and_refusals():
     fill_all({"Name": "🌱" * 21, "Entry date": "2023-02-29"})
     page.click("Enter Address")
     page.click("Sign and send")
-    for fault in "ID is missing.", "at most 20 characters, not 21.", "Entry date must be a date", "Town is missing.":
+    for fault in "ID is missing.", "at most 20 characters, not 21.", "day that does not exist", "Town is missing.":
         page.see(fault, ".field .error")
     assert page.run("document.activeElement.labels[0].innerText") == "ID"
     page.check_accessibility()
@@ -165,14 +165,24 @@ def check_data_of_one_person():
     page.go("#data/students/17")
     page.see("Records that refer to this person: 6")
     page.check_accessibility()
+    page.see("Department Law Only name")
+    page.run("window.print = () => window.hasPrinted = true")
+    page.click("Print")
+    page.call("Emulation.setEmulatedMedia", media="print")
+    printed = page.text()
+    assert printed.startswith("All data about Léa Fontaine Ostervik University,") and page.run("hasPrinted"), printed
+    assert "Course LAW (Torts) Student 17 Grade B+" in printed and "Can be deleted" not in printed, printed
+    page.call("Emulation.setEmulatedMedia", media="")
     records = json.loads(page.download("Export").read_text())["records"]
     assert [one["key"] for one in records] == ["17", certificate, "17/17", "LAW/17", "17/17", "LAW/17"], records
     assert (records[0]["value"]["name"], records[-1]["value"]["grade"]) == ("Léa Fontaine", "B+")
     page.click("Delete…")
-    page.click("Erase grade LAW/17")
+    page.click("Erase grade: Torts LAW/17")
     page.check_accessibility("erase")
     page.click("Delete the data")
-    page.see("Name deleted Department Law Done")
+    page.see("Name deleted Department Law Deleted, but in the history until")
+    page.see("Name and grades deleted")
+    page.check_accessibility("erased")
     assert [key for key, one in node.records("grades").items() if not one["grade"]] == ["17/17"]
     assert stored("certificates", certificate)["state"] == "withdrawn"
     assert stored("students", "17-B")["name"]

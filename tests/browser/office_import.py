@@ -81,7 +81,14 @@ def test_480_rows():
 def test_corrections_in_place():
     page.check("register_student", STUDENT_HEADER, "S0;Zoë Brandt;;History", *students[1:],
                "s1;?ukasz;;Law", "T1;<img src=x>;;Histroy")
-    for text in "476 unchanged", "1 changed", "differs from S1 only in capital letters", "Did you mean History?":
+    page.see("1 row overwrites an existing record.", ".note[data-kind=warn]")
+    page.see("Name: Zoë O'Neil 0 Zoë Brandt")
+    page.click("Leave out", within="Zoë Brandt")
+    page.see("Save 2 rows Back")
+    page.click("Include them")
+    page.see("Save 3 rows and overwrite 1 record")
+    page.click("5 to look at")
+    for text in "476 unchanged", "differs from S1 only in capital letters", "Did you mean History?":
         page.see(text)
     page.fill("Name, row 58", "=1+1")
     page.fill("Date of birth, row 212", "2004-02-28")
@@ -94,7 +101,7 @@ def test_corrections_in_place():
     page.check_accessibility("import_corrected")
     page.click("4 new")
     page.see("<img src=x>")
-    page.click("1 changed")
+    page.click("1 to overwrite")
     page.see("Name: Zoë O'Neil 0 Zoë Brandt")
     page.check_accessibility("import_corrections")
     page.save(5)
@@ -102,6 +109,13 @@ def test_corrections_in_place():
     exported = node.cli("export", "students", "--columns", "id,name,born").splitlines()
     assert {"S0,Zoë Brandt,2004-02-29", "S210,Jun Weiss,2004-02-28", "S338,Amara Rossi,"} <= set(exported)
     assert len(exported) == 1 + 481
+
+
+def test_id_of_another_student():
+    page.check("register_student", "Student no;Full name;Department", "S7;Ann Other;Law", "T2;Bo Berg;Law")
+    page.click("Do not overwrite")
+    page.save(1)
+    assert node.get("/v1/state/students/S7")["department"] == "History"
 
 
 def test_old_file():
@@ -191,6 +205,7 @@ def test_roles():
 
 test_480_rows()
 test_corrections_in_place()
+test_id_of_another_student()
 test_old_file()
 test_columns()
 test_refusal_after_the_check()

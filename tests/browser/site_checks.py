@@ -255,7 +255,9 @@ for forged in forgeries["forged"]:
 for unlisted in (*forgeries["signed_again"], unsent["credential"]):
     drop(unlisted, "Not on the list")
 drop(forgeries["foreign"], "From another university")
-for junk in "", "a.b.c", png[:100]:
+for paper in "%PDF-1.4\n", b"\xff\xd8\xff\xe0", png[:100]:
+    drop(paper, "Scan the code on it")
+for junk in "", "a.b.c":
     drop(junk, "Not a certificate")
 scan(transcript["link"][:-43] + "A" * 43, "Not genuine")
 scan("#../../secret", "Not a certificate")
@@ -265,6 +267,9 @@ scan(unsent["link"], "Not on the list")
 page.click("Deutsch")
 scan(transcript["link"], "Echt")
 page.check_accessibility("check_german")
+page.size(375, 667)
+page.see("auf ihrer eigenen Website", ".note")
+assert page.run("document.querySelector('.note').getBoundingClientRect().bottom + scrollY < innerHeight")
 page.click("English")
 
 # Without the lists, no certificate is genuine.

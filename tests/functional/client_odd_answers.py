@@ -58,4 +58,4 @@ for name, count in ("cursors", 4), ("copies", 1), ("nothing", 0):
 
 for case in DATES:
     error = user.cli("submit", "plan", f"{case['field']}=2004-02-31", "unknown=1", "--node", url, code=1)
-    assert ("YYYY-MM-DD" if case["is_date"] else "no field unknown") in error, (case, error)
+    assert ("day that does not exist" if case["is_date"] else "no field unknown") in error, (case, error)

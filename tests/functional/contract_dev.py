@@ -213,6 +213,7 @@ assert not list(TEMPORARY.iterdir()) and not is_running(dev.nodes[0])
 # with --keep, its files remain.
 dev = Dev("notes.jot", "--home", FOLDER / "kept").ready()
 assert [w["name"] for w in dev.facts["wallets"]] == ["admin", "alice", "bob"], dev.facts
+assert {"registrar", "reads_students", "reads_grades"} <= set(dev.facts["wallets"][1]["roles"]), dev.facts
 dev.event("registered")
 dev.end(signal.SIGTERM)
 node = Node("kept").start("--alone", "--passphrase-file", FOLDER / "kept" / "passphrase")

@@ -27,6 +27,9 @@ export class LostError extends JotchainError {}
 /** A certificate needs a record that is not final yet.  The same call succeeds later. */
 export class NotFinalError extends JotchainError {}
 
+/** A function has another version than the one for which its arguments were entered. */
+export class FunctionChangedError extends JotchainError {}
+
 /** An argument does not match the schema of its function. */
 export class ArgumentError extends InputError {
   /** The index of the action in its transaction. */

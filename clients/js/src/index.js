@@ -9,9 +9,9 @@ export {createProof} from "./create_proof.js";
 export {isSiteUrl, isTranscript, verifyCredential} from "./credential.js";
 export {isSealed} from "./disclosures.js";
 export {
-  ApiError, ArgumentError, CertificateError, InputError, JotchainError, LostError, NetworkError,
-  NotFinalError, RefusedError, SignedOutError, UnconfirmedError, VerificationError,
-  WrongPassphraseError,
+  ApiError, ArgumentError, CertificateError, FunctionChangedError, InputError, JotchainError,
+  LostError, NetworkError, NotFinalError, RefusedError, SignedOutError, UnconfirmedError,
+  VerificationError, WrongPassphraseError,
 } from "./errors.js";
 export {watchEvents} from "./events.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";

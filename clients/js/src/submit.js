@@ -8,8 +8,8 @@ import {isProtocolAction, proposeChange} from "./actions.js";
 import {joinSdJwt} from "./disclosures.js";
 import {hashText} from "./encoding.js";
 import {
-  ApiError, ArgumentError, InputError, NetworkError, RefusedError, UnconfirmedError,
-  VerificationError, hasStatus,
+  ApiError, ArgumentError, FunctionChangedError, InputError, NetworkError, RefusedError,
+  UnconfirmedError, VerificationError, hasStatus,
 } from "./errors.js";
 import {Sealer} from "./schema.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
@@ -31,17 +31,21 @@ function checkProposal(proposal) {
 
 /**
  * Asks for the schemas each time, because a new version can make an argument private.
- * @param {Client} client @param {Action[]} actions
+ * @param {Client} client @param {Action[]} actions @param {SubmitOptions["functions"]} expected
  */
-export async function sealActions(client, actions) {
+export async function sealActions(client, actions, expected = []) {
   if (actions.length < 1 || actions.length > ACTIONS_MAX)
     throw new InputError(`A transaction has 1 to ${ACTIONS_MAX} actions, not ${actions.length}.`);
   const sealer = new Sealer();
   const schemas = new Map();
   /** @param {Action} call */
   const sealCall = async ({action, ...values}) => {
-    if (!schemas.has(action))
-      schemas.set(action, (await client.request(apiPath("functions", action))).params);
+    if (!schemas.has(action)) {
+      const {params, version} = await client.request(apiPath("functions", action));
+      if (expected.some((one) => one.name === action && one.version !== version))
+        throw new FunctionChangedError(`The function ${action} now has version ${version}.`);
+      schemas.set(action, params);
+    }
     return {action, ...await sealer.seal(schemas.get(action), values)};
   };
   /** @type {Action[]} */
@@ -85,10 +89,11 @@ async function sendTransaction(client, token, disclosures) {
  * @param {Client} client @param {Wallet} wallet @param {Action[]} actions
  * @param {SubmitOptions} options @returns {Promise<Accepted>}
  */
-export async function signAndSubmit(client, wallet, actions, {orPropose, signal, seq, onSigned}) {
-  const {sealed, disclosures} = await sealActions(client, actions);
+export async function signAndSubmit(client, wallet, actions, options) {
+  const {orPropose, signal, onSigned, functions} = options;
+  const {sealed, disclosures} = await sealActions(client, actions, functions);
   const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS;
-  seq ??= (await client.member(wallet.keyId)).next_seq;
+  const seq = options.seq ?? (await client.member(wallet.keyId)).next_seq;
   const claims = {aud: await client.networkId(), seq, iat, exp: iat + LIFETIME_SECONDS};
   signal?.throwIfAborted();  // A transaction that was sent cannot be cancelled.
   /** @param {Action[]} actions */

@@ -40,9 +40,9 @@ export class TerminalSigner {
    * @param {Client} client @param {Action[]} actions @param {SubmitOptions} options
    * @returns {Promise<Accepted>}
    */
-  async submit(client, actions, {signal} = {}) {
+  async submit(client, actions, {signal, functions} = {}) {
     // This reports wrong arguments as a wallet does.  The command must show the plain values.
-    await sealActions(client, actions);
+    await sealActions(client, actions, functions);
     return this.#ask(client, {actions}, signal);
   }
 

@@ -60,6 +60,8 @@ export interface Signer {
 export interface SubmitOptions extends Abortable {
   /** Proposes the actions as a change if more than one admin must approve them. */
   orPropose?: boolean;
+  /** Nothing is signed if an action calls one of these, and it has another version by now. */
+  functions?: {name: string; version: number}[];
   /** Only for a `Wallet`: the number of the transaction.  By default, the client asks the node. */
   seq?: number;
   /** Only for a `Wallet`: gets the id.  The transaction is sent when this has succeeded. */

@@ -260,7 +260,7 @@ void add_dev(CommandLine& line) {
     command.add_list(
         "--wallet NAME[=ROLE,…]", options.network.wallets,
         "wallet to create, with its roles. Repeat the option for each wallet. The wallet admin "
-        "always exists. (default: alice=registrar and bob)");
+        "always exists. (default: alice, a registrar who may read private values, and bob)");
     command.add_text(
         "--home DIR", options.network.home,
         "new data directory, which remains (default: a temporary one, which is deleted)");

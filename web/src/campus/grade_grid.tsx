@@ -11,6 +11,7 @@ import {Button} from "../ui/basics";
 import {Value} from "../ui/values";
 import {type Course, type Seat, readText, titleOf} from "./data";
 import {GradeDrafts} from "./grade_drafts";
+import {useGradeHints} from "./grade_hints";
 import {GradeBadge, SeatTable, idColumn, nameColumn} from "./seats";
 
 /** After the last field, the focus goes to the button that saves. */
@@ -54,11 +55,12 @@ function Conflict({seat, drafts, onDecide}: SeatProps & {onDecide: () => void}) 
 }
 
 /** `shown` has the rows of the table, in its order. */
-function GradeField({seat, drafts, shown}: SeatProps & {shown: Row<Seat>[]}) {
+function GradeField({seat, drafts, shown, hint}: SeatProps & {shown: Row<Seat>[]; hint: string}) {
   const {student, name, grade} = seat.value;
   const [pasteError, setPasteError] = useState<string>();
   const field = useRef<HTMLInputElement>(null);
   const messageId = useId();
+  const hintId = useId();
   const error = pasteError ?? drafts.refusal(seat);
   const hasConflict = drafts.hasConflict(seat);
   function paste(event: ClipboardEvent) {
@@ -71,13 +73,14 @@ function GradeField({seat, drafts, shown}: SeatProps & {shown: Row<Seat>[]}) {
     <div class="row">
       <input ref={field} autocomplete="off" spellcheck={false} enterkeyhint="next"
         aria-label={t.campus.gradeOf(titleOf("students", student, name))}
-        aria-invalid={hasConflict || !!error} aria-describedby={messageId}
+        aria-invalid={hasConflict || !!error} aria-describedby={`${messageId} ${hintId}`}
         value={drafts.text(seat)}
         onInput={(event) => drafts.type(seat, event.currentTarget.value)}
         onKeyDown={moveFocus} onPaste={paste} onBlur={() => setPasteError(undefined)}/>
       {grade && !readText(grade.value.grade) && <Value value={grade.value.grade} isPrivate/>}
       {drafts.isUnsaved(seat) ? <small>{t.campus.notSaved}</small> : <GradeBadge seat={seat}/>}
     </div>
+    <p id={hintId} class="hint warning" aria-live="polite">{!error && hint}</p>
     <div id={messageId}>{(error || hasConflict) && <div role="alert">
       <p class="error">{error}</p>
       {hasConflict &&
@@ -103,12 +106,23 @@ function useShownSeats(seats: Row<Seat>[], drafts: GradeDrafts) {
   return {shown: seats.filter(isShown), isAll: !only, choice};
 }
 
+/** The seats come in the order of the names.  IDs are sorted as a spreadsheet sorts them. */
+function sortSeats(seats: Row<Seat>[], sort: string) {
+  const numeric = seats.every(({value}) => /^\d+$/.test(value.student));
+  const {compare} = new Intl.Collator(t.locale, {numeric});
+  const sorted = [...seats];
+  if (sort.endsWith("id")) sorted.sort((a, b) => compare(a.value.student, b.value.student));
+  return sort.startsWith("-") ? sorted.reverse() : sorted;
+}
+
 export function GradeGrid({course, seats}: {course: Course; seats: Row<Seat>[]}) {
   const [drafts] = useState(() => new GradeDrafts());
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState("");
   const form = useRef<HTMLFormElement>(null);
-  const {shown, isAll, choice} = useShownSeats(seats, drafts);
+  const [sort, onSort] = useState("name");
+  const findHint = useGradeHints(seats);
+  const {shown, isAll, choice} = useShownSeats(sortSeats(seats, sort), drafts);
   const unsaved = seats.filter((seat) => drafts.isUnsaved(seat));
   const summary = t.campus.unsaved(unsaved.length);
   useLeaveWarning(unsaved.length > 0 && `${summary} ${t.campus.leave}`);
@@ -128,12 +142,13 @@ export function GradeGrid({course, seats}: {course: Course; seats: Row<Seat>[]})
     setBusy(false);
   }
   const fieldColumn = {title: labelOf("grade"),
-    cell: (seat: Row<Seat>) => <GradeField seat={seat} drafts={drafts} shown={shown}/>};
+    cell: (seat: Row<Seat>) => <GradeField seat={seat} drafts={drafts} shown={shown}
+      hint={drafts.isUnsaved(seat) ? findHint(drafts.text(seat).trim()) : ""}/>};
   return <>
     {choice}
     <form ref={form} onSubmit={submit}>
-      <SeatTable key={isAll} class="grid grades" seats={shown}
-        columns={[nameColumn("student"), idColumn(), fieldColumn]}/>
+      <SeatTable key={isAll} class="grid grades" seats={shown} sorting={{sort, onSort}} columns={[
+        {...nameColumn("student"), sort: "name"}, {...idColumn(), sort: "id"}, fieldColumn]}/>
       {unsaved.length > 0 && <div class="bulk">
         <p role="status">{summary} <span class="error">{failure}</span></p>
         <button class="main" aria-disabled={isBusy}>{t.common.save}</button>

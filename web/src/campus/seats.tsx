@@ -6,7 +6,7 @@ import {findChange} from "../state/changes";
 import {mayRead} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
-import {type Column, Pager, Table} from "../ui/record_table";
+import {type Column, type Sorting, Pager, Table} from "../ui/record_table";
 import {HiddenNote, RecordBadge, Value} from "../ui/values";
 import {type Seat, readText} from "./data";
 import {EntryLink} from "./parts";
@@ -41,7 +41,9 @@ export const gradeColumn = (): Column<Seat> => ({
   </>,
 });
 
-type SeatTableProps = {seats: Row<Seat>[]; columns: Column<Seat>[]; class?: string};
+type SeatTableProps = {
+  seats: Row<Seat>[]; columns: Column<Seat>[]; class?: string; sorting?: Sorting;
+};
 
 export function SeatTable({seats, ...rest}: SeatTableProps) {
   const [offset, setOffset] = useState(0);

@@ -6,7 +6,7 @@ import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
 import {Button, Empty, Heading, Loaded, Note, NotFound} from "../ui/basics";
 import {HeightBadge} from "../ui/values";
-import {Locked, type Sources, areFinal, canCertify, useIssuing, useSources} from "./issuing";
+import {Locked, type Sources, canCertify, describeDelay, useIssuing, useSources} from "./issuing";
 import {mayIssue} from "./notices";
 import {Paper} from "./paper";
 import {NoSiteNote} from "./site";
@@ -41,17 +41,17 @@ function Draft({sources}: {sources: Sources}) {
   const {start, notes, isBusy} = useIssuing();
   const grades = all.filter(({course}) => ticked?.includes(course) ?? true);
   const courses = grades.map(({course}) => course);
-  const isFinal = areFinal(sources, courses);
+  const delay = describeDelay(sources, courses);
   const issuer = site ?? {name: network.value.name, url: ""};
   return <>
     {!site && <NoSiteNote/>}
-    <div role="status">{!isFinal && <Note kind="warn" title={t.certificates.notFinal}/>}</div>
+    <div role="status">{delay && <Note kind="warn" title={delay}/>}</div>
     {notes}
     <div class="split">
       <Paper content={{site: issuer, student, grades, gradesRecorded: all.length}}/>
       <aside>
         <GradeChoice grades={all} chosen={courses} onChange={setTicked}/>
-        <button class="main" disabled={!site || !isFinal || !grades.length} aria-disabled={isBusy}
+        <button class="main" disabled={!site || !!delay || !grades.length} aria-disabled={isBusy}
           onClick={() => start({student: student.id, courses})}>{t.certificates.issue}</button>
       </aside>
     </div>

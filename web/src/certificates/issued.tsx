@@ -16,7 +16,7 @@ import {Button, Empty, Facts, Heading, Loaded, Loading, Note, NotFound} from "..
 import {Sheet, showDialog} from "../ui/sheet";
 import {RecordBadge} from "../ui/values";
 import {saveFile, savePicture} from "./files";
-import {areFinal, useIssuing, useSources} from "./issuing";
+import {describeDelay, useIssuing, useSources} from "./issuing";
 import {SOURCES, mayIssue} from "./notices";
 import {Paper, type Verified} from "./paper";
 import {SITE, readSite} from "./site";
@@ -76,19 +76,19 @@ function ReplaceNote({value: {id, student, courses, transcript, corrections}, ve
   const {data: sources} = useSources(student);
   const {start, notes, isBusy} = useIssuing();
   const request = {student, courses: transcript ? undefined : courses, replaces: id};
-  const isFinal = sources && areFinal(sources, request.courses);
+  const delay = sources && describeDelay(sources, request.courses);
   const canReplace = mayIssue() && corrections.every(({now}) => now !== undefined);
   function describe({course, then, now}: Correction) {
     const grade = verified?.facts.grades.find((one) => one.course === course);
     const what = grade?.name ?? course ?? texts.name;
     return now === undefined ? texts.erased(what) : texts.corrected(what, then, now);
   }
-  const replace = <button class="main" disabled={!isFinal} aria-disabled={isBusy}
+  const replace = <button class="main" disabled={!sources || !!delay} aria-disabled={isBusy}
     onClick={() => start(request)}>{texts.replace}</button>;
   return <>
     <Note kind="warn" title={texts.outdated} buttons={canReplace && replace}>
       {corrections.map(describe).join(" ")} {texts.siteSaysSo}
-      {canReplace && isFinal === false && ` ${texts.notFinal}`}
+      {canReplace && delay && ` ${delay}`}
     </Note>
     {notes}
   </>;
@@ -105,6 +105,7 @@ function StateNote(opened: Opened) {
 function About({value, height, isOnSite, verified, fault}: Opened) {
   const texts = t.certificates;
   const onSite = {issued: texts.published, withdrawn: texts.marked, incomplete: t.common.no};
+  const notOnSite = value.state === "withdrawn" ? texts.unmarked : texts.unpublished;
   return <aside>
     <section>
       <h2>{texts.about} <RecordBadge collection="certificates" id={value.id} height={height}/></h2>
@@ -113,7 +114,7 @@ function About({value, height, isOnSite, verified, fault}: Opened) {
         [texts.number, numberOf(value.id)],
         [texts.issuedBy, nameOf(value.issued_by)],
         [texts.issued, formatDay(value.issued_at)],
-        [texts.site, fault ? t.common.no : isOnSite ? onSite[value.state] : texts.unpublished],
+        [texts.site, fault ? t.common.no : isOnSite ? onSite[value.state] : notOnSite],
       ]}/>
     </section>
     {verified && <section>

@@ -46,8 +46,8 @@ export async function readSources(id: string) {
   });
   const {name, department} = student.value;
   // A publication also writes the record of the site, but it does not delay certificates.
-  const height = Math.max(student.height, site && !site.value.published ? site.height : 0);
-  return {site: site?.value, grades, height,
+  const siteHeight = site && !site.value.published ? site.height : 0;
+  return {site: site?.value, grades, height: student.height, siteHeight,
     student: {id, department, name: typeof name === "string" ? name : ""}};
 }
 
@@ -56,17 +56,20 @@ export const useSources = (student: string) =>
   useQuery([SITE, "students", "grades", "courses"], () => readSources(student), [student]);
 export const canCertify = ({student, grades}: Sources) => !!student.name && grades.length > 0;
 
-/** The user's own corrections also count while they wait for a block. */
-export function areFinal({student, height, grades}: Sources, courses?: string[]) {
+/** Says which record is not final, or returns "".  The user's waiting corrections count too. */
+export function describeDelay({student, height, siteHeight, grades}: Sources, courses?: string[]) {
   const isFinal = (collection: string, key: string, changedAt: number) =>
     changedAt <= finalHeight.value && findChange(collection, key)?.state.value !== "waiting";
   const chosen = grades.filter(({course}) => courses?.includes(course) ?? true);
-  return isFinal("students", student.id, height) &&
-    chosen.every((grade) => isFinal("grades", grade.key, grade.height));
+  const open = chosen.find((grade) => !isFinal("grades", grade.key, grade.height));
+  const texts = t.certificates;
+  if (open) return texts.notFinal(texts.gradeIn(open.name));
+  if (!isFinal("students", student.id, height)) return texts.notFinal(texts.studentRecord);
+  return siteHeight > finalHeight.value ? texts.notFinal(texts.siteAddress) : "";
 }
 
-export const describeRefusal = (error: unknown) =>
-  error instanceof NotFinalError ? t.certificates.notFinal : describeError(error);
+export const describeRefusal = (error: unknown) => error instanceof NotFinalError
+  ? t.certificates.notFinal(t.certificates.otherSource) : describeError(error);
 
 async function requireSaved(changes: Change[]) {
   for (const change of changes)

@@ -43,7 +43,8 @@ const SetButton = ({site}: {site?: CertificateSite}) => !mayCall("set_certificat
 
 export const NoSiteNote = () =>
   <Note kind="warn" title={t.certificates.noSite} buttons={<SetButton/>}>
-    {t.certificates.siteNeeded(listAdmins())}
+    {t.certificates.siteNeeded}{" "}
+    {!mayCall("set_certificate_site") && t.certificates.askForSite(listAdmins())}
   </Note>;
 
 export function SiteSection() {

@@ -9,7 +9,7 @@ import {labelOf} from "../texts/format";
 import {Button, Heading, Loaded, Meter} from "../ui/basics";
 import {Badge} from "../ui/values";
 import {
-  areFinal, canCertify, describeRefusal, describeSigning, issue, readSources,
+  canCertify, describeDelay, describeRefusal, describeSigning, issue, readSources,
 } from "./issuing";
 import {NoSiteNote, SITE, readSite} from "./site";
 import {readNames} from "./status";
@@ -58,7 +58,8 @@ class Batch {
 async function issueTranscript(student: string) {
   const sources = await readSources(student);
   if (!sources || !canCertify(sources)) throw new Error(t.certificates.needsGrade);
-  if (!areFinal(sources)) throw new Error(t.certificates.notFinal);
+  const delay = describeDelay(sources);
+  if (delay) throw new Error(delay);
   return issue({student});
 }
 

@@ -4,20 +4,22 @@
 import {extractCredential} from "jotchain/certificate_picture.js";
 import {checkCertificate, checkCertificateLink} from "jotchain/check_certificate.js";
 import {decodeJson} from "jotchain/encoding.js";
-import type {Check, PublishedSite} from "jotchain/types";
-import {type Child, button, element} from "./elements";
-import {renderResult} from "./result";
+import type {PublishedSite} from "jotchain/types";
+import {type Child, button, element, icon} from "./elements";
+import {type Result, renderResult} from "./result";
 import {LANGUAGES, type Texts} from "./texts";
 
 const FILE_BYTES_MAX = 8_388_608;
 const TIMEOUT_MILLISECONDS = 60_000;
+/** The first bytes of PDF, JPEG, PNG, GIF, TIFF, WebP and HEIF files. */
+const PDF_OR_PHOTO = /^(%PDF|\xff\xd8\xff|\x89PNG|GIF8|II\*\0|MM\0\*|RIFF.{4}WEBP|.{4}ftyp)/s;
 
 const isSavedCopy = !location.protocol.startsWith("http");
 const address = location.host + location.pathname.replace(/\/(index\.html)?$/, "");
 const site: PublishedSite =
   {...decodeJson(document.querySelector<HTMLMetaElement>("#site")!.content), read};
 let t = LANGUAGES.find(({code}) => navigator.language.startsWith(code)) ?? LANGUAGES[0];
-let result: Check | Promise<Check> | undefined;
+let result: Result | Promise<Result> | undefined;
 
 /** Never uses a cache or a saved list, because an old list lacks later withdrawals. */
 async function read(path: string) {
@@ -28,7 +30,7 @@ async function read(path: string) {
   if (response.status !== 404) throw new Error(`The server has answered ${response.status}.`);
 }
 
-async function show(pending?: Promise<Check>) {
+async function show(pending?: Promise<Result>) {
   result = pending;
   render();
   const check = await pending;
@@ -38,11 +40,17 @@ async function show(pending?: Promise<Check>) {
   document.querySelector("h1")?.focus();
 }
 
+async function checkBytes(bytes: Uint8Array): Promise<Result> {
+  const check = await checkCertificate(extractCredential(bytes), site);
+  const isPaper = PDF_OR_PHOTO.test(String.fromCharCode(...bytes.subarray(0, 12)));
+  return check.verdict === "unreadable" && isPaper ? {verdict: "paper"} : check;
+}
+
 function checkFile(file?: File) {
   if (!file) return;
   history.replaceState(null, "", "#");  // The link belongs to another certificate.
   show(file.slice(0, FILE_BYTES_MAX).arrayBuffer().then(
-    (bytes) => checkCertificate(extractCredential(new Uint8Array(bytes)), site),
+    (bytes) => checkBytes(new Uint8Array(bytes)),
     () => ({verdict: "unreadable"})));
 }
 
@@ -60,9 +68,10 @@ function renderContent(): Child[] {
   const heading = element("h1", {}, t.title);
   if (!crypto.subtle) return [heading, element("p", {role: "alert"}, t.insecure)];
   if (result instanceof Promise) return [heading, element("p", {role: "status"}, t.checking)];
-  return [...result ? renderResult(t, result, site) : [heading],
-    element("p", {class: "under"}, isSavedCopy ? t.compareCopy : t.compare(address)),
-    renderChooser()];
+  const [first, ...details] = result ? renderResult(t, result, site) : [heading];
+  const advice = element("div", {class: "note", "data-kind": "warn"}, icon("warn"),
+    element("p", {}, element("strong", {}, isSavedCopy ? t.compareCopy : t.compare(address))));
+  return [first, advice, ...details, renderChooser()];
 }
 
 function chooseLanguage(texts: Texts) {

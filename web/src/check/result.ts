@@ -6,15 +6,19 @@ import type {CertificateFacts, Check, PublishedSite} from "jotchain/types";
 import {type Kind, button, element, icon} from "./elements";
 import type {Texts} from "./texts";
 
-const KINDS: Record<Check["verdict"], Kind> = {
+/** The page cannot read the code in a PDF or a photo.  Such a file gets the verdict "paper". */
+export type Result = Omit<Check, "verdict"> & {verdict: Check["verdict"] | "paper"};
+
+const KINDS: Record<Result["verdict"], Kind> = {
   genuine: "good", part: "good", withdrawn: "bad", forged: "bad", unlisted: "bad",
   outdated: "warn", offline: "warn", foreign: "warn", unreadable: "warn", unreachable: "warn",
+  paper: "warn",
 };
 
 const formatDay = (t: Texts, seconds = 0) =>
   new Date(seconds * 1000).toLocaleDateString(t.locale, {dateStyle: "long"});
 
-function renderVerdict(t: Texts, {verdict, facts, withdrawnAt}: Check, site: PublishedSite) {
+function renderVerdict(t: Texts, {verdict, facts, withdrawnAt}: Result, site: PublishedSite) {
   const {title, says, advice} = t.verdicts[verdict];
   const sentence = says({
     issuer: (facts?.site ?? site).name, day: formatDay(t, withdrawnAt ?? facts?.time),
@@ -38,7 +42,7 @@ function renderFacts(t: Texts, {id, student, grades, gradesRecorded}: Certificat
     element("p", {class: "under"}, `${t.number} ${id.replace("urn:uuid:", "").slice(0, 8)}`));
 }
 
-function renderReasons(t: Texts, {verdict, facts}: Check, site: PublishedSite) {
+function renderReasons(t: Texts, {verdict, facts}: Result, site: PublishedSite) {
   const failure = (t.failures as Partial<Record<string, string>>)[verdict];
   if (!facts && !failure) return;
   const passed = facts ? [t.signed(facts.signer.name), t.recorded(facts.height), t.confirmed] : [];
@@ -60,7 +64,7 @@ function renderDownloads(t: Texts, facts: CertificateFacts, credential: string) 
     button(t.savePicture, () => save("certificate.svg", picture)));
 }
 
-export function renderResult(t: Texts, check: Check, site: PublishedSite) {
+export function renderResult(t: Texts, check: Result, site: PublishedSite) {
   const {facts, credential} = check;
   return [renderVerdict(t, check, site), facts && renderFacts(t, facts),
     renderReasons(t, check, site), facts && credential && renderDownloads(t, facts, credential)];

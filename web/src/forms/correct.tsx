@@ -52,7 +52,7 @@ async function saveCorrection({called, seen, edits: newEdits}: Correction) {
     return [{...toArguments(called, key, stored.value, edits), action: called.name}];
   }
   const change = await save(makeActions, {title: t.forms.corrected(titleOf(seen.value) ?? key),
-    link: linkToRecord(collection, key), records: [{collection, key}]});
+    link: linkToRecord(collection, key), records: [{collection, key}]}, [called]);
   editsOfChanges.set(change, edits);
   watchOverwrites(change, [seen]);
 }

@@ -180,7 +180,7 @@ export class Draft {
     const {value, label, limits} = this;
     const [min = -Infinity, max = Infinity] = this.#range;
     const fits = (size: number) => Number.isSafeInteger(size) && size >= min && size <= max;
-    if (this.isDate) return isRealDate(String(value)) ? "" : t.forms.mustBe(label, limits);
+    if (this.isDate) return findDateFault(label, String(value));
     if (this.kind === "integer") return fits(Number(value)) ? "" : t.forms.mustBe(label, limits);
     const size = [...value as Iterable<unknown>].length;
     return fits(size) ? "" : t.forms.mustHave(label, limits, size);
@@ -194,5 +194,7 @@ function describeRange(min?: number, max?: number) {
     : t.forms.between(formatNumber(min), formatNumber(max));
 }
 
-const isRealDate = (text: string) =>
-  /^\d{4}-\d\d-\d\d$/.test(text) && !!new Date(text).toJSON()?.startsWith(text);
+function findDateFault(label: string, text: string) {
+  if (!/^\d{4}-\d\d-\d\d$/.test(text)) return t.forms.mustBe(label, t.forms.date);
+  return new Date(text).toJSON()?.startsWith(text) ? "" : t.forms.noSuchDay(label);
+}

@@ -4,7 +4,7 @@ import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {readText, titleOf} from "../campus/data";
 import {listCollections} from "../shell/collections";
-import {functions, mayCall, members} from "../state/network";
+import {functions, isInternal, mayCall, members} from "../state/network";
 import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
@@ -43,7 +43,7 @@ function findOthers(q: string): ResultGroup[] {
   const people = [...members.value.values()].map(({name}) => ({title: name, link: "#members"}));
   const pages = (["import", "members", "approvals", "guide", "settings", "network"] as const)
     .map((page) => ({title: t.navigation[page], link: linkTo(page)}));
-  const calls = functions.value.filter(({name}) => mayCall(name))
+  const calls = functions.value.filter(({name}) => mayCall(name) && !isInternal(name))
     .map(({name}) => ({title: labelOf(name), link: linkTo("functions", name)}));
   return [
     {title: t.navigation.members, icon: "members", results: q ? keepMatches(people, q) : []},
@@ -52,10 +52,12 @@ function findOthers(q: string): ResultGroup[] {
   ];
 }
 
+/** Certificates are found through their students, because their records contain whole files. */
+export const listSearched = () => listCollections().filter(({name}) => name !== "certificates");
+
 export async function findEverything(q: string, signal: AbortSignal): Promise<ResultGroup[]> {
   if (q) await sleep(TYPING_PAUSE_SECONDS, signal);
-  // Certificates are found through their students, because their records contain whole files.
-  const searched = q ? listCollections().filter(({name}) => name !== "certificates") : [];
+  const searched = q ? listSearched() : [];
   const requests = searched.map(async ({name, to, label, icon}) =>
     ({title: label, icon, results: await findRecords(name, linkTo(...to), q, signal)}));
   return [...await Promise.all(requests), ...findOthers(q)].filter(({results}) => results.length);

@@ -6,7 +6,8 @@ import {navigate} from "../state/router";
 import {t} from "../texts";
 import {Button, Empty, Icon, Loaded} from "../ui/basics";
 import {Dialog, closeDialog, openDialog, showDialog} from "../ui/sheet";
-import {type Result, type ResultGroup, findEverything} from "./find";
+import {NotSearched} from "../ui/values";
+import {type Result, type ResultGroup, findEverything, listSearched} from "./find";
 
 /** People who dictate must be able to turn off a shortcut of one character (WCAG 2.1.4). */
 const slashOpensSearch = () => localStorage.getItem("slash") !== "false";
@@ -70,8 +71,9 @@ function SearchDialog() {
       </Loaded>
     </div>
     <div role="status">
-      {found.data?.length === 0 &&
-        <Empty icon="search" title={t.table.nothingFound}>{t.home.searchAdvice}</Empty>}
+      {found.data?.length === 0 && <Empty icon="search" title={t.table.nothingFound}>
+        <NotSearched collections={listSearched().map(({name}) => name)}/> {t.home.searchAdvice}
+      </Empty>}
     </div>
     {!q && <ShortcutSetting/>}
   </Dialog>;

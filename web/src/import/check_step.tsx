@@ -13,6 +13,23 @@ import {RowTable} from "./row_table";
 type Props = {job: Job; onBack: () => void};
 
 const needsAttention = (row: Row) => !!row.remark && row.status !== "unchanged" && !row.isLeftOut;
+const isCorrection = (row: Row) => row.status === "corrected";
+const isOmittedCorrection = (row: Row) => !!row.isLeftOut && row.finding.status === "corrected";
+
+/** A mistyped ID turns a new record into a correction of another one. */
+function CorrectionsNote({job}: {job: Job}) {
+  const included = job.rows.value.filter(isCorrection);
+  const overwrites = included.length > 0;
+  const rows = overwrites ? included : job.rows.value.filter(isOmittedCorrection);
+  if (rows.length === 0) return null;
+  const button = <Button onClick={() => rows.forEach((row) => job.setLeftOut(row, overwrites))}>
+    {overwrites ? t.import.keepExisting : t.import.overwriteExisting}
+  </Button>;
+  if (!overwrites) return <Note kind="lock" title={t.import.keepsExisting} buttons={button}/>;
+  return <Note kind="warn" title={t.import.overwrites(formatNumber(rows.length))} buttons={button}>
+    {t.import.overwriteAdvice}
+  </Note>;
+}
 
 function Summary({rows}: {rows: Row[]}) {
   const open = rows.filter(needsAttention);
@@ -25,23 +42,32 @@ function Summary({rows}: {rows: Row[]}) {
   </Note>;
 }
 
+type RowTest = (row: Row) => boolean;
+
+/** A list keeps the rows that the user has dealt with, so that their controls keep the focus. */
+const LISTS: {name: keyof typeof t.import.lists; counts: RowTest; keeps?: RowTest}[] = [
+  {name: "corrected", counts: isCorrection, keeps: isOmittedCorrection},
+  {name: "attention", counts: needsAttention,
+    keeps: (row) => !!row.isEdited || (!!row.isLeftOut && !isOmittedCorrection(row))},
+  {name: "new", counts: (row) => row.status === "new"},
+  {name: "unchanged", counts: (row) => row.status === "unchanged"},
+];
+
 function Lists({job}: {job: Job}) {
-  const [chosen, setChosen] = useState("");
-  const lists = (["attention", "new", "corrected", "unchanged"] as const).map((name) => ({
-    name,
-    // A row that the user has corrected stays, so that its field keeps the focus.
-    rows: job.rows.value.filter((row) =>
-      name === "attention" ? needsAttention(row) || row.isEdited : row.status === name),
-  })).filter(({rows}) => rows.length > 0);
+  const lists = LISTS.map(({name, counts, keeps}) =>
+    ({name, counts, rows: job.rows.value.filter((row) => counts(row) || keeps?.(row))}))
+    .filter(({rows}) => rows.length > 0);
+  const [chosen, setChosen] = useState(lists[0].name);
   const shown = lists.find(({name}) => name === chosen) ?? lists[0];
   return <>
-    <div class="segments">{lists.map(({name, rows}) =>
+    <div class="segments">{lists.map(({name, rows, counts}) =>
       <button key={name} aria-pressed={name === shown.name} onClick={() => setChosen(name)}>
-        {formatNumber((name === "attention" ? rows.filter(needsAttention) : rows).length)}{" "}
+        {formatNumber(rows.filter(counts).length)}{" "}
         {t.import.lists[name]}
       </button>)}
     </div>
-    <RowTable key={shown.name} job={job} rows={shown.rows} isEditable={shown.name === "attention"}/>
+    <RowTable key={shown.name} job={job} rows={shown.rows} isEditable={shown.name === "attention"}
+      canLeaveOut={shown.name === "attention" || shown.name === "corrected"}/>
   </>;
 }
 
@@ -56,10 +82,12 @@ function Permissions({job}: {job: Job}) {
 
 function Buttons({job, onBack}: Props) {
   const ready = job.rows.value.filter(isChange).length;
+  const corrections = job.rows.value.filter(isCorrection).length;
   return <div class="buttons after">
     {ready === 0 ? <Button onClick={() => downloadResult(job)}>{t.import.receipt}</Button>
       : <button class="main" aria-disabled={job.openEdits.value > 0} onClick={() => job.send()}>
         {t.import.save(formatNumber(ready))}
+        {corrections > 0 && ` ${t.import.andOverwrite(formatNumber(corrections))}`}
       </button>}
     <Button onClick={onBack}>{t.common.back}</Button>
   </div>;
@@ -73,7 +101,7 @@ export function CheckStep({job, onBack}: Props) {
   return <section>
     <div role="status">
       {phase === "waiting" && <Note kind="lock" title={t.import.waitsForPending}/>}
-      {phase === "checked" && <Summary rows={rows}/>}
+      {phase === "checked" && <><CorrectionsNote job={job}/><Summary rows={rows}/></>}
     </div>
     {phase === "checked"
       ? <><Lists job={job}/><Permissions job={job}/><Buttons job={job} onBack={onBack}/></>

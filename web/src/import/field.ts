@@ -37,7 +37,11 @@ export class Field {
   /** Returns 0 if the name does not mean this field.  A higher number is a better match. */
   rateColumn(name: string) {
     const ends = this.steps.map((_, index) => foldName(this.steps.slice(index).join("")));
-    const others = [`${ends[0]}id`, foldName(this.label)];
+    // "Student no" means both `student` and `student.id`.
+    const isId = this.steps.length > 1 && this.steps.at(-1) === "id";
+    const subject = isId ? ends[0].slice(0, -2) : ends[0];
+    const others = [`${subject}id`, `${subject}no`, `${subject}number`, foldName(this.label)];
+    if (this.steps.at(-1) === "name") others.push("fullname");
     if (this.steps.at(-1) === "born") others.push(...NAMES_OF_BORN);
     if (name === this.steps.join(".")) return 4;
     return 1 + [others, ends, [ends[0]]].findLastIndex((names) => names.includes(foldName(name)));

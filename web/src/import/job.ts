@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
 import {TaskQueue} from "jotchain/time";
-import type {Accepted} from "jotchain/types";
+import type {Accepted, LedgerFunction} from "jotchain/types";
 import {staySignedIn} from "../account/idle";
 import {type Change, track} from "../state/changes";
+import {functions} from "../state/network";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -37,10 +38,13 @@ export class Job {
   #tasks = new TaskQueue();
   #check!: FileCheck;
   #seq = 0;
+  #functions: LedgerFunction[];
   #outdated = new Set<Row>();
   #timer?: number;
 
-  constructor(readonly source: Source, readonly columns: Columns) {}
+  constructor(readonly source: Source, readonly columns: Columns) {
+    this.#functions = [columns.target, ...functions.value];
+  }
 
   /** Gives each row its status, and changes nothing in the ledger. */
   check() {
@@ -66,10 +70,12 @@ export class Job {
   edit(row: Row, column: number, text: string) {
     while (row.cells.length < column) row.cells.push("");
     row.cells[column] = text;
+    row.isEdited = true;
     this.#noteEdit(TYPING_PAUSE_MS, row);
   }
 
   setLeftOut(row: Row, isLeftOut: boolean) {
+    if (isLeftOut && row.remark) row.isEdited = true;
     row.isLeftOut = isLeftOut;
     this.#noteEdit(0, row);
   }
@@ -88,7 +94,7 @@ export class Job {
       const {journal} = this.#check;
       await journal.prepare(this.rows.value);
       const sender = new Sender(this.rows.value.filter(isUnsaved), {
-        seq: this.#seq, journal, signal: this.#controller.signal,
+        seq: this.#seq, journal, signal: this.#controller.signal, functions: this.#functions,
         onProgress: () => this.#showRows(), onPending: (accepted) => this.#showChange(accepted),
       });
       await sender.send();
@@ -117,10 +123,7 @@ export class Job {
   }
 
   #noteEdit(delayMs: number, row?: Row) {
-    if (row) {
-      row.isEdited = true;
-      this.#outdated.add(row);
-    }
+    if (row) this.#outdated.add(row);
     ++this.openEdits.value;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#run(() => this.#applyEdits()), delayMs);

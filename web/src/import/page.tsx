@@ -65,7 +65,7 @@ function Obstacle({target}: {target?: LedgerFunction}) {
   if (!target) return <Empty icon="import" title={t.import.noFunctions}/>;
   if (!me.value) return <Empty icon="lock" title={t.import.signIn} buttons={signIn}/>;
   if (!mayCall(target.name)) return <Note kind="lock" title={t.import.notAllowed}>
-    {t.import.needsRole(target.roles.join(", "), listAdmins())}
+    {t.import.needsRole(target.roles.map(labelOf).join(", "), listAdmins())}
   </Note>;
   return <section>
     <Note kind="lock" title={t.import.inTerminal}>{t.import.inTerminalAdvice}</Note>

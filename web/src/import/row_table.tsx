@@ -12,6 +12,7 @@ import {type Row, isChange} from "./row";
 const PAGE_ROWS = 10;
 
 type RowProps = {job: Job; row: Row};
+type Abilities = {isEditable?: boolean; canLeaveOut?: boolean};
 type EditorProps = RowProps &
   {column: number; label: string; isInvalid: boolean; isLeftOut?: boolean};
 
@@ -52,7 +53,7 @@ function CellEditor({job, row, column, label, isInvalid, isLeftOut}: EditorProps
     : <input size={Math.max(original.length, 3)} {...props}/>;
 }
 
-const Line = ({job, row, isEditable}: RowProps & {isEditable?: boolean}) => <tr>
+const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
   <th scope="row" data-name={t.import.row}>{row.number}</th>
   {job.columns.matches.map((field, column) => field && <td data-name={field.label}>
     {isEditable ? <CellEditor job={job} row={row} column={column} label={field.label}
@@ -61,25 +62,25 @@ const Line = ({job, row, isEditable}: RowProps & {isEditable?: boolean}) => <tr>
       : <bdi>{row.cells[column]}</bdi>}
   </td>)}
   <Result row={row}/>
-  {isEditable && <td><Button onClick={() => job.setLeftOut(row, !row.isLeftOut)}>
+  {canLeaveOut && <td><Button onClick={() => job.setLeftOut(row, !row.isLeftOut)}>
     {row.isLeftOut ? t.import.include : t.import.leaveOut}
   </Button></td>}
 </tr>;
 
 /** Shows rows of the file, one page at a time. */
-export function RowTable({job, rows, isEditable}: {job: Job; rows: Row[]; isEditable?: boolean}) {
+export function RowTable({job, rows, ...abilities}: {job: Job; rows: Row[]} & Abilities) {
   const [wanted, setFirst] = useState(0);
   const first = wanted < rows.length ? wanted : 0;
   const end = Math.min(first + PAGE_ROWS, rows.length);
   return <>
-    <table class={isEditable ? "stack grid" : "stack"}>
+    <table class={abilities.isEditable ? "stack grid" : "stack"}>
       <thead><tr>
         <th>{t.import.row}</th>
         {job.columns.matches.map((field) => field && <th>{field.label}</th>)}
-        <th colSpan={isEditable ? 2 : 1}>{t.import.result}</th>
+        <th colSpan={abilities.canLeaveOut ? 2 : 1}>{t.import.result}</th>
       </tr></thead>
       <tbody>{rows.slice(first, end).map((row) =>
-        <Line key={row.number} job={job} row={row} isEditable={isEditable}/>)}
+        <Line key={row.number} job={job} row={row} {...abilities}/>)}
       </tbody>
     </table>
     {rows.length > PAGE_ROWS && <div class="pages">

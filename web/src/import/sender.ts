@@ -4,7 +4,7 @@
 import {ApiError, RefusedError, UnconfirmedError} from "jotchain";
 import {isTemporary} from "jotchain/errors";
 import {sleep} from "jotchain/time";
-import type {Accepted, Failure} from "jotchain/types";
+import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
 import {network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -26,6 +26,8 @@ type Settings = {
    * the node refuses to continue after a transaction that the check has not seen.
    */
   seq: number;
+  /** The versions for which the user saw which columns become public. */
+  functions: LedgerFunction[];
   journal: Journal;
   signal: AbortSignal;
   onProgress: () => void;
@@ -127,10 +129,11 @@ export class Sender {
   }
 
   async #submit(rows: Row[]): Promise<Accepted> {
-    const {seq, signal, journal} = this.settings;
+    const {seq, signal, journal, functions} = this.settings;
     const onSigned = (id: string) => journal.add(id, rows.map(({finding}) => finding.fingerprint!));
     try {
-      return await client.submit(rows.map(({finding}) => finding.action), {seq, signal, onSigned});
+      return await client.submit(rows.map(({finding}) => finding.action),
+        {seq, signal, onSigned, functions});
     } catch (error) {
       if (!(error instanceof UnconfirmedError)) throw error;
       return {id: error.id, resend: error.resend};

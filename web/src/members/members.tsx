@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // #members, and the links that people send to an admin: #members/join/KEY and #members/key/TOKEN.
 import {useState} from "preact/hooks";
+import {downloadCsv} from "../records/export";
 import {type Member, hasRole, me} from "../state/network";
 import type {PageProps} from "../state/router";
 import {t} from "../texts";
 import {fold} from "../texts/format";
 import {Avatar, Button, Empty, Heading, Icon, Note} from "../ui/basics";
-import {Pager} from "../ui/record_table";
+import {ExportButton, Pager} from "../ui/record_table";
 import {showDialog} from "../ui/sheet";
 import {RecordBadge, listAdmins} from "../ui/values";
 import {TerminalNote, mayAdminister, nameMember, showInvitation, sortedMembers} from "./common";
@@ -36,6 +37,11 @@ function MemberRow({member}: {member: Member}) {
   </tr>;
 }
 
+const exportMembers = (members: Member[]) => downloadCsv("members.csv", [
+  ["id", "name", "roles", "revoked"],
+  ...members.map(({id, name, roles, revoked}) => [id, name, roles.join(" "), String(!!revoked)]),
+]);
+
 function MemberTable() {
   const [{search, offset}, setView] = useState({search: "", offset: 0});
   const searchFor = (search: string) => setView({search, offset: 0});
@@ -46,7 +52,7 @@ function MemberTable() {
       <Icon name="search"/>
       <input type="search" aria-label={t.members.search} placeholder={t.members.search}
         value={search} onInput={(event) => searchFor(event.currentTarget.value)}/>
-    </div></div>
+    </div><ExportButton run={async () => exportMembers(found)}/></div>
     <table class="members" hidden={!found.length}>
       <thead><tr>
         <th>{t.members.name}</th><th>{t.members.roles}</th><th class="wide">{t.members.mayRead}</th>

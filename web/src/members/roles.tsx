@@ -3,9 +3,10 @@
 import {privateSchema} from "jotchain";
 import type {Schema} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {functions, members} from "../state/network";
+import {functions, isInternal, members} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
+import {Note} from "../ui/basics";
 import {neededApprovals} from "./common";
 
 const READS = "reads_";
@@ -52,11 +53,13 @@ export function listArguments(schema: Schema, path = ""): {path: string; isPriva
 const listUsedRoles = () => [...new Set(
   [...members.value.values(), ...functions.value].flatMap(({roles}) => roles))].sort();
 
+const listPrivateWriters = () =>
+  functions.value.filter(({params}) => listArguments(params).some((one) => one.isPrivate));
+
 /** Includes the collections of a new contract, which have no reader yet. */
 function listReadingRoles() {
   const used = listUsedRoles().filter(isReading);
-  const unused = functions.value
-    .filter(({params}) => listArguments(params).some((one) => one.isPrivate))
+  const unused = listPrivateWriters()
     .map(({collections}) => collections.map((name) => READS + name))
     .filter((roles) => !roles.some((role) => used.includes(role)));
   return [...new Set([...used, ...unused.flat()])];
@@ -64,7 +67,7 @@ function listReadingRoles() {
 
 function explainRole(role: string) {
   if (isImportant(role)) return t.members.roleHints[role];
-  return functions.value.filter(({roles}) => roles.includes(role))
+  return functions.value.filter(({name, roles}) => roles.includes(role) && !isInternal(name))
     .map(({name}) => labelOf(name)).join(", ");
 }
 
@@ -82,15 +85,29 @@ function RoleGroup({title, hint, roles, chosen}: GroupProps) {
   </fieldset>;
 }
 
+/** Points out choices that are allowed, but are often a mistake. */
+function RoleAdvice({ticked}: {ticked: string[]}) {
+  if (ticked.length === 0) return <Note kind="warn" title={t.members.noRole}/>;
+  const used = listPrivateWriters().filter(({roles}) => roles.some((role) => ticked.includes(role)))
+    .flatMap(({collections}) => collections.map((name) => READS + name));
+  const lacking = listReadingRoles().filter((one) => used.includes(one) && !ticked.includes(one));
+  if (lacking.length === 0) return null;
+  return <Note kind="warn" title={t.members.cannotRead}>
+    {t.members.tickReading(describeReading(lacking))}
+  </Note>;
+}
+
 export function RoleFields({chosen}: {chosen: string[]}) {
+  const [ticked, setTicked] = useState(chosen);
   const approval = neededApprovals.value > 1 && t.members.othersApprove(neededApprovals.value - 1);
   const everyday = listUsedRoles().filter((role) => !isPowerful(role));
-  return <>
+  return <div onChange={(event) => setTicked(readChosenRoles(event.currentTarget.closest("form")!))}>
     <RoleGroup title={t.members.everyday} roles={everyday} chosen={chosen}/>
     <RoleGroup title={t.members.mayRead} roles={listReadingRoles()} chosen={chosen}
       hint={approval && `${approval} ${t.members.takeAlone}`}/>
+    <div role="status"><RoleAdvice ticked={ticked}/></div>
     <RoleGroup title={t.members.important} roles={IMPORTANT} chosen={chosen} hint={approval}/>
-  </>;
+  </div>;
 }
 
 export const readChosenRoles = (form: HTMLFormElement) =>

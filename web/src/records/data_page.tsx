@@ -7,18 +7,20 @@ import {compareNames, isAuthor, isEmptyList, titleOf} from "../forms/schema";
 import {collections as usedCollections, mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkToRecord} from "../state/router";
+import {client} from "../state/session";
 import {t} from "../texts";
-import {formatNumber, labelOf} from "../texts/format";
+import {formatDay, formatList, formatNumber, labelOf} from "../texts/format";
 import {Button, Empty, Heading, Loaded, NotFound, downloadFile} from "../ui/basics";
 import {ExportButton, Pager, Table} from "../ui/record_table";
 import {showDialog} from "../ui/sheet";
 import {HiddenNote, RecordBadge, Value} from "../ui/values";
 import {membersOf} from "./differences";
 import {EraseSheet, listAllowedErasures} from "./erase";
-import {History, readVersions} from "./history";
+import {History, deletionDay, readVersions} from "./history";
 import {type Related, findRelated} from "./related";
 
-const PAGE_SIZE = 100;
+/** The data of nearly every person fits on one page, so that it can be printed at once. */
+const PAGE_SIZE = 1000;
 /** The other members of a certificate are technical.  Only the export has them. */
 const CERTIFICATE_MEMBERS = ["courses", "shows", "state"];
 
@@ -41,12 +43,37 @@ const listMembers = (record: Related, collections: Collection[]) => [...membersO
   .map(([name, value]) => ({name, value, isPrivate: collections.some((one) =>
     one.name === record.collection && one.members.some((it) => it.name === name && it.private))}));
 
+const labelMember = ({collection}: Related, name: string) =>
+  collection === "certificates" && name === "shows" ? t.records.certified : labelOf(name);
+
+const Content = ({record, collections}: {record: Related; collections: Collection[]}) => <>
+  {listMembers(record, collections).map((member) => <>
+    <span class="pair">
+      <small>{labelMember(record, member.name)}</small> <Value {...member}/>
+      {record.titles.has(member.name) && <> (<bdi>{record.titles.get(member.name)}</bdi>)</>}
+    </span>{" "}
+  </>)}
+</>;
+
+/** Says until when the nodes keep the values that were erased from a record. */
+function Erased({record: {collection, key, height}}: {record: Related}) {
+  const {data} = useQuery([], (signal) => client.history(collection, key, {signal}), [height]);
+  if (!data) return null;
+  const lastWithValues = data.versions.findIndex(({value}) => findDigests(value).length > 0);
+  const {iat} = data.versions[Math.max(0, lastWithValues - 1)];
+  const isKept = iat + network.value.params.private_keep_seconds > Date.now() / 1000;
+  return <>{isKept ? t.records.inHistoryUntil(deletionDay(iat)) : t.records.done}</>;
+}
+
 function describeErasure(record: Related, collections: Collection[]) {
-  if (record.erasures.some(({action}) => mayCall(action))) return t.common.yes;
+  const labels = listMembers(record, collections).filter(({name}) => record.erasable.has(name))
+    .map(({name}) => t.records.inSentence(labelMember(record, name)));
+  if (record.erasures.some(({action}) => mayCall(action)))
+    return labels.length > 0 ? t.records.only(formatList(labels)) : t.common.yes;
   if (record.erasures.length) return t.records.notByYou;
   const isErased = !findDigests(record.stored).length &&
     listMembers(record, collections).some(({value, isPrivate}) => isPrivate && isEmptyList(value));
-  return isErased ? t.records.done : t.common.no;
+  return isErased ? <Erased record={record}/> : t.common.no;
 }
 
 type Found = {records: Related[]; collections: Collection[]};
@@ -62,9 +89,10 @@ function RelatedTable({records, collections}: Found) {
         <a href={linkToRecord(collection, key)}>{labelOf(collection)}</a>{" "}
         <RecordBadge collection={collection} id={key} height={height}/>
       </>},
-      {title: t.records.content, cell: ({value}) => listMembers(value, collections).map((member) =>
-        <><span class="pair"><small>{labelOf(member.name)}</small> <Value {...member}/></span> </>)},
-      {title: t.records.erasable, cell: ({value}) => describeErasure(value, collections)},
+      {title: t.records.content,
+        cell: ({value}) => <Content record={value} collections={collections}/>},
+      {title: t.records.erasable, class: "unprinted",
+        cell: ({value}) => describeErasure(value, collections)},
     ]}/>
     {records.length > PAGE_SIZE &&
       <Pager offset={offset} total={records.length} size={PAGE_SIZE} onMove={setOffset}/>}
@@ -91,7 +119,11 @@ function PersonData({person, records, collections}: Found & {person: RecordName}
   const exported = [...own ? [] : [person], ...takesAll ? records : certain];
   return <>
     <Heading title={t.records.allDataAbout(name)} back={[linkToRecord(collection, key), name]}
-      under={t.records.purpose}>
+      under={<>
+        <span class="unprinted">{t.records.purpose}</span>
+        <span class="printed">{network.value.name}, {formatDay(Date.now() / 1000)}</span>
+      </>}>
+      <Button icon="print" onClick={() => print()}>{t.common.print}</Button>
       <ExportButton run={() => exportData(person, exported)}/>
       {erasures.length > 0 && <Button class="danger"
         onClick={() => showDialog(<EraseSheet id={key} name={name} erasures={erasures}/>)}>
@@ -106,9 +138,9 @@ function PersonData({person, records, collections}: Found & {person: RecordName}
           <h2>{t.records.referring(formatNumber(certain.length))}</h2>
           {certain.length > 0 && <RelatedTable records={certain} collections={collections}/>}
         </section>
-        {possible.length > 0 && <section>
+        {possible.length > 0 && <section class={takesAll ? "" : "unprinted"}>
           <h2>{t.records.possible}</h2>
-          <label class="tickbox">
+          <label class="tickbox unprinted">
             <input type="checkbox" checked={takesAll} onChange={() => setTakesAll(!takesAll)}/>
             {t.records.exportPossible}
           </label>

@@ -48,7 +48,10 @@ export function EraseSheet({id, name, erasures}: {id: string; name: string; eras
       <legend>{t.records.untick}</legend>
       {erasures.map(({record, action, isSuggested}, index) => <label class="tickbox">
         <input type="checkbox" name={`erase-${index}`} defaultChecked={isSuggested}/>
-        <span>{labelOf(action.action)} <small>{record.key}</small></span>
+        <span>
+          {[labelOf(action.action), ...record.titles.values()].join(": ")}{" "}
+          <small>{record.key}</small>
+        </span>
       </label>)}
     </fieldset>
   </Sheet>;

@@ -3,7 +3,7 @@
 import {findDigests} from "jotchain/disclosures";
 import {isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
-import {findCollection} from "../forms/schema";
+import {entriesOf, findCollection, memberOf, titleOf} from "../forms/schema";
 import {functions, mayCall, members} from "../state/network";
 import {listAllRecords, readRecord, readRecords} from "../state/records";
 import {client, walletId} from "../state/session";
@@ -16,6 +16,10 @@ export type Related = RecordName & Row<unknown> & {
   isCertain: boolean;
   /** Each of these actions deletes the record or some of its private values. */
   erasures: Action[];
+  /** The members that the actions erase.  It is empty if they delete the whole record. */
+  erasable: Set<string>;
+  /** By member, the names of the other records that it refers to, such as a course. */
+  titles: Map<string, string>;
 };
 
 /** Leaves enough gas for each action of a transaction or dry run. */
@@ -52,7 +56,8 @@ async function searchCollection(person: RecordName, collection: string, signal: 
   if (own) rows.unshift(own);
   const stored = await readRecords(collection, rows.map(({key}) => key), {private: false, signal});
   return rows.map((row): Related => ({...row, collection, stored: stored.get(row.key)?.value,
-    isCertain: isOwn(row) || rateReference(person, collection, row) === "certain", erasures: []}));
+    isCertain: isOwn(row) || rateReference(person, collection, row) === "certain", erasures: [],
+    erasable: new Set(), titles: new Map()}));
 }
 
 /** An action must not only move private values, and must not erase records of other people. */
@@ -64,6 +69,31 @@ function erases({status, changes}: Outcome, record: Related, all: Related[]) {
       all.find((one) => one.collection === collection && one.key === key));
   return status === "applied" && erased.includes(record) &&
     erased.every((one) => one === record || one?.isCertain);
+}
+
+function noteErasure(record: Related, action: Action, {changes}: Outcome) {
+  record.erasures.push(action);
+  const {before, after} =
+    changes.find(({collection, key}) => collection === record.collection && key === record.key)!;
+  if (after === undefined) return;
+  for (const [name, value] of entriesOf(before)) {
+    const remaining = findDigests(memberOf(after, name));
+    if (findDigests(value).some((digest) => !remaining.includes(digest))) record.erasable.add(name);
+  }
+}
+
+/** Reads only public names, because a print must not show the private values of other people. */
+async function addTitles(collection: string, all: Related[], signal: AbortSignal) {
+  const references = all.flatMap((record) => entriesOf(record.stored)
+    .filter(([name]) => findCollection(name) === collection)
+    .map(([name, value]) =>
+      ({record, name, keys: [value].flat().filter((key) => typeof key === "string")})));
+  const rows =
+    await readRecords(collection, references.flatMap(({keys}) => keys), {private: false, signal});
+  for (const {record, name, keys} of references) {
+    const titles = keys.flatMap((key) => titleOf(rows.get(key)?.value) ?? []);
+    if (titles.length > 0) record.titles.set(name, titles.join(", "));
+  }
 }
 
 /** A dry run needs no signature, so it can also show what only a colleague may erase. */
@@ -82,7 +112,7 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
     const {results = []} =
       await client.dryRun(part.map(({action}) => action), {wallet, each: true, signal});
     for (const [index, {record, action}] of part.entries())
-      if (erases(results[index], record, all)) record.erasures.push(action);
+      if (erases(results[index], record, all)) noteErasure(record, action, results[index]);
   }
 }
 
@@ -93,5 +123,7 @@ export async function findRelated(person: RecordName, signal: AbortSignal) {
   const records =
     (await Promise.all(collections.map(({name}) => searchCollection(person, name, signal)))).flat();
   for (const called of functions.value) await addErasures(called, records, signal);
+  for (const {name} of collections)
+    if (name !== person.collection) await addTitles(name, records, signal);
   return {collections, records};
 }

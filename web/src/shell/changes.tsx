@@ -5,7 +5,7 @@ import {type Change, changes, hasUnsentChanges} from "../state/changes";
 import {offlineSince} from "../state/events";
 import {finalHeight, me, status} from "../state/network";
 import {useQuery} from "../state/query";
-import {linkToRecord} from "../state/router";
+import {linkToRecord, route} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import {asSentence, formatClock, formatTime, labelOf} from "../texts/format";
@@ -48,13 +48,17 @@ export function Toast() {
   const state = change?.state.value;
   const [isShown, setShown] = useState(false);
   useEffect(() => {
-    setShown(true);
+    if (state !== "final") setShown(true);  // Finality is no reason to interrupt other work.
     if (state === "waiting") return;
     const timer = setTimeout(setShown, state === "refused" ? 20_000 : 5_000, false);
     return () => clearTimeout(timer);
   }, [change, state]);
+  useEffect(() => {
+    if (state !== "waiting" && state !== "refused") setShown(false);
+  }, [route.value]);
   return <div class="toast" role="status">
-    {isShown && state && <p><Badge state={state}/> {change.note.value}</p>}
+    {isShown && state &&
+      <p><bdi>{change.description.title}</bdi> <Badge state={state}/> {change.note.value}</p>}
   </div>;
 }
 
@@ -67,6 +71,19 @@ const ChangeWarnings = ({change: {warnings}}: {change: Change}) => <>
   </>}>{warning.details}</Note>)}
 </>;
 
+/** Once closed, it returns only if all values were copied and new ones then lack a copy. */
+function AloneWarning() {
+  const [isClosed, setClosed] = useState(false);
+  const lacksCopies = !!status.value.private?.only_here;
+  useEffect(() => {
+    if (!lacksCopies) setClosed(false);
+  }, [lacksCopies]);
+  const isOwn = changes.value.some(({state}) => state.value === "alone");
+  if (isClosed || !lacksCopies || !isOwn) return null;
+  const close = <Button onClick={() => setClosed(true)}>{t.common.close}</Button>;
+  return <Note kind="warn" title={t.changes.alone} buttons={close}>{t.changes.aloneAdvice}</Note>;
+}
+
 export const Warnings = () => <div role="status">
   {changes.value.map((change) => <ChangeWarnings change={change}/>)}
   {offlineSince.value &&
@@ -74,6 +91,5 @@ export const Warnings = () => <div role="status">
       {me.value && t.changes.offlineAdvice}
     </Note>}
   {!me.value && hasUnsentChanges.value && <Note kind="warn" title={t.changes.unsent}/>}
-  {!!status.value.private?.only_here && changes.value.some(({state}) => state.value === "alone") &&
-    <Note kind="warn" title={t.changes.alone}>{t.changes.aloneAdvice}</Note>}
+  <AloneWarning/>
 </div>;

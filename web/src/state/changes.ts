@@ -6,12 +6,13 @@
 import {computed, effect, signal} from "@preact/signals";
 import {NetworkError, SignedOutError, UnconfirmedError} from "jotchain/errors";
 import {hasStatus, isTemporary} from "jotchain/errors";
-import type {Accepted, Action, RecordName, Transaction} from "jotchain/types";
+import type {Accepted, Action, LedgerFunction, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 import {describeError} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
+import {functions} from "./network";
 import {client, walletId} from "./session";
 
 export type ChangeState = "waiting" | "saved" | "alone" | "final" | "refused";
@@ -83,11 +84,11 @@ export class Change {
     return this.state.value !== "refused";
   }
 
-  async send(makeActions: MakeActions) {
+  async send(makeActions: MakeActions, seen: LedgerFunction[]) {
     let attempt = async () => {
       const actions = await makeActions();
       if (walletId.value !== this.wallet) throw new SignedOutError();
-      return client.submit(actions, {orPropose: true});
+      return client.submit(actions, {orPropose: true, functions: seen});
     };
     while (!this.accepted.value) {
       if (offlineSince.value) this.note.value = t.changes.kept;
@@ -183,14 +184,17 @@ export const findChange = (collection: string, key: string) => changes.value.fin
  * Saves the actions as one transaction, or proposes them if more admins must approve.  Returns when
  * the node has accepted it, or does not answer.  Throws if the node refuses it at once.
  * A function in place of the actions is called just before they are signed.
+ * `seen` has the versions that the user saw.  A later one could publish a private argument.
  */
-export async function save(actions: Action | Action[] | MakeActions, description: Description) {
+export async function save(
+  actions: Action | Action[] | MakeActions, description: Description, seen = functions.value,
+) {
   if (!walletId.value) throw new SignedOutError();
   const change = new Change(description);
   all.value = [change, ...all.value];
   const makeActions = typeof actions === "function" ? actions : async () => [actions].flat();
   const previous = queues.get(change.wallet) ?? Promise.resolve();
-  queues.set(change.wallet, previous.then(() => change.send(makeActions)));
+  queues.set(change.wallet, previous.then(() => change.send(makeActions, seen)));
   await unlessOffline(() => waitUntil(() => !isUnsent(change)));
   if (isUnsent(change)) change.note.value = t.changes.kept;
   if (!change.error) return change;

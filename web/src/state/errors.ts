@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import {ApiError, NetworkError, SignedOutError} from "jotchain/errors";
+import {ApiError, FunctionChangedError, NetworkError, SignedOutError} from "jotchain/errors";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 
@@ -7,6 +7,7 @@ import {asSentence} from "../texts/format";
 export function describeError(error: unknown): string {
   if (error instanceof NetworkError) return t.errors.noAnswer;
   if (error instanceof SignedOutError) return t.errors.signedOut;
+  if (error instanceof FunctionChangedError) return t.forms.replaced;
   if (error instanceof ApiError) {
     if (error.status === 429) return t.errors.busy;
     const known = Object.entries(t.errors).find(([code]) => code === error.code);

@@ -36,6 +36,9 @@ export const collections = computed(() =>
 export const nameOf = (wallet: string) => members.value.get(wallet)?.name ?? wallet;
 export const hasRole = (role: string) => me.value?.roles.includes(role) ?? false;
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
+/** Programs call these functions as a part of other work. */
+export const isInternal = (name: string) =>
+  name === "continue_certificate" || name === "record_publication";
 
 export function mayCall(name: string) {
   const roles = me.value && findFunction(name)?.roles;

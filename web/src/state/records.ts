@@ -3,6 +3,7 @@
 import {apiPath, fitsInPath} from "jotchain/transport";
 import type {ListOptions, Page, PageOptions, PrivateItem, Row, Version} from "jotchain/types";
 import {t} from "../texts";
+import {fold} from "../texts/format";
 import {mayRead} from "./network";
 import {client} from "./session";
 
@@ -65,3 +66,26 @@ export async function readRecords<V>(collection: string, keys: string[], options
 
 export const readRecord = async <V>(collection: string, key: string, options?: ListOptions) =>
   (await readRecords<V>(collection, [key], options)).get(key) ?? null;
+
+/**
+ * Returns the different texts of a public member.  It reads the records in the order of the member,
+ * and skips the rest of those that have the last text of a page.
+ */
+export async function listDistinct(collection: string, member: string, signal: AbortSignal) {
+  const PAGES_MAX = 40, PAGE_SIZE = 100;
+  const texts = new Set<string>();
+  for (let pages = 0, offset = 0; pages < PAGES_MAX; ++pages) {
+    const {records, total = 0} =
+      await client.list(collection, {sort: member, offset, limit: PAGE_SIZE, signal});
+    const values: unknown[] = records.map(({value}) => Object(value)[member]);
+    const last = String(values.at(-1));
+    // Texts that differ only in case can be mixed, so a second skip could go too far.
+    const wasSkipped = [...texts].some((text) => fold(text) === fold(last));
+    for (const value of values) if (typeof value === "string") texts.add(value);
+    if (offset + records.length >= total) return {texts, isComplete: true};
+    const {total: count = 0} = wasSkipped ? {}
+      : await client.list(collection, {where: {[member]: last}, limit: 0, signal});
+    offset += Math.max(records.length, values.indexOf(last) + count);
+  }
+  return {texts, isComplete: false};
+}

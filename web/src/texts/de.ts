@@ -12,7 +12,13 @@ const texts: typeof english = {
     erase_student: "Namen löschen", add_course: "Kurs anlegen", update_course: "Kurs korrigieren",
     enrol_student: "Kurs belegen", issue_grade: "Note eintragen", erase_grade: "Note löschen",
     generate_nft: "Token erzeugen", transfer_nft: "Token weitergeben", vote_proposal: "Abstimmen",
-    close_proposal: "Abstimmung schließen",
+    close_proposal: "Abstimmung schließen", issue_certificate: "Zeugnis ausstellen",
+    continue_certificate: "Zeugnis vervollständigen", withdraw_certificate: "Zeugnis zurückziehen",
+    set_certificate_site: "Website für Zeugnisse festlegen",
+    set_certificate_pins: "Startblöcke für Zeugnisse festlegen",
+    record_publication: "Veröffentlichung vermerken", certificate_site: "Website für Zeugnisse",
+    certificate: "Zeugnis", enrolled: "Belegte Plätze", state: "Status",
+    registrar: "Sekretariat", teacher: "Lehrkraft", witness: "Zeuge",
   },
 
   common: {
@@ -68,7 +74,7 @@ const texts: typeof english = {
   states: {
     waiting: "Wartet",
     saved: "Gespeichert",
-    alone: "Gespeichert, Namen nur auf diesem Computer",
+    alone: "Gespeichert, noch ohne Kopie",
     final: "Endgültig",
     refused: "Abgelehnt",
   },
@@ -86,7 +92,7 @@ const texts: typeof english = {
     offlineAdvice: "Was Sie speichern, bleibt in diesem Tab und wird später gesendet.",
     unsent: "Einige Änderungen sind nicht gesendet. Melden Sie sich dazu wieder an.",
     alone: "Einige Namen oder Noten liegen nur auf diesem Computer.",
-    aloneAdvice: "Lassen Sie ihn an. Sie werden kopiert, sobald ein berechtigtes Büro antwortet.",
+    aloneAdvice: "Lassen Sie ihn an, bis der Computer eines anderen Büros sie kopiert hat.",
   },
 
   private: {
@@ -95,11 +101,14 @@ const texts: typeof english = {
     notDelivered: (by) => `von ${by} noch nicht geliefert`,
     hiddenTitle: (collection) => `${collection}: Private Werte sind für Sie verborgen.`,
     askAdmin: (admins) => `Um sie zu lesen, fragen Sie einen Admin: ${admins}.`,
+    notSearched:
+      "Namen und andere private Werte, die Ihnen verborgen sind, wurden nicht durchsucht.",
     nodeLacks: "Dieser Knoten darf sie nicht lesen oder ist noch nicht auf dem neuesten Stand.",
   },
 
   table: {
     all: (member: string) => `${member}: alle`,
+    searchForOthers: "Weitere finden Sie über die Suche",
     previous: "Zurück",
     next: "Weiter",
     page: "Seite",
@@ -209,11 +218,14 @@ const texts: typeof english = {
     missing: (count: number) => `${count} ohne Note`,
     all: (count: number) => `Alle ${count}`,
     faster: "Schneller",
-    fasterAdvice: "Enter führt zur nächsten Person. Sie können auch eine Tabellenspalte einfügen.",
+    fasterAdvice: "Enter führt zur nächsten Person. Sie können auch eine Tabellenspalte " +
+      "einfügen. Sortieren Sie vorher beide Listen nach ID, und vergleichen Sie die Personen.",
     severalColumns: "Nichts wurde eingefügt. Kopieren Sie nur die Spalte mit den Noten.",
     tooManyLines: (lines: number, rows: number) =>
       `Nichts wurde eingefügt. Sie haben ${lines} Zeilen kopiert, ab hier gibt es nur ${rows}.`,
     notSaved: "Nicht gespeichert",
+    didYouMean: (grade) => `Meinten Sie ${grade}?`,
+    unusualGrade: "Diese Note ist ungewöhnlich. Sie können sie trotzdem speichern.",
     unsaved: (count: number) =>
       `${count} ${count === 1 ? "Note ist" : "Noten sind"} noch nicht gespeichert.`,
     leave: "Seite trotzdem verlassen?",
@@ -259,6 +271,7 @@ const texts: typeof english = {
     exactly: (size) => `genau ${size}`,
     between: (min, max) => `${min} bis ${max}`,
     date: "ein Datum als Jahr-Monat-Tag wie 2004-02-29",
+    noSuchDay: (label) => `${label}: Diesen Tag gibt es nicht. Prüfen Sie Monat und Tag.`,
     number: (range) => range ? `eine ganze Zahl (${range})` : "eine ganze Zahl",
     characters: (range) => `${range} Zeichen`,
     entries: (range) => `${range} Einträge`,
@@ -319,12 +332,15 @@ const texts: typeof english = {
     purpose: "Diese Seite hilft, wenn eine Person Auskunft oder Löschung verlangt.",
     referring: (total) => `Einträge zu dieser Person: ${total}`,
     possible: "Diese Einträge enthalten dieselbe ID, betreffen aber vielleicht etwas anderes",
-    exportPossible: "In den Export aufnehmen",
+    exportPossible: "Auch exportieren und drucken",
     what: "Wo",
     content: "Inhalt",
     erasable: "Löschbar",
     notByYou: "Nicht mit Ihren Rollen",
     done: "Erledigt",
+    inHistoryUntil: (day) => `Gelöscht, aber bis ${day} im Verlauf`,
+    only: (labels) => `Nur ${labels}`,
+    certified: "Name und Noten",
     whatStays: "Was bleibt, und warum",
     publicValues: "Die ID und andere öffentliche Werte",
     publicValuesStay:
@@ -402,10 +418,18 @@ const texts: typeof english = {
     ready: (count: string) =>
       count === "1" ? "1 Zeile ist bereit." : `${count} Zeilen sind bereit.`,
     nothingToSave: "Es gibt nichts zu speichern.",
+    overwrites: (count) => count === "1" ? "1 Zeile überschreibt einen vorhandenen Eintrag."
+      : `${count} Zeilen überschreiben vorhandene Einträge.`,
+    overwriteAdvice: "Vergleichen Sie alte und neue Werte. Die ID kann jemand anderem gehören.",
+    keepExisting: "Nicht überschreiben",
+    keepsExisting: "Zeilen, die einen Eintrag überschreiben würden, werden weggelassen.",
+    overwriteExisting: "Wieder aufnehmen",
+    andOverwrite: (count) => `und ${count} ${count === "1" ? "Eintrag" : "Einträge"} überschreiben`,
     faultyAdvice: "Fehlerhafte Zeilen werden weggelassen, wenn Sie sie nicht korrigieren.",
     warningAdvice: "Zeilen mit einer Warnung werden gespeichert.",
     warning: "Warnung:",
-    lists: {attention: "zu prüfen", new: "neu", corrected: "geändert", unchanged: "unverändert"},
+    lists: {attention: "zu prüfen", new: "neu", corrected: "zu überschreiben",
+      unchanged: "unverändert"},
     is: {new: "Neu", unchanged: "Unverändert", faulty: "Fehlerhaft"},
     row: "Zeile",
     result: "Ergebnis",
@@ -593,6 +617,9 @@ const texts: typeof english = {
     damagedLink:
       "Dieser Link ist beschädigt oder gilt für ein anderes Netzwerk. Bitten Sie um einen neuen.",
     everyday: "Alltägliche Rollen",
+    noRole: "Nichts ist ausgewählt. Die Person sieht keine Namen und darf nur, was alle dürfen.",
+    cannotRead: "Die Person könnte private Werte eintragen, aber weder sehen noch suchen.",
+    tickReading: (names) => `Um das zu erlauben, wählen Sie unter „Darf lesen“: ${names}.`,
     important: "Wichtige Rollen",
     roleHints: {
       admin: "Mitglieder, Rollen und Funktionen",
@@ -760,7 +787,8 @@ const texts: typeof english = {
     moreOutdated: "Ersetzen Sie diese, und prüfen Sie dann hier die übrigen.",
     site: "Website",
     noSite: "Die Adresse der Website fehlt noch.",
-    siteNeeded: (admins: string) => `Jedes Zeugnis enthält sie. Festlegen kann sie ${admins}.`,
+    siteNeeded: "Jedes Zeugnis braucht sie.",
+    askForSite: (admins) => `Bitten Sie ${admins}, sie festzulegen.`,
     setSite: "Adresse festlegen",
     address: "Adresse",
     addressHint: "Dort werden Zeugnisse geprüft. Verwenden Sie die Website der Hochschule.",
@@ -770,7 +798,8 @@ const texts: typeof english = {
     keepAddress: "Ausgestellte Zeugnisse behalten die alte Adresse. Leiten Sie sie weiter.",
     howToPublish: "Dieser Befehl schreibt die Website. Wiederholen Sie ihn nach jeder Änderung.",
     publishedAt: (time: string) => `Letzte Aktualisierung der Website: ${time}.`,
-    unpublished: "Nach der Aktualisierung",
+    unpublished: "Noch nicht veröffentlicht",
+    unmarked: "Rücknahme noch nicht veröffentlicht",
     published: "Prüfbar",
     marked: "Zeigt „Zurückgezogen“",
     othersSee: "Was andere sehen",
@@ -781,7 +810,12 @@ const texts: typeof english = {
     issue: "Ausstellen",
     nothing: "Noch nichts zu bescheinigen",
     needsGrade: "Ein Zeugnis braucht einen Namen und mindestens eine Note.",
-    notFinal: "Eine Note oder ein anderer Eintrag ist noch nicht endgültig. Bitte warten Sie.",
+    notFinal: (what) =>
+      `Die letzte Änderung an ${what} ist noch nicht endgültig. Bitte warten Sie.`,
+    gradeIn: (course) => `der Note in ${course}`,
+    studentRecord: "den Daten der Person",
+    siteAddress: "der Adresse der Website",
+    otherSource: "Ihren Rollen, der Website oder dieser Person",
     transcripts: "Neue Leistungsübersichten",
     oneEach: "Jede ausgewählte Person mit Noten erhält eine.",
     issueRest: "Übrige ausstellen",
@@ -819,7 +853,8 @@ const texts: typeof english = {
     grade: "Note",
     anyoneChecks: "Dieses Zeugnis lässt sich prüfen.",
     scan: (address: string) => `Scannen Sie den Code. Er öffnet ${address}.`,
-    distrust: "Öffnet er eine andere Adresse, vertrauen Sie ihr nicht.",
+    distrust:
+      "Das Ergebnis gilt nur, wenn die Hochschule die geöffnete Adresse auf ihrer Website nennt.",
     codeLater: "Der Code erscheint hier nach dem Ausstellen.",
   },
 

@@ -7,11 +7,12 @@ import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
 import {FIRST_VIEW, type View, setView, views} from "../state/list_views";
 import {useQuery} from "../state/query";
-import {listRecords} from "../state/records";
+import {listDistinct, listRecords} from "../state/records";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Empty, Icon, Loaded, Note} from "./basics";
 import {Sheet, showDialog} from "./sheet";
+import {NotSearched} from "./values";
 
 const PAGE_SIZE = 25;
 
@@ -64,7 +65,7 @@ export function Pager({offset, total, size, onMove}: PagerProps) {
   </div>;
 }
 
-type Sorting = {sort: string; onSort: (sort: string) => void};
+export type Sorting = {sort: string; onSort: (sort: string) => void};
 type Selection = {keys: string[]; onChange: (keys: string[]) => void};
 
 function ColumnHeader<V>({column, sorting}: {column: Column<V>; sorting?: Sorting}) {
@@ -108,20 +109,23 @@ export function Table<V>({rows, columns, sorting, selection, ...rest}: TableProp
   </table>;
 }
 
-type FilterProps = {member: string; rows: Row<unknown>[]; value: string;
+type FilterProps = {collection: string; member: string; rows: Row<unknown>[]; value: string;
   onChange: (value: string) => void};
 
-/** The node cannot list the values of a member, so this offers those that the list has shown. */
-function Filter({member, rows, value, onChange}: FilterProps) {
+/** Reads the choices once, and adds those that appear in the list later. */
+function Filter({collection, member, rows, value, onChange}: FilterProps) {
   const [seen] = useState(new Set(value ? [value] : []));
+  const {data: found} = useQuery([], (signal) => listDistinct(collection, member, signal));
+  found?.texts.forEach((text) => seen.add(text));
   for (const row of rows) {
-    const found: unknown = Object(row.value)[member];
-    if (typeof found === "string") seen.add(found);
+    const text: unknown = Object(row.value)[member];
+    if (typeof text === "string") seen.add(text);
   }
   return <select aria-label={labelOf(member)} value={value}
     onChange={(event) => onChange(event.currentTarget.value)}>
     <option value="">{t.table.all(labelOf(member))}</option>
     {[...seen].sort().map((choice) => <option key={choice} value={choice}>{choice}</option>)}
+    {found?.isComplete === false && <option disabled>{t.table.searchForOthers}</option>}
   </select>;
 }
 
@@ -174,12 +178,14 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
     <div class="tools">
       <SearchField label={props.searchLabel ?? t.common.search} value={view.q}
         onInput={(q) => change({q})}/>
-      {filter && <Filter member={filter} rows={page.data?.rows ?? []} value={view.filter}
-        onChange={(value) => change({filter: value})}/>}
+      {filter && <Filter collection={collection} member={filter} rows={page.data?.rows ?? []}
+        value={view.filter} onChange={(value) => change({filter: value})}/>}
       {exportButton(options)}
     </div>
     <Loaded query={page}>{({rows, total}) => total === 0
-      ? <div role="status"><Empty icon="search" title={t.table.nothingFound} buttons={clear}/></div>
+      ? <div role="status"><Empty icon="search" title={t.table.nothingFound} buttons={clear}>
+        {options.q && <NotSearched collections={[collection]}/>}
+      </Empty></div>
       : <>
         {props.children?.(rows) ?? <Table rows={rows} columns={columns}
           sorting={{sort: view.sort, onSort: (sort) => change({sort})}}

@@ -4,7 +4,9 @@ import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {type ChangeState, findChange} from "../state/changes";
 import {admins, finalHeight, hasRole, mayRead, me, members} from "../state/network";
+import {useQuery} from "../state/query";
 import {missingValues} from "../state/records";
+import {client} from "../state/session";
 import {t} from "../texts";
 import {formatList, labelOf, showDirections} from "../texts/format";
 import {Button, Note} from "./basics";
@@ -54,4 +56,12 @@ export function HiddenNote({collection}: {collection: string}) {
   return <Note kind="lock" title={title}>
     {hasRole(`reads_${collection}`) ? t.private.nodeLacks : t.private.askAdmin(listAdmins())}
   </Note>;
+}
+
+/** Explains an empty result, if the search had to leave out private values. */
+export function NotSearched({collections}: {collections: string[]}) {
+  const {data: all} = useQuery([], () => client.collections());
+  const hasHidden = all?.some(({name, members}) =>
+    collections.includes(name) && !mayRead(name) && members.some((member) => member.private));
+  return hasHidden ? <strong>{t.private.notSearched}</strong> : null;
 }
