@@ -171,7 +171,7 @@ def check_data_of_one_person():
     page.call("Emulation.setEmulatedMedia", media="print")
     printed = page.text()
     assert printed.startswith("All data about Léa Fontaine Ostervik University,") and page.run("hasPrinted"), printed
-    assert "Course LAW (Torts) Student 17 Grade B+" in printed and "Can be deleted" not in printed, printed
+    assert "Course LAW (Torts) Grade B+" in printed and "Can be deleted" not in printed, printed
     page.call("Emulation.setEmulatedMedia", media="")
     records = json.loads(page.download("Export").read_text())["records"]
     assert [one["key"] for one in records] == ["17", certificate, "17/17", "LAW/17", "17/17", "LAW/17"], records

@@ -22,7 +22,8 @@ for row, case in cases.items():
     for kind, messages in ("fault", faults), ("warning", cells.warnings):
         assert case[kind] in messages[row] if kind in case else row not in messages, (case, messages)
 for case in CASES["columns"]:
-    error = cells.write(f"id,name,born,{case['column']}").run(code=2).stderr
+    known = "born,department,id,name" if case["field"] else "born,department,id"
+    error = cells.write(f"{known},{case['column']}").run(code=2).stderr
     assert (f"Several columns match student.{case['field']}" in error) == bool(case["field"]), (case, error)
 
 # An old file undoes neither an erasure nor a correction, with or without its journal.

@@ -106,7 +106,7 @@ function useShownSeats(seats: Row<Seat>[], drafts: GradeDrafts) {
   return {shown: seats.filter(isShown), isAll: !only, choice};
 }
 
-/** The seats come in the order of the names.  IDs are sorted as a spreadsheet sorts them. */
+/** The rows come in the order of the names.  IDs are sorted as a spreadsheet sorts them. */
 function sortSeats(seats: Row<Seat>[], sort: string) {
   const numeric = seats.every(({value}) => /^\d+$/.test(value.student));
   const {compare} = new Intl.Collator(t.locale, {numeric});

@@ -68,10 +68,9 @@ function renderContent(): Child[] {
   const heading = element("h1", {}, t.title);
   if (!crypto.subtle) return [heading, element("p", {role: "alert"}, t.insecure)];
   if (result instanceof Promise) return [heading, element("p", {role: "status"}, t.checking)];
-  const [first, ...details] = result ? renderResult(t, result, site) : [heading];
   const advice = element("div", {class: "note", "data-kind": "warn"}, icon("warn"),
     element("p", {}, element("strong", {}, isSavedCopy ? t.compareCopy : t.compare(address))));
-  return [first, advice, ...details, renderChooser()];
+  return [advice, ...result ? renderResult(t, result, site) : [heading], renderChooser()];
 }
 
 function chooseLanguage(texts: Texts) {

@@ -11,6 +11,7 @@ import {
 import {readVersions} from "../records/history";
 import {type SeenRecord, watchOverwrites} from "../records/overwrites";
 import {type Change, findChange, save, unlessOffline} from "../state/changes";
+import {offlineSince} from "../state/events";
 import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
@@ -45,11 +46,15 @@ function toArguments({params}: LedgerFunction, key: string, record: unknown, edi
 async function saveCorrection({called, seen, edits: newEdits}: Correction) {
   const {collection, key} = seen;
   const edits = new Map([...findWaitingEdits(collection, key), ...newEdits]);
+  const earlier = offlineSince.value ? findChange(collection, key) : undefined;
   async function makeActions() {
+    // To repeat earlier edits would replace their private values before other nodes have them.
+    const savedAt = await earlier?.waitUntilSaved() && earlier?.transaction?.height;
     // Unchanged private values keep their digests, so proofs of them remain up to date.
     const stored = await readRecord(collection, key, {private: false});
     if (!stored) throw new Error(t.forms.deletedMeanwhile);
-    return [{...toArguments(called, key, stored.value, edits), action: called.name}];
+    const missing = savedAt && stored.height >= savedAt ? newEdits : edits;
+    return [{...toArguments(called, key, stored.value, missing), action: called.name}];
   }
   const change = await save(makeActions, {title: t.forms.corrected(titleOf(seen.value) ?? key),
     link: linkToRecord(collection, key), records: [{collection, key}]}, [called]);

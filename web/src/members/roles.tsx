@@ -101,7 +101,9 @@ export function RoleFields({chosen}: {chosen: string[]}) {
   const [ticked, setTicked] = useState(chosen);
   const approval = neededApprovals.value > 1 && t.members.othersApprove(neededApprovals.value - 1);
   const everyday = listUsedRoles().filter((role) => !isPowerful(role));
-  return <div onChange={(event) => setTicked(readChosenRoles(event.currentTarget.closest("form")!))}>
+  const update = ({target}: Event) =>
+    setTicked(readChosenRoles((target as HTMLInputElement).form!));
+  return <div onChange={update}>
     <RoleGroup title={t.members.everyday} roles={everyday} chosen={chosen}/>
     <RoleGroup title={t.members.mayRead} roles={listReadingRoles()} chosen={chosen}
       hint={approval && `${approval} ${t.members.takeAlone}`}/>
