@@ -142,6 +142,16 @@ struct PrivateData : testing::Test {
 
 }  // namespace
 
+TEST_F(PrivateData, a_value_that_was_cleared_before_its_first_copy_needs_none) {
+    submit(founder);
+    EXPECT_EQ(founder->only_here, 1);
+    call("erase");
+    final = net.chain->tip();
+    run(5);
+    EXPECT_EQ(founder->only_here, 0);
+    EXPECT_EQ(founder->count, 1);
+}
+
 // Threat: private-gossip, lost-values
 TEST_F(PrivateData, a_value_is_saved_when_a_second_reader_has_it) {
     connect(founder, alice);

@@ -95,6 +95,9 @@ void Values::sweep(const Situation& situation, Writes& writes) {
         if (!must_delete(id, find(id)->origin, tip, final, situation.now)) {
             if (const auto* value = tip.digests.find(id); value && value->removed)
                 ++cleared_in_sweep_;
+            // No node accepts a copy of a replaced value, so nobody should wait for one.
+            if (const auto* value = final.digests.find(id); value && value->removed)
+                mark_copied(id, writes);
             continue;
         }
         writes.emplace_back(id.hash, std::nullopt);
