@@ -98,6 +98,9 @@ GuardedPeer::GuardedPeer(std::shared_ptr<SharedState> state, lt::peer_connection
 
 bool GuardedPeer::on_handshake(lt::span<char const>) {
     set_no_delay(connection_);
+    // libtorrent has added what earlier connections downloaded from this peer to the statistics.
+    if (const auto native = connection_.native_handle())
+        allow_traffic(native->statistics().total_payload_download());
     lt::bt_peer_connection_handle{connection_}.switch_recv_crypto(meter_);
     return true;
 }

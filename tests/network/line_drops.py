@@ -10,6 +10,8 @@ server = create_members(Host(internet))[0].start("--alone", mine=True)
 router = Router(internet, delay=0.04, loss=0.01)
 office = HostedNode("office", Host(router.lan)).start(link=server.magnet)
 wait_for_connections(office, server)
+# The next connection must not count this download as a flood.
+assert (office.home / "registration_blocks.txt").stat().st_size > 256 * 1024
 
 router.line.drop()
 server.cli("submit", "--no-wait", course(1))
