@@ -15,7 +15,6 @@ parser.add_argument("--students", type=int, default=100_000)
 parser.add_argument("--rounds", type=int, default=10)
 OPTIONS = parser.parse_args()
 
-# This directory comes first, because it also has an office.py.
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/browser"))
 from devtools import Browser
 import harness
