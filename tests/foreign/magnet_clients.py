@@ -122,15 +122,17 @@ def check_download(client, space, link, *command):
     file = folder / "registration_blocks.txt"
     log = open(FOLDER / f"{client}.log", "a")
     process = inside(space, *command, folder, link, log=log)
-    crashes = 0
+    restarts = 0
 
     def is_complete():
-        nonlocal process, crashes
+        nonlocal process, restarts
+        has_exited = process.poll() is not None
         complete = file.exists() and file.read_bytes() == genesis
-        if not complete and process.poll() is not None:
-            # transmission-cli sometimes crashes at the start.
-            assert process.returncode < 0 and crashes < 2, pathlib.Path(log.name).read_text()
-            crashes += 1
+        if has_exited and not complete:
+            # transmission-cli sometimes crashes at the start.  It also exits if it looks at the torrent during the
+            # pause that follows the arrival of the metadata.
+            assert client == "transmission" and restarts < 4, pathlib.Path(log.name).read_text()
+            restarts += 1
             process = inside(space, *command, folder, link, log=log)
         return complete
 
