@@ -43,7 +43,7 @@ BlockEvents::BlockEvents(const chain::ValidBlock& block) {
 }
 
 void BlockEvents::add_protocol_changes(const chain::ValidBlock& block) {
-    protocol_changes_ = block.state.protocol_changes_since(block.parent->state);
+    protocol_changes_ = block.body->protocol_changes;
     for (const auto& event : events_) {
         if (event.kind != Kind::record) continue;
         const auto same = protocol_changes_.find(event.change->first);

@@ -63,9 +63,13 @@ const FunctionCatalog::Entry* FunctionCatalog::find(const chain::ValidBlock& tip
 }
 
 void FunctionCatalog::update_list(const chain::ValidBlock& tip) {
-    const auto is_function = [](const auto& each) { return each.first.collection == "functions"; };
-    if (!list_ ||
-        std::ranges::any_of(tip.state.protocol_changes_since(listed_state_), is_function)) {
+    std::string current;
+    tip.state.for_each_from({"functions", ""}, [&](auto collection, auto key, auto text) {
+        if (collection != "functions") return false;
+        if (!key.contains('@')) current.append(key).append(text);
+        return true;
+    });
+    if (!list_ || current != listed_) {
         Json::Array functions;
         for (const auto& record : tip.state.collection("functions"))
             if (const auto* entry = find(tip, record.key.key, 0))
@@ -73,7 +77,7 @@ void FunctionCatalog::update_list(const chain::ValidBlock& tip) {
         list_ = std::make_shared<const Response>(
             json_response(Json::object({{"functions", std::move(functions)}})));
     }
-    listed_state_ = tip.state;
+    listed_ = std::move(current);
 }
 
 }  // namespace api

@@ -31,7 +31,7 @@ class FunctionCatalog {
 
     std::map<std::string, Entry> entries_;  // by NAME@VERSION
     std::shared_ptr<const Response> list_;
-    ledger::State listed_state_;
+    std::string listed_;  // the records functions/NAME from which the list was made
 };
 
 }  // namespace api

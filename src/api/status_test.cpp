@@ -103,8 +103,8 @@ TEST(Advice, names_each_problem) {
          "0 of 1 witnesses have voted for block 12, and at least 1 more must vote"},
         {"old program",
          [](TestNode& n) {
-             auto other = std::make_shared<chain::ValidBlock>();
-             other->content = n.view.tip->content;
+             auto other = std::make_shared<chain::ValidBlock>(*n.view.tip, n.view.tip->parent,
+                                                              n.view.tip->state);
              other->rules.version = 2;
              n.view.tip = other;
          },

@@ -26,6 +26,14 @@ namespace {
 
 constexpr std::size_t kRefusedMax = 10'000;  // ids of refused blocks
 
+std::shared_ptr<ValidBlock> copy_block(const ValidBlock& block, ValidBlockPtr parent,
+                                       ledger::State state) {
+    auto copy = std::make_shared<ValidBlock>(block, std::move(parent), std::move(state));
+    copy->entries = block.entries;
+    copy->digests = block.digests;
+    return copy;
+}
+
 }  // namespace
 
 bool has_more_work(const ValidBlock& a, const ValidBlock& b) {
@@ -46,6 +54,43 @@ Chain::Chain(ValidBlockPtr genesis, std::optional<ledger::Checkpoint> pinned)
     leaves_.emplace(genesis_->id(), genesis_);
 }
 
+void Chain::resume_at(const ValidBlockPtr& saved) {
+    JOT_ASSERT(tip_ == genesis_ && saved->parent == nullptr && saved->archive != nullptr);
+    tip_ = final_ = justified_ = saved;
+    blocks_ = blocks_.put(saved->id().hash, saved);
+    leaves_ = {{saved->id(), saved}};
+}
+
+void Chain::use_saved(const SavedBlock& saved) {
+    const auto oldest = find(saved.id);
+    if (oldest == nullptr || final_->ancestor(oldest->height()) != oldest.get()) return;
+    std::vector<ValidBlockPtr> later;
+    blocks_.for_each([&](const base::Hash&, const ValidBlockPtr& block) {
+        if (block->height() > oldest->height()) later.push_back(block);
+    });
+    std::ranges::sort(later, {}, [](const auto& block) { return block->height(); });
+    const auto root = copy_block(*oldest, nullptr, saved.state);
+    root->archive = saved.archive;
+    auto moved = ledger::Trie<ValidBlockPtr>{}.put(genesis_->id().hash, genesis_);
+    moved = moved.put(saved.id.hash, root);
+    for (auto& block : later) {
+        // Blocks of abandoned branches stay as they are.  Votes for them reveal a conflict.
+        if (block->contains(*oldest)) {
+            const auto& parent = *moved.find(block->header().prev.hash);
+            block = copy_block(*block, parent, block->state.moved_onto(parent->state));
+        }
+        moved = moved.put(block->id().hash, block);
+    }
+    blocks_ = std::move(moved);
+    for (auto* block : {&tip_, &final_, &justified_}) *block = find((*block)->id());
+    for (auto& [id, leaf] : leaves_) leaf = find(id);
+}
+
+std::optional<base::Height> Chain::find_height(const base::BlockId& id) const {
+    if (const auto block = find(id)) return block->height();
+    return tip_->archive == nullptr ? std::nullopt : tip_->archive->find(id);
+}
+
 ValidBlockPtr Chain::find(const base::BlockId& id) const {
     const ValidBlockPtr* block = blocks_.find(id.hash);
     return block == nullptr ? nullptr : *block;
@@ -57,10 +102,10 @@ base::RuleResult<ValidBlockPtr> Chain::add(Block block, base::Time now,
     const Header& header = block.token.header;
     if (header.height.value == 0) return Fault::wrong_chain;
     const auto parent = find(header.prev);
-    if (parent == nullptr) return Fault::unknown_parent;
+    if (parent == nullptr && !find_height(header.prev)) return Fault::unknown_parent;
     const bool replaces_pinned =
         pinned_ && header.height == pinned_->height && block.token.id != pinned_->id;
-    if (replaces_pinned || !parent->contains(*final_))
+    if (replaces_pinned || parent == nullptr || !parent->contains(*final_))
         return Refusal{Fault::below_final, "block " + std::to_string(header.height.value)};
     const auto id = block.token.id;
     auto added = validate_block(parent, std::move(block), now, cache);

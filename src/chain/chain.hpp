@@ -30,7 +30,15 @@ class Chain {
     /// are accepted.
     explicit Chain(ValidBlockPtr genesis, std::optional<ledger::Checkpoint> pinned = std::nullopt);
 
-    /// Validates and adds a block.  Returns it, also if it was added before.  Refuses with
+    /// Continues after a final block that was read from the disk, or that belongs to a snapshot.
+    /// Requires: nothing was added yet, and the block has an archive and no parent.
+    void resume_at(const ValidBlockPtr& saved);
+    /// Removes the ancestors of a final block from memory, and makes all later states read the
+    /// files of `saved`.  It replaces this block and its descendants by copies.  Does nothing if a
+    /// later block was given before.
+    void use_saved(const SavedBlock& saved);
+
+    /// Validates and adds a block.  Returns it, also if it is already in memory.  Refuses with
     /// `unknown_parent`, with `below_final` if its chain does not contain the last final block or
     /// the pinned one, and with the rules of validate_block.
     base::RuleResult<ValidBlockPtr> add(Block block, base::Time now,
@@ -40,14 +48,16 @@ class Chain {
     /// of validate_vote.
     base::RuleResult<bool> add_vote(ledger::Vote vote, ledger::ValidationCache& cache);
 
-    /// Returns null if there is no such block.
+    /// Returns the height of a block that is in memory or in the archive.
+    [[nodiscard]] std::optional<base::Height> find_height(const base::BlockId& id) const;
+    /// Returns null if the block is not in memory.  Block 0 always is.
     [[nodiscard]] ValidBlockPtr find(const base::BlockId& id) const;
     /// Returns true if a block with this id was refused for a fault that the id proves.  Then no
     /// copy of the block can be valid.
     [[nodiscard]] bool was_refused(const base::BlockId& id) const { return refused_.contains(id); }
     [[nodiscard]] const ValidBlockPtr& tip() const { return tip_; }
     [[nodiscard]] const ValidBlockPtr& genesis() const { return genesis_; }
-    /// All blocks by id.  Copies can be given to other threads.
+    /// The blocks in memory, by id.  Copies can be given to other threads.
     [[nodiscard]] const ledger::Trie<ValidBlockPtr>& blocks() const { return blocks_; }
     /// The last blocks of all branches that contain the last final block.
     [[nodiscard]] const std::map<base::BlockId, ValidBlockPtr>& leaves() const { return leaves_; }

@@ -153,10 +153,8 @@ TEST(Chain, refuses_a_block_with_too_many_entries_bytes_or_gas) {
     EXPECT_TRUE(net.mine(entries).has_value());
     auto tight = net.chain->tip()->params();
     tight.block_gas_max = net.chain->tip()->receipts.at(0).gas * 2 - 1;
-    auto block = std::make_shared<ValidBlock>();
-    block->content = net.chain->tip()->content;
-    block->network = net.network();
-    block->state = net.chain->tip()->state;
+    const auto& tip = *net.chain->tip();
+    auto block = std::make_shared<ValidBlock>(tip, tip.parent, tip.state);
     block->rules.params = tight;
     const std::vector next{net.tx("bob", 3, {note("x")}), net.tx("bob", 4, {note("x")})};
     EXPECT_EQ(execute(block, net.next_time(), next, chain::OnFault::stop, net.cache).fault(),
@@ -227,10 +225,12 @@ TEST(Chain, finds_the_path_of_every_block_in_the_history_root_of_every_later_one
     TestNetwork net;
     for (int i = 0; i < 40; ++i) ASSERT_TRUE(net.mine({}).has_value());
     std::vector<std::string> ids;  // of the blocks before `later`
-    for (const auto* later : blocks_between({0}, *net.chain->tip())) {
+    const auto& tip = *net.chain->tip();
+    for (base::Height later; later <= tip.height(); later = later.next()) {
         for (std::size_t i = 0; i < ids.size(); ++i)
-            ASSERT_EQ(history_path(*later, {static_cast<std::int64_t>(i)}), merkle_path(ids, i));
-        ids.emplace_back(base::view(later->id().hash));
+            ASSERT_EQ(history_path(tip, later, {static_cast<std::int64_t>(i)}),
+                      merkle_path(ids, i));
+        ids.emplace_back(base::view(tip.id_at(later).hash));
     }
 }
 

@@ -51,7 +51,7 @@ using base::KeyId;
 namespace {
 
 /// Marks the target as justified in this chain.  Its source may become final.
-void justify(const ValidBlock& target, const ValidBlock& parent, ledger::Overlay& changes,
+void justify(const BlockSummary& target, const ValidBlock& parent, ledger::Overlay& changes,
              ledger::Finality& now) {
     now.justified = std::max(now.justified, target.height());
     const auto source = target.finality.justified;
@@ -59,22 +59,40 @@ void justify(const ValidBlock& target, const ValidBlock& parent, ledger::Overlay
     if (target.height().value != source.value + interval || source <= now.final) return;
     ledger::erase_votes(changes, now.final, source, interval);
     now.final = source;
-    now.voters = target.ancestor(source)->finality.witnesses;
+    now.voters = parent.summary_at(source).finality.witnesses;
 }
 
 void insert_sorted(std::vector<KeyId>& sorted, const KeyId& id) {
     sorted.insert(std::ranges::lower_bound(sorted, id), id);
 }
 
+/// Needs no state of the target, which a node may no longer have.  `tip` contains the target.
+base::RuleResult<void> validate_vote_in(const ValidBlock& tip, const ledger::Vote& vote,
+                                        const BlockSummary& target,
+                                        ledger::ValidationCache& cache) {
+    JOT_ASSERT(vote.target.id == target.id());
+    if (vote.network != target.network) return Fault::wrong_network;
+    if (vote.target.height != target.height() || target.height().value == 0 ||
+        target.height().value % target.params().checkpoint_interval != 0)
+        return Fault::vote_target;
+    const auto source = target.finality.justified;
+    if (vote.source != ledger::Checkpoint{source, tip.id_at(source)}) return Fault::vote_source;
+    if (vote.finality != base::sha256(*target.finality_proof.text)) return Fault::vote_finality;
+    if (target.voting_keys && !std::ranges::binary_search(*target.voting_keys, vote.jws.kid))
+        return Fault::not_a_witness;
+    const auto key = ledger::find_registered_key(tip.state, vote.jws.kid, cache);
+    if (!key) return Fault::not_a_witness;
+    return ledger::verify_vote(vote, *key, cache);
+}
+
 }  // namespace
 
-const std::vector<KeyId>& voters_of(const ValidBlock& checkpoint) {
+const std::vector<KeyId>& voters_of(const BlockSummary& checkpoint) {
     return checkpoint.finality.voters;
 }
 
 ledger::Checkpoint source_of(const ValidBlock& checkpoint) {
-    const auto* source = checkpoint.ancestor(checkpoint.finality.justified);
-    return {source->height(), source->id()};
+    return {checkpoint.finality.justified, checkpoint.id_at(checkpoint.finality.justified)};
 }
 
 std::string vote_payload(const ValidBlock& checkpoint) {
@@ -85,38 +103,29 @@ std::string vote_payload(const ValidBlock& checkpoint) {
 
 base::RuleResult<void> validate_vote(const ledger::Vote& vote, const ValidBlock& target,
                                      ledger::ValidationCache& cache) {
-    JOT_ASSERT(vote.target.id == target.id());
-    if (vote.network != target.network) return Fault::wrong_network;
-    if (vote.target.height != target.height() || target.height().value == 0 ||
-        target.height().value % target.params().checkpoint_interval != 0)
-        return Fault::vote_target;
-    if (vote.source != source_of(target)) return Fault::vote_source;
-    if (vote.finality != ledger::finality_hash(target.state)) return Fault::vote_finality;
-    const auto signer = ledger::find_voting_key(target.state, vote.jws.kid, cache);
-    if (!signer ||
-        (!signer->has_role && !std::ranges::binary_search(voters_of(target), vote.jws.kid)))
-        return Fault::not_a_witness;
-    return ledger::verify_vote(vote, signer->key, cache);
+    return validate_vote_in(target, vote, target, cache);
 }
 
 base::RuleResult<ledger::Receipt> apply_vote(const ledger::Vote& vote, const ValidBlock& parent,
                                              ledger::Overlay& changes,
                                              ledger::ValidationCache& cache) {
     auto now = ledger::read_finality(changes);
-    const auto* target = parent.ancestor(vote.target.height);
-    if (target == nullptr || target->id() != vote.target.id || target->height() <= now.final)
+    if (vote.target.height <= now.final || vote.target.height > parent.height())
         return Fault::vote_target;
-    if (const auto valid = validate_vote(vote, *target, cache); !valid) return valid.error();
+    const auto target = parent.summary_at(vote.target.height);
+    if (target.id() != vote.target.id) return Fault::vote_target;
+    if (const auto valid = validate_vote_in(parent, vote, target, cache); !valid)
+        return valid.error();
     const auto& key = vote.jws.kid;
-    auto votes = ledger::read_votes(changes, target->height());
+    auto votes = ledger::read_votes(changes, target.height());
     if (std::ranges::binary_search(votes, key)) return Fault::vote_twice;
     insert_sorted(votes, key);
-    ledger::write_votes(changes, target->height(), votes);
-    const auto& voters = voters_of(*target);
+    ledger::write_votes(changes, target.height(), votes);
+    const auto& voters = voters_of(target);
     const auto counted = std::ranges::count_if(
         votes, [&](const KeyId& voter) { return std::ranges::binary_search(voters, voter); });
     if (ledger::two_thirds(static_cast<std::size_t>(counted), voters.size()))
-        justify(*target, parent, changes, now);
+        justify(target, parent, changes, now);
     if (!std::ranges::binary_search(now.witnesses, key) &&
         !std::ranges::binary_search(now.candidates, key))
         insert_sorted(now.candidates, key);

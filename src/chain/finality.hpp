@@ -7,10 +7,11 @@
 
 namespace chain {
 
+struct BlockSummary;
 struct ValidBlock;
 
 /// The keys whose votes for this checkpoint count.  Its own state names them.
-const std::vector<base::KeyId>& voters_of(const ValidBlock& checkpoint);
+const std::vector<base::KeyId>& voters_of(const BlockSummary& checkpoint);
 /// The source that every vote for this checkpoint must name.  Its own state determines it.
 ledger::Checkpoint source_of(const ValidBlock& checkpoint);
 

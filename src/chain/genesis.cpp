@@ -117,16 +117,15 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
     if (!base::meets_difficulty(token.work_hash, token.header.difficulty))
         return Refusal{Fault::no_work, "block 0"};
     if (!cache.verifier.verify(token.jws, *key)) return Refusal{Fault::block_signature, "block 0"};
-    auto added = std::make_shared<ValidBlock>();
-    added->network = token.id;
-    added->state = genesis_state(options);
-    added->rules = {ledger::kProtocolVersion, *params};
-    added->finality = ledger::read_finality(added->state);
-    added->miner_wallet = {key->id().hash};
-    added->history.append(base::view(token.id.hash));
-    added->segments = segment_position(block, nullptr, *params);
-    added->content = block;
-    return ValidBlockPtr{std::move(added)};
+    const auto state = genesis_state(options);
+    auto summary = summary_of_state(token, state);
+    summary.network = token.id;
+    summary.miner_wallet = {key->id().hash};
+    summary.history.append(base::view(token.id.hash));
+    summary.segments = segment_position(block, nullptr, *params);
+    auto body = std::make_shared<BlockBody>(BlockBody{block, {}, state.protocol_changes()});
+    return std::make_shared<const ValidBlock>(ExecutedBlock{std::move(summary), std::move(body)},
+                                              nullptr, state);
 }
 
 std::string network_name(const ValidBlock& genesis) {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/hash.hpp"
@@ -16,12 +17,18 @@ namespace chain {
 /// H("").
 class MerkleList {
   public:
+    MerkleList() = default;
+    /// Requires: there is one peak for each bit that is set in `size`.
+    MerkleList(std::vector<base::Hash> peaks, std::uint64_t size)
+        : peaks_{std::move(peaks)}, size_{size} {}
+
     void append(std::string_view data);
     [[nodiscard]] base::Hash root() const;
     /// Returns the root of the largest complete subtree that ends with the last leaf.  Requires:
     /// the list is not empty.
     [[nodiscard]] const base::Hash& last_subtree() const { return peaks_.back(); }
     [[nodiscard]] std::uint64_t size() const { return size_; }
+    [[nodiscard]] const std::vector<base::Hash>& peaks() const { return peaks_; }
 
   private:
     std::vector<base::Hash> peaks_;  // roots of the complete subtrees, the largest first

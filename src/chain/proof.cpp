@@ -42,12 +42,11 @@ Hash leaf_hash(const OtherLeaf& leaf) {
 RecordProof prove_record(const ledger::State& state, const ledger::RecordKey& key) {
     auto path = state.path_to(key);
     RecordProof proof{key, std::nullopt, std::nullopt, std::move(path.siblings)};
-    if (path.leaf == nullptr) return proof;
-    const auto& [leaf_key, record] = *path.leaf;
-    if (leaf_key == ledger::key_hash(key))
-        proof.text = record.text;
+    if (!path.leaf) return proof;
+    if (path.leaf->key_hash == ledger::key_hash(key))
+        proof.text = state.get(key);
     else
-        proof.other_leaf = OtherLeaf{leaf_key, base::sha256(record.text)};
+        proof.other_leaf = OtherLeaf{path.leaf->key_hash, path.leaf->value_hash};
     return proof;
 }
 

@@ -61,13 +61,13 @@ struct SignedProof {
 base::RuleResult<SignedProof> read_proof(const jose::Jws& jws);
 
 /// Proves the values or the absence of records after the block `at`.  Returns nullopt if the block
-/// is not final, or if no succession leads from `start` to it.  Requires: both blocks are in the
-/// chain of `tip`, and `start` is final.
-std::optional<Proof> prove(const ValidBlock& tip, const ValidBlock& start, const ValidBlock& at,
+/// is not final, if its state is gone, or if no succession leads from `start` to it.  Requires:
+/// both blocks are in the chain of `tip`, and `start` is final.
+std::optional<Proof> prove(const ValidBlock& tip, const BlockSummary& start, const BlockSummary& at,
                            const std::vector<ledger::RecordKey>& keys);
 /// The same for the receipt of the entry with this index.
-std::optional<Proof> prove(const ValidBlock& tip, const ValidBlock& start, const ValidBlock& at,
-                           int index);
+std::optional<Proof> prove(const ValidBlock& tip, const BlockSummary& start,
+                           const ExecutedBlock& at, int index);
 
 /// A valid proof.  It proves something to those who know the block `start`: anyone can make a valid
 /// proof in a network of their own.

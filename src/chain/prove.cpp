@@ -10,44 +10,45 @@ namespace chain {
 namespace {
 
 /// Returns a proof without facts: that the block `at` is final.
-std::optional<Proof> prove_block(const ValidBlock& tip, const ValidBlock& start,
-                                 const ValidBlock& at) {
+std::optional<Proof> prove_block(const ValidBlock& tip, const BlockSummary& start,
+                                 const BlockSummary& at) {
     Proof proof;
     proof.network = tip.network;
-    proof.start = start.content.token.jws.token;
-    const auto* final = &start;
+    proof.start = start.token.jws.token;
+    auto final = start.height();
     if (at.height() > start.height()) {
         auto succession = prove_succession(tip, start, at.height());
         if (!succession) return std::nullopt;
         final = succession->final;
-        proof.finality = prove_record(start.state, ledger::kFinalityKey);
+        proof.finality = start.finality_proof;
         proof.steps = std::move(succession->steps);
         proof.keys = std::move(succession->keys);
-        proof.final = final->content.token.jws.token;
+        proof.final = tip.summary_at(final).token.jws.token;
     }
-    if (&at != final)
-        proof.history =
-            Proof::Earlier{at.content.token.jws.token, history_path(*final, at.height())};
+    if (at.height() != final)
+        proof.history = Proof::Earlier{at.token.jws.token, history_path(tip, final, at.height())};
     return proof;
 }
 
 }  // namespace
 
-std::optional<Proof> prove(const ValidBlock& tip, const ValidBlock& start, const ValidBlock& at,
+std::optional<Proof> prove(const ValidBlock& tip, const BlockSummary& start, const BlockSummary& at,
                            const std::vector<ledger::RecordKey>& keys) {
     auto proof = prove_block(tip, start, at);
     if (!proof) return std::nullopt;
+    const auto state = tip.state_at(at.height());
+    if (!state && !keys.empty()) return std::nullopt;
     // Neighbours in the tree have most hashes in common.
     auto sorted = keys;
     std::ranges::sort(sorted, {}, ledger::key_hash);
     std::vector<RecordProof> records;
-    for (const auto& key : sorted) records.push_back(prove_record(at.state, key));
+    for (const auto& key : sorted) records.push_back(prove_record(*state, key));
     proof->facts = std::move(records);
     return proof;
 }
 
-std::optional<Proof> prove(const ValidBlock& tip, const ValidBlock& start, const ValidBlock& at,
-                           int index) {
+std::optional<Proof> prove(const ValidBlock& tip, const BlockSummary& start,
+                           const ExecutedBlock& at, int index) {
     auto proof = prove_block(tip, start, at);
     if (!proof) return std::nullopt;
     std::vector<std::string> receipts;

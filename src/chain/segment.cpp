@@ -5,8 +5,8 @@
 // blocks.  Nodes can therefore download them by torrent from each other.  When the last block of a
 // file is final, the next block names the info-hash of the file.
 //
-// A file is hashed when its last block arrives.  All its blocks are in memory at that time. Keeping
-// an incomplete hash tree with every block would need more memory than the blocks.
+// A file is hashed when its last block arrives.  Keeping an incomplete hash tree with every block
+// would need more space than the blocks.
 #include "chain/segment.hpp"
 
 #include "base/assert.hpp"
@@ -30,6 +30,7 @@ SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
     const auto height = block.token.header.height;
     SegmentPosition position;
     if (parent != nullptr) position = parent->segments;
+    if (!position.is_known) return position;
     if (position.complete_id)
         position = {position.number + 1, height, 0, position.named, std::nullopt};
     position.bytes += bytes_of(block);
@@ -38,9 +39,8 @@ SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
         height.value - position.first.value + 1 < params.segment_blocks_max)
         return position;
     base::TorrentHasher hasher;
-    if (parent != nullptr)
-        for (const auto* earlier : blocks_between(position.first, *parent))
-            hasher.add(block_text(earlier->content));
+    for (auto earlier = position.first; earlier < height; earlier = earlier.next())
+        hasher.add(parent->text_at(earlier));
     hasher.add(block_text(block));
     position.complete_id = hasher.id(segment_name(position.number));
     return position;
@@ -48,40 +48,35 @@ SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
 
 std::optional<Segment> find_segment(const ValidBlock& tip, std::int64_t number) {
     const auto& newest = tip.segments;
+    if (!newest.is_known) return std::nullopt;
     if (number < 0 || newest.number < number || (newest.number == number && !newest.complete_id))
         return std::nullopt;
     // Binary search for the last block of the segment.
     std::int64_t low = 0;
     std::int64_t high = tip.height().value;
+    if (number + 1 >= newest.number)  // the usual case
+        low = high = number == newest.number ? high : newest.first.value - 1;
     while (low < high) {
         const auto middle = low + ((high - low + 1) / 2);
-        if (tip.ancestor({middle})->segments.number <= number)
+        if (tip.summary_at({middle}).segments.number <= number)
             low = middle;
         else
             high = middle - 1;
     }
-    const auto& last = *tip.ancestor({low});
+    const auto last = tip.summary_at({low});
     JOT_ASSERT(last.segments.number == number && last.segments.complete_id.has_value());
     return Segment{number, last.segments.first, last.height(), *last.segments.complete_id};
 }
 
 std::optional<Segment> due_segment(const ValidBlock& parent) {
-    return find_segment(*parent.ancestor(parent.finality.final), parent.segments.named);
-}
-
-std::vector<const ValidBlock*> blocks_between(base::Height first, const ValidBlock& last) {
-    std::vector<const ValidBlock*> blocks;
-    for (const auto* block = &last; block != nullptr && block->height() >= first;
-         block = block->parent.get())
-        blocks.push_back(block);
-    return {blocks.rbegin(), blocks.rend()};
+    const auto segment = find_segment(parent, parent.segments.named);
+    return segment && segment->last <= parent.finality.final ? segment : std::nullopt;
 }
 
 std::string segment_text(const ValidBlock& tip, const Segment& segment) {
     std::string text;
-    text.reserve(static_cast<std::size_t>(tip.ancestor(segment.last)->segments.bytes));
-    for (const auto* block : blocks_between(segment.first, *tip.ancestor(segment.last)))
-        text += block_text(block->content);
+    for (auto height = segment.first; height <= segment.last; height = height.next())
+        text += tip.text_at(height);
     return text;
 }
 

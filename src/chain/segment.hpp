@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "base/blocks_file.hpp"
 #include "base/id.hpp"
@@ -32,6 +31,8 @@ struct SegmentPosition {
     std::int64_t bytes = 0;                      // of this segment up to the end of the block
     std::int64_t named = 0;                      // segments whose info-hash is in a block so far
     std::optional<base::TorrentId> complete_id;  // of the segment, if the block is its last
+    /// False after a snapshot.  The validation of the history then checks the segments later.
+    bool is_known = true;
 };
 
 using base::segment_name;
@@ -50,8 +51,6 @@ std::optional<Segment> find_segment(const ValidBlock& tip, std::int64_t number);
 /// without its info-hash in a block, if the last block of the segment is final in the state of
 /// `parent`.
 std::optional<Segment> due_segment(const ValidBlock& parent);
-/// Returns the blocks from the height `first` to `last`, the oldest first.
-std::vector<const ValidBlock*> blocks_between(base::Height first, const ValidBlock& last);
 /// Returns the content of the file.  Requires: the segment belongs to the chain that ends with
 /// `tip`.
 std::string segment_text(const ValidBlock& tip, const Segment& segment);

@@ -131,76 +131,78 @@ base::RuleResult<void> Succession::follow(const SuccessionStep& step, const Keys
 
 namespace {
 
-/// Returns the first block of the chain for which `is_reached` is true, or null.  Requires: it is
+/// Returns the first block of the chain for which `is_reached` is true, if any.  Requires: it is
 /// also true for all blocks above.
-const ValidBlock* first_block(const ValidBlock& tip,
-                              const std::function<bool(const ValidBlock&)>& is_reached) {
-    if (!is_reached(tip)) return nullptr;
-    std::int64_t below = -1;
+std::optional<BlockSummary> first_block(
+    const ValidBlock& tip, const std::function<bool(const BlockSummary&)>& is_reached) {
+    if (!is_reached(tip)) return std::nullopt;
+    std::int64_t below = tip.first_height().value - 1;
     std::int64_t reached = tip.height().value;
     while (reached - below > 1) {
         const auto middle = below + (reached - below) / 2;
-        (is_reached(*tip.ancestor({middle})) ? reached : below) = middle;
+        (is_reached(tip.summary_at({middle})) ? reached : below) = middle;
     }
-    return tip.ancestor({reached});
+    return tip.summary_at({reached});
 }
 
 /// Returns the step to the first checkpoint from `height` on that the chain made final.
 std::optional<SuccessionStep> find_step(const ValidBlock& tip, Height height) {
-    const auto* last =
-        first_block(tip, [&](const ValidBlock& block) { return block.finality.final >= height; });
-    if (last == nullptr) return std::nullopt;
-    const auto* source = tip.ancestor(last->finality.final);
-    const auto interval = source->params().checkpoint_interval;
-    const auto* target = tip.ancestor({source->height().value + interval});
-    SuccessionStep step{{source->height(), source->id()},
-                        {target->height(), target->id()},
-                        std::string{*target->state.get(ledger::kFinalityKey)},
+    const auto last =
+        first_block(tip, [&](const BlockSummary& block) { return block.finality.final >= height; });
+    if (!last) return std::nullopt;
+    const auto source = tip.summary_at(last->finality.final);
+    const auto interval = source.params().checkpoint_interval;
+    const auto target = tip.summary_at({source.height().value + interval});
+    SuccessionStep step{{source.height(), source.id()},
+                        {target.height(), target.id()},
+                        *target.finality_proof.text,
                         {}};
     // Some witnesses vote a little later.  Their votes may be needed for the known list.
     const auto end = std::min(tip.height().value, last->height().value + interval);
-    for (const auto* block = tip.ancestor({end}); block != target; block = block->parent.get())
-        for (std::size_t i = 0; i < block->receipts.size(); ++i) {
-            if (ledger::is_transaction(block->receipts[i])) continue;
-            const auto vote = ledger::parse_vote(block->content.entries[i]);
+    for (Height next{end}; next > target.height(); --next.value) {
+        const auto block = tip.block_at(next);
+        for (std::size_t i = 0; i < block.receipts.size(); ++i) {
+            if (ledger::is_transaction(block.receipts[i])) continue;
+            const auto vote = ledger::parse_vote(block.content.entries[i]);
             JOT_ASSERT(vote.has_value());
-            if (vote->target.id == target->id())
+            if (vote->target.id == target.id())
                 step.signatures.emplace(vote->jws.kid, vote->jws.signature);
         }
+    }
     return step;
 }
 
 /// The key with this thumbprint, which signed a valid vote.
 jose::PublicKey key_of(const ledger::State& state, const KeyId& id) {
     ledger::ValidationCache cache;
-    const auto found = ledger::find_voting_key(state, id, cache);
+    const auto found = ledger::find_registered_key(state, id, cache);
     JOT_ASSERT(found.has_value());
-    return found->key;
+    return *found;
 }
 
 }  // namespace
 
-std::optional<ProvenSuccession> prove_succession(const ValidBlock& tip, const ValidBlock& start,
+std::optional<ProvenSuccession> prove_succession(const ValidBlock& tip, const BlockSummary& start,
                                                  Height height) {
     ProvenSuccession proven;
     auto known = start.finality.witnesses;
     auto changed = start.finality.witnesses_changed;
     auto last = start.height();
     const auto may_follow = [&](const SuccessionStep& step) {
-        const auto& target = *tip.ancestor(step.target.height);
+        const auto target = tip.summary_at(step.target.height);
         return have_signed(known, step.signatures) &&
                have_signed(target.finality.voters, step.signatures) &&
                target.finality.restarts == start.finality.restarts;
     };
     const auto follow = [&](SuccessionStep step) {
-        const auto& target = *tip.ancestor(step.target.height);
+        const auto target = tip.summary_at(step.target.height);
         if (target.finality.witnesses_changed <= step.source.height) {
             known = target.finality.witnesses;
             changed = target.finality.witnesses_changed;
         }
         last = step.source.height;
         for (const auto& [id, signature] : step.signatures)
-            if (!proven.keys.contains(id)) proven.keys.emplace(id, key_of(target.state, id));
+            if (!proven.keys.contains(id)) proven.keys.emplace(id, key_of(tip.state, id));
         proven.steps.push_back(std::move(step));
     };
     // The first final checkpoint may not do: after a change of the list, some votes of the next
@@ -218,10 +220,10 @@ std::optional<ProvenSuccession> prove_succession(const ValidBlock& tip, const Va
         // Skip as many changes of the list as the votes of the known witnesses allow.
         std::optional<SuccessionStep> farthest;
         for (auto after = changed;;) {
-            const auto* change = first_block(tip, [&](const ValidBlock& block) {
+            const auto change = first_block(tip, [&](const BlockSummary& block) {
                 return block.finality.witnesses_changed > after;
             });
-            if (change == nullptr) break;
+            if (!change) break;
             auto step = find_next(std::max(change->height(), last.next()));
             if (!step) break;
             farthest = std::move(step);
@@ -231,7 +233,7 @@ std::optional<ProvenSuccession> prove_succession(const ValidBlock& tip, const Va
         follow(std::move(*farthest));
         goal = find_next(std::max(height, last.next()));
     }
-    proven.final = tip.ancestor(goal->source.height);
+    proven.final = goal->source.height;
     follow(std::move(*goal));
     return proven;
 }

@@ -47,14 +47,14 @@ class Succession {
 /// The steps from a final block to another one.
 struct ProvenSuccession {
     std::vector<SuccessionStep> steps;
-    Keys keys;                          // of all signatures
-    const ValidBlock* final = nullptr;  // the source of the last step
+    Keys keys;           // of all signatures
+    base::Height final;  // of the source of the last step
 };
 /// Returns the steps from `start` to the first final checkpoint from `height` on for which there is
 /// a proof.  Returns nullopt if no block from `height` on is final, or if the list of witnesses was
 /// replaced without votes in the meantime (`finality_timeout_blocks`).  Requires: `start` is a
 /// final block in the chain of `tip`, and `height` is above it.
-std::optional<ProvenSuccession> prove_succession(const ValidBlock& tip, const ValidBlock& start,
+std::optional<ProvenSuccession> prove_succession(const ValidBlock& tip, const BlockSummary& start,
                                                  base::Height height);
 
 }  // namespace chain

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Validation of one block on its parent.
 //
-// Every valid block is kept together with the state after it.  States are immutable tries that
-// share everything that did not change, so a block needs little memory.  A refused block leaves
-// nothing to undo, and a reorganisation only chooses another tip.
+// Every recent block is kept together with the state after it.  States are immutable and share
+// everything that did not change, so a block needs little memory.  A refused block leaves nothing
+// to undo, and a reorganisation only chooses another tip.
 #include "chain/valid_block.hpp"
 
 #include <algorithm>
-#include <bit>
 
 #include "base/assert.hpp"
 #include "base/work.hpp"
@@ -21,14 +20,6 @@ using base::Fault;
 using base::Refusal;
 
 namespace {
-
-/// The height to which the skip pointer of a block leads, as in Bitcoin's CBlockIndex.  It clears
-/// low bits of the height, so that `ancestor` needs a logarithmic number of steps.
-std::int64_t skip_height(std::int64_t height) {
-    const auto clear_lowest = [](std::int64_t n) { return n & (n - 1); };
-    if (height < 2) return 0;
-    return (height & 1) != 0 ? clear_lowest(clear_lowest(height - 1)) + 1 : clear_lowest(height);
-}
 
 /// Rules 3.05 to 3.08 and 3.22.
 base::RuleResult<void> validate_work(const HeaderParent& parent, const BlockToken& block,
@@ -92,6 +83,7 @@ base::RuleResult<void> validate_roots(const Header& header, const ExecutionResul
 }
 
 base::RuleResult<void> validate_segment(const ValidBlock& parent, const Header& header) {
+    if (!parent.segments.is_known) return {};
     const auto due = due_segment(parent);
     if (header.segment == (due ? std::optional{due->id} : std::nullopt)) return {};
     return Refusal{Fault::wrong_segment,
@@ -101,94 +93,54 @@ base::RuleResult<void> validate_segment(const ValidBlock& parent, const Header& 
 /// Builds the valid block after all checks have passed.
 ValidBlockPtr make_valid_block(const ValidBlockPtr& parent, Block block, ExecutionResult executed,
                                const base::WalletId& miner) {
-    const Header& header = block.token.header;
-    auto valid = std::make_shared<ValidBlock>();
-    valid->parent = parent;
-    valid->skip = parent->ancestor({skip_height(header.height.value)});
-    valid->network = parent->network;
-    valid->state = std::move(executed.state);
-    valid->rules = ledger::rules_at(valid->state, header.height.next());
-    valid->finality = ledger::read_finality(valid->state);
-    valid->last_transaction = std::ranges::any_of(executed.receipts, ledger::is_transaction)
-                                  ? header.height
-                                  : parent->last_transaction;
-    valid->miner_wallet = miner;
-    valid->history = parent->history;
-    valid->history.append(base::view(block.token.id.hash));
+    const auto time = block.token.header.iat;
+    auto summary = summary_of_state(block.token, executed.state);
+    summary.network = parent->network;
+    summary.gap = time.seconds - parent->header().iat.seconds;
+    summary.last_transaction = std::ranges::any_of(executed.receipts, ledger::is_transaction)
+                                   ? summary.height()
+                                   : parent->last_transaction;
+    summary.miner_wallet = miner;
+    summary.history = parent->history;
+    summary.history.append(base::view(block.token.id.hash));
+    summary.segments = segment_position(block, parent.get(), parent->params());
+    auto body = std::make_shared<BlockBody>(BlockBody{
+        std::move(block), std::move(executed.receipts), executed.state.protocol_changes()});
+    auto valid = std::make_shared<ValidBlock>(ExecutedBlock{std::move(summary), std::move(body)},
+                                              parent, std::move(executed.state));
     valid->entries = parent->entries;
-    for (std::size_t i = 0; i < executed.receipts.size(); ++i)
-        valid->entries =
-            valid->entries.put(executed.receipts[i].id.hash, {header.height, static_cast<int>(i)});
+    valid->entries.add(*valid);
     valid->digests = parent->digests;
-    for (const auto& receipt : executed.receipts)
-        valid->digests.apply(receipt.id, receipt.digests, header.iat);
-    for (const auto& receipt : executed.receipts)
-        valid->digests.keep_unchanged(receipt.digests, parent->digests, valid->state, header.iat);
-    valid->receipts = std::move(executed.receipts);
-    valid->segments = segment_position(block, parent.get(), parent->params());
-    valid->content = std::move(block);
+    for (const auto& receipt : valid->receipts)
+        valid->digests.apply(receipt.id, receipt.digests, time);
+    for (const auto& receipt : valid->receipts)
+        valid->digests.keep_unchanged(receipt.digests, parent->digests, valid->state, time);
     return valid;
 }
 
-/// The blocks with the heights from `first` to `end` - 1, as leaves of the tree of ids.
-struct HistoryRange {
-    std::int64_t first;
-    std::int64_t end;
-    [[nodiscard]] std::int64_t size() const { return end - first; }
-    /// Where RFC 6962 divides the tree: the left part has the largest power of two below the size.
-    [[nodiscard]] std::int64_t middle() const {
-        return first +
-               static_cast<std::int64_t>(std::bit_floor(static_cast<std::uint64_t>(size() - 1)));
-    }
-};
-
-/// Returns the root of a subtree.  If it is complete and the left part of a larger subtree, the
-/// last block in it has stored the root.
-base::Hash history_subtree(const ValidBlock& tip, HistoryRange range) {
-    const ValidBlock& last = *tip.ancestor({range.end - 1});
-    const bool is_complete = std::has_single_bit(static_cast<std::uint64_t>(range.size()));
-    if (is_complete && range.end / range.size() % 2 == 1) return last.history.last_subtree();
-    if (range.size() == 1) return merkle_root({std::string{base::view(last.id().hash)}});
-    return merkle_node(history_subtree(tip, {range.first, range.middle()}),
-                       history_subtree(tip, {range.middle(), range.end}));
+base::RuleResult<ExecutionResult> execute_and_compare(const ValidBlockPtr& parent,
+                                                      const Block& block,
+                                                      ledger::ValidationCache& cache) {
+    const Header& header = block.token.header;
+    auto executed = execute(parent, header.iat, block.entries, OnFault::stop, cache);
+    if (!executed) return executed;
+    if (const auto valid = validate_roots(header, *executed, parent->history); !valid)
+        return valid.error();
+    return executed;
 }
 
 }  // namespace
 
-ValidBlock::~ValidBlock() {
-    // An ancestor without another owner can be changed, because nothing else can read it.
-    ValidBlockPtr next = std::move(parent);
-    while (next != nullptr && next.use_count() == 1)
-        next = std::move(const_cast<ValidBlock&>(*next).parent);
-}
-
-const ValidBlock* ValidBlock::ancestor(base::Height wanted) const {
-    if (wanted > height() || wanted.value < 0) return nullptr;
-    const ValidBlock* block = this;
-    while (block->height() > wanted) {
-        const bool can_skip = block->skip != nullptr && block->skip->height() >= wanted;
-        block = can_skip ? block->skip : block->parent.get();
-    }
-    return block;
-}
-
-const ValidBlock& common_ancestor(const ValidBlock& a, const ValidBlock& b) {
-    const ValidBlock* block = &a;
-    while (!b.contains(*block)) block = block->parent.get();
-    return *block;
-}
-
-std::vector<base::Hash> history_path(const ValidBlock& later, base::Height height) {
-    std::vector<base::Hash> path;
-    for (HistoryRange range{0, later.height().value}; range.size() > 1;) {
-        const HistoryRange left{range.first, range.middle()};
-        const HistoryRange right{range.middle(), range.end};
-        const bool is_left = height.value < left.end;
-        path.push_back(history_subtree(later, is_left ? right : left));
-        range = is_left ? left : right;
-    }
-    std::ranges::reverse(path);
-    return path;
+BlockSummary summary_of_state(const BlockToken& token, const ledger::State& state) {
+    BlockSummary summary;
+    summary.token = token;
+    summary.rules = ledger::rules_at(state, summary.height().next());
+    summary.finality = ledger::read_finality(state);
+    summary.finality_proof = prove_record(state, ledger::kFinalityKey);
+    summary.voting_keys.emplace();
+    if (summary.height().value % summary.params().checkpoint_interval == 0)
+        summary.voting_keys = ledger::keys_that_may_vote(state);
+    return summary;
 }
 
 HeaderParent header_parent(const HeaderParent& before, const BlockToken& token) {
@@ -201,11 +153,9 @@ HeaderParent header_parent(const HeaderParent& before, const BlockToken& token) 
             header.work};
 }
 
-HeaderParent header_parent(const ValidBlock& block) {
+HeaderParent header_parent(const BlockSummary& block) {
     const auto& header = block.header();
-    const auto gap =
-        block.parent == nullptr ? 0 : header.iat.seconds - block.parent->header().iat.seconds;
-    return {block.id(), block.height(), header.iat, header.difficulty, gap, header.work};
+    return {block.id(), block.height(), header.iat, header.difficulty, block.gap, header.work};
 }
 
 std::int64_t next_difficulty(const HeaderParent& parent, const ledger::Params& params) {
@@ -234,11 +184,9 @@ base::RuleResult<std::shared_ptr<const ledger::Wallet>> may_mine_next(
     // With fewer miners than the parameter expects, nobody could mine.
     const auto miners = std::ssize(ledger::wallets_with_role(parent.state, "miner"));
     const auto spacing = std::min<std::int64_t>(parent.params().miner_spacing, (miners + 1) / 2);
-    const ValidBlock* before = &parent;
-    for (std::int64_t i = 1; i < spacing && before->height().value > 2; ++i) {
-        if (before->miner_wallet == miner->id) return Fault::miner_spacing;
-        before = before->parent.get();
-    }
+    const auto next = parent.height().next().value;
+    for (auto height = next - 1; height > std::max(next - spacing, kCreationEnd.value); --height)
+        if (parent.summary_at({height}).miner_wallet == miner->id) return Fault::miner_spacing;
     return miner;
 }
 
@@ -346,10 +294,11 @@ base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Bloc
     if (const auto valid = validate_time(header_before, header, params, now); !valid)
         return in_block(valid.error());
     if (const auto valid = validate_entries(block); !valid) return in_block(valid.error());
-    auto executed = execute(parent, header.iat, block.entries, OnFault::stop, cache);
+    auto executed = execute_and_compare(parent, block, cache);
+    // A file may have been damaged since its last check.  Then the second attempt throws.
+    if (!executed && parent->state.check_files_again())
+        executed = execute_and_compare(parent, block, cache);
     if (!executed) return in_block(executed.error());
-    if (const auto valid = validate_roots(header, *executed, parent->history); !valid)
-        return in_block(valid.error());
     if (const auto valid = validate_segment(*parent, header); !valid)
         return in_block(valid.error());
     return make_valid_block(parent, std::move(block), std::move(*executed), *miner);

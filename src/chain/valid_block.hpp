@@ -6,74 +6,66 @@
 #include <string_view>
 #include <vector>
 
-#include "chain/block.hpp"
+#include "chain/archive.hpp"
 #include "chain/finality.hpp"
-#include "chain/merkle.hpp"
-#include "chain/segment.hpp"
-#include "ledger/apply.hpp"
-#include "ledger/protocol.hpp"
-#include "ledger/state.hpp"
-#include "ledger/trie.hpp"
+#include "chain/recent_entries.hpp"
 
 namespace chain {
 
 struct ValidBlock;
 using ValidBlockPtr = std::shared_ptr<const ValidBlock>;
 
-/// The position of an entry in a chain.
-struct EntryPosition {
-    base::Height height;
-    int index = 0;  // within the block
-};
-
 /// A block that passed validation, and the state after it.  It is immutable, so other threads can
-/// read it.  Each block keeps its ancestors alive, so the last block represents a whole chain.
-struct ValidBlock {
-    Block content;
-    ValidBlockPtr parent;              // null for block 0
-    const ValidBlock* skip = nullptr;  // an ancestor further back, for `ancestor`
-    base::NetworkId network;
-    ledger::Rules rules;  // for the next block
+/// read it.  The last block represents a whole chain: it keeps its ancestors alive, down to the
+/// newest one that is saved, and reads the older ones from the archive.
+///
+/// When a block is saved, Chain replaces it and its descendants by copies.  So two objects can be
+/// the same block.  Compare their ids, not their addresses.
+struct ValidBlock : ExecutedBlock {
+    ValidBlockPtr parent;                    // null for the oldest block in memory
+    const ValidBlock* skip = nullptr;        // an ancestor further back, for `ancestor`
+    std::shared_ptr<const Archive> archive;  // null if the whole chain is in memory
     ledger::State state;
-    ledger::Finality finality;      // from `state`
-    base::Height last_transaction;  // height of the newest block with a transaction
-    base::WalletId miner_wallet;    // owner of the key that signed the block
-    SegmentPosition segments;
-    MerkleList history;  // of the ids of all blocks, including this one
-    std::vector<ledger::Receipt> receipts;
-    ledger::Trie<EntryPosition> entries;  // of the whole chain, by entry id
-    ledger::DigestIndex digests;          // of the whole chain
+    RecentEntries entries;
+    ledger::DigestIndex digests;  // of the whole chain
 
-    ValidBlock() = default;
+    ValidBlock(const ExecutedBlock& executed, ValidBlockPtr parent_block, ledger::State after);
     ValidBlock(ValidBlock&&) = delete;
     /// Frees the ancestors in a loop.  Nested destructors of a long chain would overflow the stack.
     ~ValidBlock();
 
-    [[nodiscard]] const base::BlockId& id() const { return content.token.id; }
-    [[nodiscard]] const Header& header() const { return content.token.header; }
-    [[nodiscard]] base::Height height() const { return header().height; }
-    [[nodiscard]] const base::KeyId& miner() const { return content.token.jws.kid; }
-    [[nodiscard]] base::uint128 work() const { return header().work; }
-    [[nodiscard]] const ledger::Params& params() const { return rules.params; }
-    /// Returns the block at this height of the chain that ends here.  Null if the height is above
-    /// this block.  Takes logarithmic time.
+    /// Returns the block at this height of the chain that ends here, if it is in memory, and null
+    /// otherwise.  The blocks from Chain::final on always are.  Takes logarithmic time.
     [[nodiscard]] const ValidBlock* ancestor(base::Height height) const;
+
+    // These functions also read the archive, and throw as it does.  Requires: the height is not
+    // negative, and not above this block.
+    [[nodiscard]] base::BlockId id_at(base::Height height) const;
+    [[nodiscard]] BlockSummary summary_at(base::Height height) const;
+    [[nodiscard]] std::string text_at(base::Height height) const;
+    [[nodiscard]] ExecutedBlock block_at(base::Height height) const;
+    /// Returns nullopt if the node no longer has this state.
+    [[nodiscard]] std::optional<ledger::State> state_at(base::Height height) const;
+    /// See Archive::first_height.
+    [[nodiscard]] base::Height first_height() const;
+
     /// Returns true if `block` is this block or one of its ancestors.
-    [[nodiscard]] bool contains(const ValidBlock& block) const {
-        return ancestor(block.height()) == &block;
-    }
+    [[nodiscard]] bool contains(const BlockSummary& block) const;
+    /// Finds only recent entries: see RecentEntries.
     [[nodiscard]] const EntryPosition* find_entry(const base::EntryId& entry) const {
-        return entries.find(entry.hash);
+        return entries.find(entry);
     }
 };
 
-/// The newest block that both chains contain.  Requires: both chains begin with the same block 0.
+/// The newest block that both chains contain.  It may be in the memory of only one of them.
+/// Requires: both chains begin with the same block 0, and their saved blocks do not conflict.
 const ValidBlock& common_ancestor(const ValidBlock& a, const ValidBlock& b);
 
-/// Returns the audit path of the block at `height` in the `history_root` of `later`, beginning at
-/// the leaf.  Reads only a few blocks, so that a long chain does not make proofs expensive.
-/// Requires: `height` is below that of `later`.
-std::vector<base::Hash> history_path(const ValidBlock& later, base::Height height);
+/// Returns the audit path of the block at `height` in the `history_root` of the block at
+/// `later`, beginning at the leaf.  Reads only a few blocks, so that a long chain does not make
+/// proofs expensive. Requires: `height` is below `later`, which is not above `tip`.
+std::vector<base::Hash> history_path(const ValidBlock& tip, base::Height later,
+                                     base::Height height);
 
 /// The values of a block that the header of the next block depends on.  With them, a chain of
 /// headers can be validated before the entries of its blocks have arrived.
@@ -85,7 +77,7 @@ struct HeaderParent {
     std::int64_t gap = 0;  // seconds between the block and its parent
     base::uint128 work = 0;
 };
-HeaderParent header_parent(const ValidBlock& block);
+HeaderParent header_parent(const BlockSummary& block);
 /// The same for a block of which only the token is known.  `before` is its parent.
 HeaderParent header_parent(const HeaderParent& before, const BlockToken& token);
 

@@ -169,8 +169,8 @@ void Engine::on(const ExportRequested& event) {
     const auto last = chain_.find(tip.ancestor(event.to)->id());
     base::TorrentHasher hasher;
     std::int64_t bytes = 0;
-    for (const auto* block : chain::blocks_between(event.from, *last)) {
-        const auto text = chain::block_text(block->content);
+    for (auto height = event.from; height <= event.to; height = height.next()) {
+        const auto text = tip.text_at(height);
         bytes += static_cast<std::int64_t>(text.size());
         hasher.add(text);
     }

@@ -32,8 +32,8 @@ inline std::vector<Event> file_events(const std::string& name, std::string_view 
 /// Returns the content of a file that the engine shares.  Requires: its source is the chain.
 inline std::string text_of(const ShareFile& file) {
     std::string text;
-    for (const auto* block : chain::blocks_between(file.file.first, *file.last))
-        text += chain::block_text(block->content);
+    for (auto height = file.file.first; height <= file.file.last; height = height.next())
+        text += file.last->text_at(height);
     return text;
 }
 

@@ -52,50 +52,72 @@ base::Hash key_hash(const RecordKey& key) {
     return base::sha256_of({key.collection, std::string_view{"\0", 1}, key.key});
 }
 
-const RecordTrie& State::trie_of(std::string_view collection) const {
-    return contract::is_protocol_collection(collection) ? protocol_ : contracts_;
-}
+class StateVersion {
+  public:
+    using RecordTrie = Trie<Record, RecordHasher>;
+    [[nodiscard]] const RecordTrie& trie_of(std::string_view collection) const {
+        return contract::is_protocol_collection(collection) ? protocol : contracts;
+    }
+    RecordTrie protocol;
+    RecordTrie contracts;
+    RecordDiff protocol_changes = {};
+};
+
+State::State() : version_{std::make_shared<StateVersion>()} {}
+
+base::Hash State::state_root() const { return version_->contracts.root_hash(); }
+
+base::Hash State::ledger_root() const { return version_->protocol.root_hash(); }
 
 std::optional<std::string_view> State::get(const RecordKey& key) const {
-    const Record* record = trie_of(key.collection).find(key_hash(key));
+    const Record* record = version_->trie_of(key.collection).find(key_hash(key));
     if (record == nullptr) return std::nullopt;
     return record->text;
 }
 
-RecordTrie::Path State::path_to(const RecordKey& key) const {
-    return trie_of(key.collection).path_to(key_hash(key));
+MerklePath State::path_to(const RecordKey& key) const {
+    auto [siblings, leaf] = version_->trie_of(key.collection).path_to(key_hash(key));
+    if (leaf == nullptr) return {std::move(siblings), std::nullopt};
+    return {std::move(siblings), {{leaf->first, base::sha256(leaf->second.text)}}};
 }
 
 State State::with(const RecordDiff& diff) const {
-    State after = *this;
+    StateVersion after{version_->protocol, version_->contracts};
     for (const auto& [key, text] : diff) {
-        auto& trie =
-            contract::is_protocol_collection(key.collection) ? after.protocol_ : after.contracts_;
+        const bool is_protocol = contract::is_protocol_collection(key.collection);
+        if (is_protocol && get(key) != text) after.protocol_changes[key] = text;
+        auto& trie = is_protocol ? after.protocol : after.contracts;
         const auto hash = key_hash(key);
         trie = text ? trie.put(hash, Record{key, *text}) : trie.erase(hash);
     }
-    return after;
+    return State{std::make_shared<StateVersion>(std::move(after))};
+}
+
+void State::for_each_from(const RecordKey& first, const Visitor& visit) const {
+    std::map<RecordKey, std::string_view> sorted;
+    for (const auto* trie : {&version_->protocol, &version_->contracts})
+        trie->for_each([&](const base::Hash&, const Record& record) {
+            if (record.key >= first) sorted.emplace(record.key, record.text);
+        });
+    for (const auto& [key, text] : sorted)
+        if (!visit(key.collection, key.key, text)) return;
 }
 
 std::vector<Record> State::collection(std::string_view name) const {
     std::vector<Record> records;
-    trie_of(name).for_each([&](const base::Hash&, const Record& record) {
-        if (record.key.collection == name) records.push_back(record);
+    for_each_from({std::string{name}, ""}, [&](auto collection, auto key, auto text) {
+        if (collection != name) return false;
+        records.push_back({{std::string{name}, std::string{key}}, std::string{text}});
+        return true;
     });
-    std::ranges::sort(records, {}, &Record::key);
     return records;
 }
 
-RecordDiff State::protocol_changes_since(const State& earlier) const {
-    RecordDiff diff;
-    protocol_.for_each_unshared(earlier.protocol_, [&](const base::Hash&, const Record& record) {
-        if (earlier.get(record.key) != record.text) diff[record.key] = record.text;
-    });
-    earlier.protocol_.for_each_unshared(protocol_, [&](const base::Hash&, const Record& record) {
-        if (!get(record.key)) diff[record.key] = std::nullopt;
-    });
-    return diff;
-}
+RecordDiff State::protocol_changes() const { return version_->protocol_changes; }
+
+State State::moved_onto(const State&) const { return *this; }
+
+bool State::check_files_again() const { return false; }
 
 std::optional<std::string_view> Overlay::get(const RecordKey& key) const {
     const auto changed = diff_.find(key);

@@ -4,8 +4,10 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/id.hpp"
@@ -32,32 +34,71 @@ struct RecordHasher {
     static Hash node(const Hash& left, const Hash& right);
     static Hash empty() { return {}; }
 };
-using RecordTrie = Trie<Record, RecordHasher>;
 
-/// All records after a block.  Immutable, and cheap to copy.
+/// Bytes in a file of this node do not match their checksum.  The node must repair the file.  It
+/// must not draw conclusions about the block or transaction that it was validating.
+class DamagedFile : public std::runtime_error {
+  public:
+    using runtime_error::runtime_error;
+};
+
+/// The path from the root of a Merkle tree towards a key.  It proves that the key is in the tree,
+/// or that it is not.
+struct MerklePath {
+    struct Leaf {
+        base::Hash key_hash{};
+        base::Hash value_hash{};
+    };
+    std::vector<base::Hash> siblings;  // of the subtrees on the path, beginning at the root
+    /// The leaf can have another key that begins with the same bits.  Nullopt if the path ends at
+    /// an empty subtree.
+    std::optional<Leaf> leaf;
+};
+
+class StateVersion;
+
+/// All records after a block.  Immutable, and cheap to copy.  Any thread may read it.  A text that
+/// it returns is valid as long as the state or a copy.  A state that lies in mapped files throws
+/// DamagedFile instead of using a damaged byte.
 class State final : public contract::RecordView {
   public:
+    /// A state without records and without files.
+    State();
+    explicit State(std::shared_ptr<const StateVersion> version) : version_{std::move(version)} {}
+
     [[nodiscard]] std::optional<std::string_view> get(const RecordKey& key) const override;
-    /// Returns the state after these changes.
+    /// Returns the state after these changes.  This state is its parent.
     [[nodiscard]] State with(const RecordDiff& diff) const;
     /// The root of the collections of contracts.
-    [[nodiscard]] base::Hash state_root() const { return contracts_.root_hash(); }
+    [[nodiscard]] base::Hash state_root() const;
     /// The root of the collections of the protocol.
-    [[nodiscard]] base::Hash ledger_root() const { return protocol_.root_hash(); }
+    [[nodiscard]] base::Hash ledger_root() const;
     /// The path to the record in its tree, for proofs.
-    [[nodiscard]] RecordTrie::Path path_to(const RecordKey& key) const;
-    /// All records of a collection, sorted by the bytes of their keys.  It visits a whole tree, so
-    /// a node uses it only for the collections of the protocol.
+    [[nodiscard]] MerklePath path_to(const RecordKey& key) const;
+
+    /// Returns false to end the visit.
+    using Visitor = std::function<bool(std::string_view collection, std::string_view key,
+                                       std::string_view text)>;
+    /// Visits the records in the order of collection and key, beginning with `first` or the next.
+    void for_each_from(const RecordKey& first, const Visitor& visit) const;
+    /// Copies all records of a collection, sorted by the bytes of their keys.
     [[nodiscard]] std::vector<Record> collection(std::string_view name) const;
-    /// The records of the protocol that differ from those in `earlier`.  The time depends on the
-    /// number of changes if this state was made from `earlier`.
-    [[nodiscard]] RecordDiff protocol_changes_since(const State& earlier) const;
+    /// The records of the protocol that differ from those in the parent.  Requires: `with` has
+    /// returned this state.
+    [[nodiscard]] RecordDiff protocol_changes() const;
+
+    /// Returns the same records as a child of `parent`, and without a reference to the present
+    /// parent.  Requires: both parents have the same records.  It takes constant time if `parent`
+    /// is the saved copy of the present one.  After a new base, it applies the changes again.
+    [[nodiscard]] State moved_onto(const State& parent) const;
+    /// Makes all later reads compare the files with their checksums again.  Returns false if the
+    /// state has no files.
+    bool check_files_again() const;
+    /// For the code that saves states.
+    [[nodiscard]] const StateVersion& version() const { return *version_; }
 
   private:
-    [[nodiscard]] const RecordTrie& trie_of(std::string_view collection) const;
-
-    RecordTrie protocol_;
-    RecordTrie contracts_;
+    std::shared_ptr<const StateVersion> version_;
 };
 
 /// SHA-256(collection ‖ 0 ‖ key), which gives the position of the record in its tree.

@@ -28,7 +28,7 @@ struct NoHasher {
 /// not on the order in which they were added.
 ///
 /// `put` and `erase` return a new trie, which shares everything but one path with the old one.  So
-/// the state after every block can be kept in memory, and a reorganisation has nothing to undo.
+/// each block and each snapshot of the engine can have a version of its own.
 ///
 /// `Hasher` defines the hash of each subtree (see RecordHasher).
 template <class Value, class Hasher = NoHasher>
@@ -73,11 +73,7 @@ class Trie {
 
     using Visitor = std::function<void(const base::Hash&, const Value&)>;
     /// Visits the leaves in the order of their keys.
-    void for_each(const Visitor& visit) const { visit_all(root_.get(), nullptr, visit); }
-    /// Like for_each, but skips the subtrees that this trie shares with `other`.
-    void for_each_unshared(const Trie& other, const Visitor& visit) const {
-        visit_all(root_.get(), other.root_.get(), visit);
-    }
+    void for_each(const Visitor& visit) const { visit_all(root_.get(), visit); }
 
   private:
     struct Node;
@@ -131,11 +127,11 @@ class Trie {
         return right ? make_node(std::move(other), std::move(side))
                      : make_node(std::move(side), std::move(other));
     }
-    static void visit_all(const Node* node, const Node* skipped, const Visitor& visit) {
-        if (node == nullptr || node == skipped) return;
+    static void visit_all(const Node* node, const Visitor& visit) {
+        if (node == nullptr) return;
         if (node->is_leaf()) return visit(node->leaf->first, node->leaf->second);
-        visit_all(node->left.get(), skipped ? skipped->left.get() : nullptr, visit);
-        visit_all(node->right.get(), skipped ? skipped->right.get() : nullptr, visit);
+        visit_all(node->left.get(), visit);
+        visit_all(node->right.get(), visit);
     }
 
     NodePtr root_;

@@ -131,6 +131,28 @@ std::optional<VotingKey> find_voting_key(const contract::RecordView& state, cons
     return VotingKey{*key, record->wallet, false};
 }
 
+std::vector<KeyId> keys_that_may_vote(const contract::RecordView& state) {
+    std::vector<KeyId> keys;
+    for (const auto& id : wallets_with_role(state, "witness"))
+        if (const auto wallet = find_wallet(state, id); !wallet->revoked)
+            keys.push_back(wallet->key.id());
+    for (const auto& voter : read_finality(state).voters) {
+        if (std::ranges::find(keys, voter) != keys.end()) continue;
+        const auto record = read_key_record(state, voter);
+        if (record && !find_wallet(state, record->wallet)->revoked) keys.push_back(voter);
+    }
+    std::ranges::sort(keys);
+    return keys;
+}
+
+std::optional<jose::PublicKey> find_registered_key(const contract::RecordView& state,
+                                                   const KeyId& id, ValidationCache& cache) {
+    if (const auto wallet = cache.wallets.find_by_key(state, id)) return wallet->key;
+    const auto record = read_key_record(state, id);
+    if (!record) return std::nullopt;
+    return *jose::PublicKey::from_jwk(*record->replaced);
+}
+
 base::RuleResult<void> verify_vote(const Vote& vote, const jose::PublicKey& key,
                                    ValidationCache& cache) {
     if (cache.votes.contains(vote.id)) return {};

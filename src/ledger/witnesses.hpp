@@ -58,6 +58,12 @@ struct VotingKey {
 /// wallet has replaced can still vote, as long as it is in the list of voters.
 std::optional<VotingKey> find_voting_key(const contract::RecordView& state, const base::KeyId& id,
                                          ValidationCache& cache);
+/// Returns the keys that may sign a vote for the checkpoint with this state, sorted: the voters,
+/// and the present keys of the wallets with the role `witness`, without those of revoked wallets.
+std::vector<base::KeyId> keys_that_may_vote(const contract::RecordView& state);
+/// Returns a key that was ever registered, also if it was replaced or its wallet is revoked.
+std::optional<jose::PublicKey> find_registered_key(const contract::RecordView& state,
+                                                   const base::KeyId& id, ValidationCache& cache);
 /// Refuses with `bad_signature` if the signature is not valid.  Each vote is verified only once.
 /// Requires: the vote's `kid` names the key.
 base::RuleResult<void> verify_vote(const Vote& vote, const jose::PublicKey& key,

@@ -63,11 +63,10 @@ void TorrentFiles::share(const engine::ShareFile& file) {
     fs::create_directories(fs::path{path_of(name)}.parent_path());
     switch (file.source) {
         case engine::ShareFile::Source::chain: {
-            const auto blocks = chain::blocks_between(file.file.first, *file.last);
-            auto next = blocks.begin();
+            auto next = file.file.first;
             dir_.write_file(
                 relative_path(name),
-                [&] { return next == blocks.end() ? "" : chain::block_text((*next++)->content); },
+                [&] { return next > file.file.last ? "" : file.last->text_at({next.value++}); },
                 0644);
             break;
         }

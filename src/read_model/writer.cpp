@@ -104,8 +104,7 @@ void Writer::add_block(const chain::ValidBlock& block) {
         "INSERT INTO blocks VALUES (?, ?, ?, ?)",
         {block.height().value, block.id().hex(), block.header().iat.seconds, next_version_});
     // The protocol also changes records without a transaction, and can revert the change of one.
-    auto rest =
-        block.state.protocol_changes_since(block.parent ? block.parent->state : ledger::State{});
+    auto rest = block.body->protocol_changes;
     const auto first = block.height().value * kPositionsPerBlock;
     for (auto position = first; const auto& receipt : block.receipts) {
         if (is_transaction(receipt)) add_transaction(position, receipt);
