@@ -18,6 +18,7 @@
 #include "engine/pool.hpp"
 #include "engine/relay.hpp"
 #include "engine/scheduler.hpp"
+#include "engine/snapshot_offers.hpp"
 #include "engine/sync.hpp"
 #include "engine/voter.hpp"
 
@@ -76,10 +77,13 @@ class Engine {
     void on(const TransactionRestored& event);
     void on(const ExportRequested& event);
     void on(const DraftAllowed& event);
+    void on(SnapshotsShared event);
     void on(const Tick& event);
 
     void on_message(wire::PeerId from, const wire::Identity& message);
     void on_message(wire::PeerId from, wire::Hello message);
+    void on_message(wire::PeerId from, const wire::GetSnapshot& message);
+    void on_message(wire::PeerId from, const wire::SnapshotPart& message);
     void on_message(wire::PeerId from, const wire::Inv& message);
     void on_message(wire::PeerId from, const wire::Get& message);
     void on_message(wire::PeerId from, wire::Entries message);
@@ -152,6 +156,7 @@ class Engine {
     std::vector<Voter> voters_;  // the present key of our wallet first
     MinerPolicy miner_;
     ClockCheck clock_;
+    SnapshotOffers snapshot_offers_;
     std::shared_ptr<private_data::Exchange> exchange_;  // may be null
 
     bool is_restoring_ = false;     // this event brings something from the disk at start

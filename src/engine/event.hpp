@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "chain/draft.hpp"
+#include "chain/snapshot_file.hpp"
 #include "contract/disclosure.hpp"
 #include "engine/view.hpp"
 #include "wire/messages.hpp"
@@ -97,12 +98,17 @@ struct ExportRequested {
 struct DraftAllowed {
     std::int64_t gas_max = 0;  // for all transactions in the draft
 };
+/// The node seeds these base files now, the newest first.
+struct SnapshotsShared {
+    std::vector<chain::SnapshotFile> files;
+};
 /// Happens once per second.
 struct Tick {};
-using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
-                           wire::MessageProgress, InvalidMessage, PeerUp, PeerDown,
-                           DownloadProgress, DownloadFailed, FileBlock, FileEnd, BlockRestored,
-                           TransactionRestored, ExportRequested, DraftAllowed, Tick>;
+using Event =
+    std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
+                 wire::MessageProgress, InvalidMessage, PeerUp, PeerDown, DownloadProgress,
+                 DownloadFailed, FileBlock, FileEnd, BlockRestored, TransactionRestored,
+                 ExportRequested, DraftAllowed, SnapshotsShared, Tick>;
 
 // Answers to requests.
 

@@ -111,6 +111,15 @@ void Engine::on_message(wire::PeerId from, const wire::Identity& message) {
     update_wallet(from);
 }
 
+void Engine::on(SnapshotsShared) {}
+
+void Engine::on_message(wire::PeerId from, const wire::GetSnapshot&) {
+    send(from, wire::SnapshotPart{});
+}
+
+/// A newcomer asks before its engine starts, so this answer has come too late.
+void Engine::on_message(wire::PeerId, const wire::SnapshotPart&) {}
+
 void Engine::update_wallet(wire::PeerId peer) {
     const auto has_changed = wallets_.update(peer, chain_.tip()->state, now_, cache_);
     if (!has_changed) return disconnect(peer, has_changed.fault());

@@ -17,7 +17,8 @@ constexpr std::size_t kFirstMessageBytesMax = ledger::kLinkTokenBytesMax + 64;
 std::int64_t Work::duration() const {
     return wire::kMessagePrice + received_bytes * wire::kReceivedKibPrice / 1'024 +
            sent_bytes * wire::kSentKibPrice / 1'024 + signatures * wire::kSignaturePrice +
-           failed_gas * wire::kThousandGasPrice / 1'000;
+           failed_gas * wire::kThousandGasPrice / 1'000 +
+           snapshot_offers * wire::kSnapshotOfferPrice;
 }
 
 std::int64_t Work::price() const {

@@ -19,6 +19,7 @@ struct Work {
     std::int64_t signatures = 0;
     std::int64_t failed_gas = 0;    // of transactions that were executed and not kept
     std::int64_t useful_bytes = 0;  // of valid blocks, transactions and votes that the node lacked
+    std::int64_t snapshot_offers = 0;  // that were not in the cache
 
     /// Estimates the microseconds.  Prices are constants, so that simulations can be repeated.
     [[nodiscard]] std::int64_t duration() const;

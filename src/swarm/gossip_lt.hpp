@@ -59,6 +59,7 @@ struct SharedState {
     /// The result of each connection attempt.  Empty as soon as the genesis file is complete.
     std::map<lt::tcp::endpoint, std::string> attempts;
     std::atomic<bool> has_new_peer = false;  // the poll thread sets it to false
+    std::atomic<bool> has_snapshot = false;  // for the handshake
 
     void count_bytes(wire::PeerId peer, std::int64_t in, std::int64_t out) {
         const std::scoped_lock lock{mutex};

@@ -97,6 +97,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
         handshake["m"][kExtension] = kLocalId;
         auto& ours = handshake["jc"];
         ours["v"] = kVersion;
+        ours["snapshot"] = state_->has_snapshot ? 1 : 0;
         ours["net"] = std::string{base::view(state_->genesis.hash)};
         ours["node"] = state_->node_id;
     }
@@ -150,8 +151,9 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
     int remote_id_ = 0;  // of our extension at the peer
     bool up_ = false;
     bool is_other_client_ = false;
-    bool has_timer_ = false;  // it will call send_queue()
-    std::string node_;        // the id that the peer claims
+    bool has_timer_ = false;      // it will call send_queue()
+    std::string node_;            // the id that the peer claims
+    std::int64_t snapshot_ = -1;  // from the handshake; older programs do not send it
     std::optional<TlsConnection> tls_;
     wire::MessageStream stream_;
     std::size_t reported_bytes_ = 0;  // in the last MessageProgress
@@ -183,6 +185,7 @@ bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
     }
     remote_id_ = static_cast<int>(id);
     node_ = node;
+    snapshot_ = theirs.dict_find_int_value("snapshot", -1);
     last_received_ = last_progress_ = Clock::now();
     tls_.emplace(state_->identity, connection_.is_outgoing());
     write_frame();
@@ -222,7 +225,7 @@ void GossipPeer::go_up() {
     state_->has_new_peer = true;
     state_->send_event(wire::PeerUp{id_, address, node_, connection_.is_outgoing(),
                                     address_group_of(connection_.remote().address()),
-                                    tls_->peer_key_hash()});
+                                    tls_->peer_key_hash(), snapshot_ >= 0, snapshot_ > 0});
 }
 
 void GossipPeer::go_down(bool reconnect) {

@@ -75,6 +75,12 @@ Bencode::Dict members(const Blocks& m) {
             {"from", m.from},
             {"lines", texts(m.lines)}};
 }
+Bencode::Dict members(const GetSnapshot& m) {
+    return {{"t", "get_snapshot"}, {"from", m.from}, {"start", m.start.value}};
+}
+Bencode::Dict members(const SnapshotPart& m) {
+    return {{"t", "snapshot"}, {"bytes", m.bytes}, {"more", m.more ? 1 : 0}};
+}
 
 Bencode item_list(const std::vector<PrivateItem>& items) {
     Bencode::List list;
@@ -240,6 +246,9 @@ std::optional<Message> read(std::string_view name, Reader& r) {
                      {r.number("final")},
                      read_files(r)};
     if (name == "identity") return Identity{r.bytes("token", kTokenBytesMax)};
+    if (name == "get_snapshot") return GetSnapshot{{r.number("start")}, r.number("from")};
+    if (name == "snapshot")
+        return SnapshotPart{r.bytes("bytes", kLinesBytesMax), r.number("more") == 1};
     if (name == "inv") return Inv{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "get") return Get{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "entries") return Entries{r.texts("tokens", kIdsMax)};

@@ -95,6 +95,21 @@ struct Blocks {
     bool operator==(const Blocks&) const = default;
 };
 
+// Messages about snapshots.  They may come before `hello`.  See PeerUp::knows_snapshots.
+
+/// Asks for the offer of a snapshot (chain/snapshot_offer.hpp).
+struct GetSnapshot {
+    base::Height start;     // of the block that the sender trusts: 0, or its pin
+    std::int64_t from = 0;  // the first byte wanted
+    bool operator==(const GetSnapshot&) const = default;
+};
+/// The next bytes of the offer, at most kLinesBytesMax.  Empty if the sender has no offer.
+struct SnapshotPart {
+    std::string bytes;
+    bool more = false;
+    bool operator==(const SnapshotPart&) const = default;
+};
+
 // Messages about private values.  Nodes exchange them only with members.
 
 inline constexpr std::size_t kPrivateItemsMax = 256;  // ids in `get_private`, tokens in a status
@@ -150,7 +165,7 @@ using PrivateMessage =
     std::variant<PrivateStatus, PutPrivate, PrivateStored, GetPrivate, PrivateItems>;
 
 using Message = std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks,
-                             Identity, PrivateMessage>;
+                             Identity, GetSnapshot, SnapshotPart, PrivateMessage>;
 
 /// Encodes a message as a bencoded dictionary (BEP 3), with its name in the member `t`.
 /// Requires: the lists are within the limits above, and the result is within kMessageBytesMax.

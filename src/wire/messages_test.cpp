@@ -36,6 +36,8 @@ std::vector<Message> examples() {
         GetBlocks{ids<base::BlockId>(2), 4},
         Blocks{{base::sha256("b")}, 0, {"a.b.c", "d.e.f"}},
         Identity{"a.b.c"},
+        GetSnapshot{{8}, 3},
+        SnapshotPart{"offer", true},
         PrivateMessage{PrivateStatus{{4}, {"a.b.c"}}},
         PrivateMessage{PutPrivate{{{{base::sha256("v")}, {base::sha256("t")}, {}, "WyJd"}}}},
         PrivateMessage{PrivateStored{ids<base::ValueId>(2)}},

@@ -46,6 +46,9 @@ struct PeerUp {
     /// person can use all addresses of a group.
     std::string address_group;
     base::Hash tls_key = {};  // hash of the key that the peer has proved in the TLS handshake
+    /// The peer understands the messages about snapshots and the history behind them.
+    bool knows_snapshots = false;
+    bool has_snapshot = false;  // it said so in the handshake
 };
 struct PeerDown {
     PeerId peer;

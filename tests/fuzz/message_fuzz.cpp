@@ -92,7 +92,7 @@ PrivateMessage make_private_message(InputReader& reader) {
 }
 
 Message make_message(InputReader& reader) {
-    switch (reader.number(10)) {
+    switch (reader.number(12)) {
         case 0: {
             Hello hello;
             hello.network = reader.id<base::NetworkId>();
@@ -113,6 +113,8 @@ Message make_message(InputReader& reader) {
         case 7: return GetBlocks{reader.ids<base::BlockId>(1, kBlocksMax), reader.non_negative()};
         case 8: return Identity{reader.line()};
         case 9: return make_private_message(reader);
+        case 10: return GetSnapshot{{reader.non_negative()}, reader.non_negative()};
+        case 11: return SnapshotPart{reader.line(), reader.number(1) == 1};
         default: return Blocks{reader.id<base::BlockId>(), reader.non_negative(), reader.lines()};
     }
 }
@@ -159,6 +161,8 @@ struct IsValid {
         return !m.ids.empty() && m.ids.size() <= 32 && distinct(m.ids) && m.from >= 0;
     }
     bool operator()(const Identity& m) const { return m.token.size() <= 65'536; }
+    bool operator()(const GetSnapshot& m) const { return m.start.value >= 0 && m.from >= 0; }
+    bool operator()(const SnapshotPart& m) const { return m.bytes.size() <= 507'904; }
     bool operator()(const Blocks& m) const { return m.from >= 0 && lines(m.lines); }
 
     static bool items(const std::vector<PrivateItem>& list) {
