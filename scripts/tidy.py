@@ -16,6 +16,9 @@ IMPURE = set(
     "print random semaphore shared_mutex stop_token syncstream thread time.h stdio.h unistd.h "
     "pthread.h openssl/rand.h".split())
 EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
+# Pure code that starts no threads, but that several threads call.  It may include these headers.
+THREAD_SAFE = "chain_store"
+LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a foreign library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "sqlite3.h": "read_model/sqlite",
            "openssl/": "base jose wallet node/http_tls swarm/tls",
@@ -73,7 +76,8 @@ def check_include(where, module, line, modules, header, test, used):
             return [f"{at}: {module} is pure, but {first} is not"]
     if m := re.match(r"\s*#\s*include\s+<([^>]+)>", line):
         out = []
-        if pure and not test and (m[1] in IMPURE or m[1].startswith("sys/")):
+        forbidden = IMPURE - LOCKS if is_in(where[0], module, THREAD_SAFE) else IMPURE
+        if pure and not test and (m[1] in forbidden or m[1].startswith("sys/")):
             out.append(f"{at}: {module} is pure and cannot include <{m[1]}>")
         for prefix, homes in FOREIGN.items():
             if m[1].startswith(prefix) and not is_in(where[0], module, homes) and not test:

@@ -4,9 +4,12 @@ jot_module(jose      PURE HOT USES base                              LINKS OpenS
 jot_module(oisc      PURE HOT USES base)
 jot_module(wire      PURE     USES base)
 jot_module(csv       PURE     USES base)
+jot_module(disk      PURE     USES base)
 jot_module(contract  PURE HOT USES base oisc)
 jot_module(ledger    PURE HOT USES base jose contract                TESTS_USE chain testnet)
 jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE contract testnet)
+jot_module(chain_store PURE HOT USES base jose contract ledger chain disk
+                         TESTS_USE testnet)
 jot_module(testnet   PURE     USES base jose ledger chain)
 jot_module(lang      PURE     USES base oisc contract)
 jot_module(workbench PURE     USES contract lang)
@@ -17,7 +20,7 @@ jot_module(engine    PURE     USES base contract ledger chain wire private_data
 jot_module(api       PURE     USES base contract ledger chain private_data engine lang
                          TESTS_USE testnet)
 jot_module(sim       PURE     USES base jose ledger chain testnet wire engine)
-jot_module(store              USES base)
+jot_module(store              USES base disk)
 jot_module(read_model         USES base contract ledger chain private_data engine api
                          TESTS_USE testnet lang LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
