@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -52,6 +53,23 @@ struct DownloadInfo {
     std::int64_t peers = 0;
 };
 
+/// A block of the chain of a snapshot that breaks a rule.
+struct InvalidOldBlock {
+    base::Height height;
+    std::string id;    // hex
+    std::string rule;  // its number
+    std::string text;  // for the operator
+};
+
+/// How far a node that has started from a snapshot has validated its chain from block 0 on.
+struct HistoryInfo {
+    enum class State { validating, waits_for_peer, paused, failed };
+    State state = State::validating;
+    base::Height snapshot;
+    base::Height validated;
+    std::optional<InvalidOldBlock> failure;
+};
+
 /// A note for a magnet link in which all peers have loopback addresses.
 inline constexpr const char* kLocalLinkNote =
     "This link works only on this machine. To invite others, start the node with --listen 0.0.0.0.";
@@ -78,6 +96,7 @@ struct NodeInfo {
     Task task = Task::mine;  // for which it uses the wallet
     base::Time started;
     std::vector<PeerInfo> peers;
+    std::optional<HistoryInfo> history;  // nullopt if the node has validated all its blocks
     std::vector<TorrentInfo> torrents;
     std::vector<DownloadInfo> downloads;
     std::map<std::string, std::string> torrent_files;  // NAME.torrent -> content

@@ -30,6 +30,8 @@ class Host {
     virtual void perform(const StopMining& effect) = 0;
     virtual void perform(const StoreBlock& effect) = 0;
     virtual void perform(StorePrivate effect) = 0;
+    /// Only a host that can start from a snapshot needs this effect.
+    virtual void perform(ForwardHistory) {}
     virtual void perform(PublishView effect) = 0;
     virtual void perform(const LogLine& effect) = 0;
     /// Writes to the disk for what the vote is, then signs it.  Returns the token.

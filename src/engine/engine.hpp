@@ -93,6 +93,7 @@ class Engine {
     void on_message(wire::PeerId from, const wire::GetBlocks& message);
     void on_message(wire::PeerId from, wire::Blocks message);
     void on_message(wire::PeerId from, const wire::PrivateMessage& message);
+    void on_message(wire::PeerId from, wire::HistoryMessage message);
 
     /// Where a block comes from, which decides what happens besides its validation.
     struct Source {

@@ -204,6 +204,11 @@ struct StoreBlock {
 struct StorePrivate {
     std::vector<std::pair<base::Hash, std::optional<std::string>>> writes;
 };
+/// Give this answer of a peer to the HistoryDownload, if the node has one.
+struct ForwardHistory {
+    wire::PeerId from;
+    wire::HistoryMessage answer;
+};
 /// Show this snapshot to the other threads.
 struct PublishView {
     std::shared_ptr<const View> view;
@@ -214,7 +219,7 @@ struct LogLine {
 };
 using Effect = std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile,
                             ShareFile, RequestDraft, StartMining, StopMining, SignVote, StoreBlock,
-                            StorePrivate, PublishView, LogLine>;
+                            StorePrivate, ForwardHistory, PublishView, LogLine>;
 /// The node performs effects in order.
 using Effects = std::vector<Effect>;
 

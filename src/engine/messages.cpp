@@ -10,6 +10,7 @@
 #include "base/work.hpp"
 #include "engine/answers.hpp"
 #include "engine/engine.hpp"
+#include "engine/history_answers.hpp"
 #include "private_data/exchange.hpp"
 
 namespace engine {
@@ -311,6 +312,17 @@ void Engine::on_message(wire::PeerId from, wire::Blocks message) {
 void Engine::on_message(wire::PeerId from, const wire::PrivateMessage& message) {
     if (exchange_ && wallets_.wallet_of(from))
         perform(exchange_->receive(from, message, private_situation()));
+}
+
+void Engine::on_message(wire::PeerId from, wire::HistoryMessage message) {
+    const auto& tip = *chain_.tip();
+    if (const auto* ids = std::get_if<wire::GetOldIds>(&message)) {
+        const auto offers = files_.offers_for({ids->first.value - 1}, tip.params());
+        return send(from, wire::HistoryMessage{answer(*ids, tip, offers, work_)});
+    }
+    if (const auto* blocks = std::get_if<wire::GetOldBlocks>(&message))
+        return send(from, wire::HistoryMessage{answer(*blocks, tip, work_)});
+    effects_.push_back(ForwardHistory{from, std::move(message)});
 }
 
 private_data::Situation Engine::private_situation() {

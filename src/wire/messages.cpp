@@ -37,15 +37,19 @@ Bencode work_bytes(base::uint128 work) {
     return bytes;
 }
 
-Bencode::Dict members(const Hello& m) {
+Bencode file_list(const std::vector<FileOffer>& offers) {
     Bencode::List files;
-    for (const auto& file : m.files)
+    for (const auto& file : offers)
         files.emplace_back(Bencode::Dict{{"first", file.first.value},
                                          {"id", base::view(file.id.hash)},
                                          {"last", file.last.value},
                                          {"name", file.name}});
+    return files;
+}
+
+Bencode::Dict members(const Hello& m) {
     return {{"t", "hello"},
-            {"files", std::move(files)},
+            {"files", file_list(m.files)},
             {"final", m.final.value},
             {"head", base::view(m.head.hash)},
             {"height", m.height.value},
@@ -110,6 +114,30 @@ Bencode::Dict members(const PrivateItems& m) {
     return {{"t", "private"}, {"items", item_list(m.items)}, {"route", static_cast<int>(m.route)}};
 }
 Bencode::Dict members(const PrivateMessage& message) {
+    return std::visit([](const auto& m) { return members(m); }, message);
+}
+
+Bencode::Dict members(const GetOldIds& m) {
+    return {{"t", "get_old_ids"}, {"end", m.end.value}, {"first", m.first.value}};
+}
+Bencode::Dict members(const OldIds& m) {
+    std::string path;
+    for (const auto& hash : m.path) path += base::view(hash);
+    return {{"t", "old_ids"},
+            {"files", file_list(m.files)},
+            {"first", m.first.value},
+            {"ids", ids(m.ids)},
+            {"path", path}};
+}
+Bencode::Dict members(const GetOldBlocks& m) {
+    return {
+        {"t", "get_old_blocks"}, {"end", m.end.value}, {"first", m.first.value}, {"from", m.from}};
+}
+Bencode::Dict members(const OldBlocks& m) {
+    return {
+        {"t", "old_blocks"}, {"first", m.first.value}, {"from", m.from}, {"lines", texts(m.lines)}};
+}
+Bencode::Dict members(const HistoryMessage& message) {
     return std::visit([](const auto& m) { return members(m); }, message);
 }
 
@@ -236,6 +264,31 @@ std::optional<PrivateMessage> read_private(std::string_view name, Reader& r) {
     return std::nullopt;
 }
 
+base::Height read_end(Reader& reader) {
+    const auto end = reader.number("end");
+    if (end <= reader.number("first")) reader.fail();
+    return {end};
+}
+
+std::optional<HistoryMessage> read_history(std::string_view name, Reader& r) {
+    if (name == "get_old_ids") return GetOldIds{{r.number("first")}, read_end(r)};
+    if (name == "old_ids") {
+        std::vector<base::Hash> path;
+        for (const auto& id : r.ids<base::BlockId>("path", kHistoryPathMax))
+            path.push_back(id.hash);
+        return OldIds{{r.number("first")},
+                      r.ids<base::BlockId>("ids", kIdsMax),
+                      std::move(path),
+                      read_files(r)};
+    }
+    if (name == "get_old_blocks")
+        return GetOldBlocks{{r.number("first")}, read_end(r), r.number("from")};
+    if (name == "old_blocks")
+        return OldBlocks{
+            {r.number("first")}, r.number("from"), r.texts("lines", kMessageBytesMax / 8)};
+    return std::nullopt;
+}
+
 std::optional<Message> read(std::string_view name, Reader& r) {
     if (name == "hello")
         return Hello{r.id<base::NetworkId>("network"),
@@ -271,6 +324,7 @@ std::optional<Message> read(std::string_view name, Reader& r) {
     if (name == "blocks")
         return Blocks{r.id<base::BlockId>("first"), r.number("from"),
                       r.texts("lines", kMessageBytesMax / 8)};
+    if (auto message = read_history(name, r)) return std::move(*message);
     return read_private(name, r);
 }
 

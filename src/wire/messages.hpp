@@ -164,8 +164,42 @@ struct PrivateItems {
 using PrivateMessage =
     std::variant<PrivateStatus, PutPrivate, PrivateStored, GetPrivate, PrivateItems>;
 
+// Messages with which a node that has started from a snapshot gets the blocks before it.
+
+inline constexpr std::size_t kHistoryPathMax = 64;
+
+/// Asks for the ids of the blocks from `first` to `end` - 1.  `first` is below `end`.
+struct GetOldIds {
+    base::Height first;
+    base::Height end;
+    bool operator==(const GetOldIds&) const = default;
+};
+/// The first kIdsMax of the requested ids.  There are none if the sender lacks the blocks.
+struct OldIds {
+    base::Height first;
+    std::vector<base::BlockId> ids = {};
+    std::vector<base::Hash> path = {};  // of the last id, in the Merkle tree of the ids below `end`
+    std::vector<FileOffer> files = {};  // the segment with block `first`, if the sender seeds it
+    bool operator==(const OldIds&) const = default;
+};
+/// Asks for the blocks from `first` to `end` - 1.  `from` is as in GetBlocks.
+struct GetOldBlocks {
+    base::Height first;
+    base::Height end;
+    std::int64_t from = 0;
+    bool operator==(const GetOldBlocks&) const = default;
+};
+/// As many lines of the requested blocks as fit.  The last block can be incomplete.
+struct OldBlocks {
+    base::Height first;
+    std::int64_t from = 0;
+    std::vector<std::string> lines = {};
+    bool operator==(const OldBlocks&) const = default;
+};
+using HistoryMessage = std::variant<GetOldIds, OldIds, GetOldBlocks, OldBlocks>;
+
 using Message = std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks,
-                             Identity, GetSnapshot, SnapshotPart, PrivateMessage>;
+                             Identity, GetSnapshot, SnapshotPart, PrivateMessage, HistoryMessage>;
 
 /// Encodes a message as a bencoded dictionary (BEP 3), with its name in the member `t`.
 /// Requires: the lists are within the limits above, and the result is within kMessageBytesMax.
