@@ -111,10 +111,7 @@ ValidBlockPtr make_valid_block(const ValidBlockPtr& parent, Block block, Executi
     valid->entries = parent->entries;
     valid->entries.add(*valid);
     valid->digests = parent->digests;
-    for (const auto& receipt : valid->receipts)
-        valid->digests.apply(receipt.id, receipt.digests, time);
-    for (const auto& receipt : valid->receipts)
-        valid->digests.keep_unchanged(receipt.digests, parent->digests, valid->state, time);
+    valid->digests.add_block(valid->height(), time, valid->receipts, valid->state);
     return valid;
 }
 

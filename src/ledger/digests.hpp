@@ -48,22 +48,32 @@ struct PrivateValue {
     /// How many records of each collection have it.  After its removal, the last collection.
     std::map<std::string, int> collections = {};
     std::optional<base::Time> removed = {};  // time of the block since which no record has it
+    base::WalletId sender = {};              // of the transaction
 };
 
 /// Returns true if the wallet is not revoked and has the role `reads_COLLECTION`.
 bool may_read(const Wallet& wallet, std::string_view collection);
 bool may_read(const Wallet& wallet, const PrivateValue& value);
 
-/// All private values of a chain.  Cheap to copy, and a change does not affect the copies.
+struct Receipt;
+
+/// All private values of a chain, and which record had which of them at each height.  Cheap to
+/// copy, and a change does not affect the copies.
 class DigestIndex {
   public:
+    /// Adds the values of a pending transaction.
     void apply(const base::EntryId& transaction, std::span<const DigestChange> changes,
-               base::Time time);
-    /// Gives a record its value back if it has the same digest before and after a block.  Otherwise
-    /// a writer could destroy a value without a trace in the history, by removing and adding the
-    /// digest.  Call this for the changes of a block after all of them were applied.
-    void keep_unchanged(std::span<const DigestChange> changes, const DigestIndex& before,
-                        const State& after, base::Time time);
+               base::Time time, const base::WalletId& sender = {});
+    /// Adds the next block.  `after` is the state after it.
+    void add_block(base::Height height, base::Time time, const std::vector<Receipt>& receipts,
+                   const State& after);
+
+    /// Encodes what the last call of `add_block` has changed.  `receipts` are those of that call.
+    /// The result is empty if the block has not changed any digest.
+    [[nodiscard]] std::string encode_last_block(const std::vector<Receipt>& receipts) const;
+    /// Has the effect of `add_block`, given the result of `encode_last_block`.  Blocks with an
+    /// empty result may be left out.  Throws DamagedFile if the bytes end too early.
+    void restore(std::string_view bytes);
 
     /// Returns null if no record has ever had the value.
     [[nodiscard]] const PrivateValue* find(const ValueId& id) const {
@@ -71,14 +81,34 @@ class DigestIndex {
     }
     /// Returns null if the record does not have the digest, or has only a copy of it.
     [[nodiscard]] const ValueId* find_id(const RecordKey& record, std::string_view digest) const;
+    /// The same for the record as it was after the block at this height.
+    [[nodiscard]] const ValueId* find_id(const RecordKey& record, std::string_view digest,
+                                         base::Height height) const;
     [[nodiscard]] const Trie<PrivateValue>& values() const { return values_; }
 
   private:
+    /// The blocks after which a digest in a record stood for one value.
+    struct Period {
+        ValueId id;
+        base::Height first;
+        std::optional<base::Height> end = {};  // the block that removed the digest
+        std::int64_t number = 0;               // how many earlier periods there are
+    };
+
+    /// Gives a record its value back if it has the same digest before and after a block.  Otherwise
+    /// a writer could destroy a value without a trace in the history, by removing and adding the
+    /// digest.
+    void keep_unchanged(std::span<const DigestChange> changes, const DigestIndex& before,
+                        const State& after, base::Time time);
+    void begin_period(const base::Hash& position, const ValueId& id);
+    void end_period(const base::Hash& position);
     void add(const DigestChange& change, const ValueId& id, PrivateValue value);
     void remove(const DigestChange& change, base::Time time);
 
     Trie<PrivateValue> values_;
-    Trie<ValueId> ids_;  // by record and digest
+    Trie<Period> last_periods_;     // by record and digest
+    Trie<Period> earlier_periods_;  // by record, digest and number
+    base::Height height_;           // of the block that was added last
 };
 
 }  // namespace ledger
