@@ -143,6 +143,11 @@ void add_node_options(Command& command, NodeOptions& options) {
     command.add_choice("--read-model on|off", node.read_model, {{"on", true}, {"off", false}},
                        "keep read_model.db, which lists, search and histories need; turn it off "
                        "on a node that only mines or votes");
+    command.add_number("--disk-reserve MIB", node.disk_reserve, {1, 1 << 30},
+                       "with less free disk space, do not mine, vote or accept transactions");
+    command.add_number(
+        "--base-changes NUMBER", node.base_changes, {1, 1'000'000'000},
+        "least number of changed records between two base files of the state; for tests");
     command.add_choice("--log-level LEVEL", node.level,
                        {{"error", node::Level::error},
                         {"warning", node::Level::warning},

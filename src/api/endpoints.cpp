@@ -172,10 +172,10 @@ Outcome get_wallet(const NodeRequest& request) {
 /// Names this node as the tracker, and possibly as a web seed (BEP 19), so that a BitTorrent client
 /// needs only this file.
 Outcome get_torrent(const NodeRequest& request) {
-    const auto file = request.info.torrent_files.find(request.path.at("file"));
-    if (file == request.info.torrent_files.end())
+    const auto file = request.info.torrent_files->find(request.path.at("file"));
+    if (file == request.info.torrent_files->end())
         return not_found("This node has no such torrent.");
-    auto text = base::with_announce(file->second, "http://" + request.http.host + "/announce");
+    auto text = base::with_announce(*file->second, "http://" + request.http.host + "/announce");
     if (!text) return problem(500, "Internal Server Error");
     if (request.info.tls.web_seeds && request.http.tls) {
         auto members = *base::parse_bencode(*text)->dict();
@@ -190,7 +190,7 @@ Outcome get_torrent(const NodeRequest& request) {
 Outcome get_seeded_file(const NodeRequest& request) {
     const auto& name = request.path.at("file");
     const auto stem = name.substr(0, name.find('.'));
-    if (name != stem + ".txt" || !request.info.torrent_files.contains(stem + ".torrent"))
+    if (name != stem + ".txt" || !request.info.torrent_files->contains(stem + ".torrent"))
         return not_found("This node seeds no such file.");
     return SeededFile{name};
 }

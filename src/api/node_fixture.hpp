@@ -19,7 +19,8 @@ struct TestNode {
     TestNode() {
         EXPECT_TRUE(net.mine({net.tx("bob", 1, {chain::note("Zoë")})}).has_value());
         for (std::int64_t h = 1; h <= 3; ++h) restore(*net.chain->tip()->ancestor({h}));
-        info.torrent_files["a.torrent"] = base::torrent_v2("a", "content").text;
+        info.torrent_files = std::make_shared<api::TorrentTexts>(api::TorrentTexts{
+            {"a.torrent", std::make_shared<std::string>(base::torrent_v2("a", "content").text)}});
     }
     void restore(const chain::ValidBlock& block) {
         const auto effects = engine.step(engine::BlockRestored{block.content}, net.now);

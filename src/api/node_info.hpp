@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -45,6 +46,24 @@ struct ReadModelInfo {
     std::string problem;      // why the file cannot be written
 };
 
+/// The files in which the node keeps its blocks and its state.
+struct StorageInfo {
+    base::Height saved;  // a start executes only the blocks above it
+    base::Height base;   // of the present base file
+    bool is_writing_base = false;
+    std::int64_t base_needs_bytes = 0;  // of free space, if the next base file waits for it
+    bool is_disk_low = false;           // the node does not mine, vote or accept transactions
+    bool is_disk_full = false;          // it does not accept blocks either
+    std::int64_t resume_bytes = 0;      // the free space with which it resumes
+    /// Set while the node executes the blocks on its disk again.
+    std::optional<std::int64_t> rebuilt_percent;
+    std::vector<std::string> damaged_files;  // that the node has not repaired yet
+    std::int64_t repairs = 0;                // since the process has started
+};
+
+/// The contents of .torrent files, by name.
+using TorrentTexts = std::map<std::string, std::shared_ptr<const std::string>>;
+
 /// A file that was downloaded completely.
 struct DownloadInfo {
     std::string name;
@@ -86,6 +105,7 @@ struct NodeInfo {
     std::int64_t api_port = 0;
     TlsInfo tls;
     ReadModelInfo read_model;
+    StorageInfo storage;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;      // bytes, on the disk of the data directory
@@ -99,7 +119,7 @@ struct NodeInfo {
     std::optional<HistoryInfo> history;  // nullopt if the node has validated all its blocks
     std::vector<TorrentInfo> torrents;
     std::vector<DownloadInfo> downloads;
-    std::map<std::string, std::string> torrent_files;  // NAME.torrent -> content
+    std::shared_ptr<const TorrentTexts> torrent_files = std::make_shared<TorrentTexts>();
 };
 
 }  // namespace api

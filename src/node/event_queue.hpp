@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstddef>
@@ -63,6 +64,16 @@ class EventQueue {
         const std::scoped_lock lock{mutex_};
         return events_.size();
     }
+    /// Drops all events.  Requires: the threads that have pushed them have ended.
+    void clear() {
+        while (pop({})) continue;
+    }
+    /// Tells the loop thread that the node must stop, and wakes it.
+    void stop() {
+        is_stopped_ = true;
+        push(StopRequest{});
+    }
+    [[nodiscard]] bool is_stopped() const { return is_stopped_; }
 
   private:
     template <class Event>
@@ -82,6 +93,7 @@ class EventQueue {
     std::deque<LoopEvent> events_;
     std::set<wire::PeerId> closed_;  // connections whose PeerDown is in the queue
     std::size_t commands_ = 0;
+    std::atomic<bool> is_stopped_ = false;
 };
 
 }  // namespace node

@@ -8,6 +8,9 @@
 
 namespace node {
 
+inline constexpr const char* kGenesisFile = "registration_blocks.txt";
+inline constexpr std::size_t kGenesisBytesMax = 8 << 20;
+
 /// The first blocks of a network.
 struct GenesisBlocks {
     chain::ValidBlockPtr genesis;

@@ -204,8 +204,9 @@ struct HttpApi::Impl {
 
     api::Response announce(const api::Request& request) {
         std::set<std::string> hashes;
-        for (const auto& [name, text] : info.get()->torrent_files) {
-            const auto facts = base::read_torrent(text);
+        const auto torrents = info.get()->torrent_files;
+        for (const auto& [name, text] : *torrents) {
+            const auto facts = base::read_torrent(*text);
             if (facts && facts->v1) hashes.emplace(base::view(*facts->v1));
             if (facts && facts->v2) hashes.emplace(base::view(facts->v2->hash).substr(0, 20));
         }

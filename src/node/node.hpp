@@ -46,6 +46,12 @@ struct Options {
     int mining_threads = 1;
     bool read_model = true;  // keep `read_model.db`, which lists and histories need
     std::shared_ptr<const jose::DataKeys> data_keys;  // null: the node keeps no private values
+    /// The least number of changes between two base files.  Nodes with different values seed
+    /// different snapshots.
+    std::int64_t base_changes = 100'000;
+    /// With fewer free MiB, the node does not mine, vote or accept transactions.
+    std::int64_t disk_reserve = 128;
+    bool full = false;       // validate all blocks first, and do not start from a snapshot
     bool only_join = false;  // stop after the genesis file has been downloaded and validated
     std::string log_file;    // log to this file after the node is ready; empty: to the terminal
     std::function<void()> when_ready = [] {};  // called on the loop thread when the API is ready

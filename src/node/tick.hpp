@@ -3,10 +3,18 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <ctime>
 #include <functional>
 #include <string>
 
+#include "base/id.hpp"
+
 namespace node {
+
+/// The longest time for which the loop waits for an event.
+inline constexpr std::chrono::milliseconds kEventWaitMax{200};
+
+inline base::Time wall_clock() { return {static_cast<std::int64_t>(std::time(nullptr))}; }
 
 /// Returns the time until the next tick of the engine.  There is one tick in each second of the
 /// clock.

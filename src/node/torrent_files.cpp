@@ -91,8 +91,10 @@ void TorrentFiles::seed(const std::string& name) {
     dir_.write_file(v2_path, v2.text, 0644);
     dir_.write_file(fs::path{relative_path(name)}.replace_filename(v1_name).string(), v1.text,
                     0644);
-    torrent_files_[v2_name] = v2.text;
-    torrent_files_[v1_name] = v1.text;
+    auto texts = std::make_shared<api::TorrentTexts>(*torrent_files_);
+    (*texts)[v2_name] = std::make_shared<std::string>(v2.text);
+    (*texts)[v1_name] = std::make_shared<std::string>(v1.text);
+    torrent_files_ = std::move(texts);
     torrents_.share({name, folder, v2.text});
     torrents_.share({name, folder, v1.text});
     log_.write("shared", "Torrent file created at " + folder + '/' + v2_name,

@@ -65,7 +65,7 @@ class TorrentFiles {
     std::optional<engine::DownloadProgress> log_progress() const;
 
     /// The contents of the .torrent files, by name.
-    [[nodiscard]] const std::map<std::string, std::string>& torrent_files() const {
+    [[nodiscard]] std::shared_ptr<const api::TorrentTexts> torrent_files() const {
         return torrent_files_;
     }
     /// The last 16 fetches that are complete.
@@ -91,7 +91,7 @@ class TorrentFiles {
     std::optional<Download> download_;
     std::uint64_t download_count_ = 0;
     std::map<std::string, Clock::time_point> fetch_started_;  // by file name
-    std::map<std::string, std::string> torrent_files_;
+    std::shared_ptr<const api::TorrentTexts> torrent_files_ = std::make_shared<api::TorrentTexts>();
     std::vector<api::DownloadInfo> downloads_;
 };
 

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/api_server.hpp"
+
+namespace node {
+
+using base::Json;
+
+ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue,
+                     Logger& log)
+    : options_{options},
+      dir_{dir},
+      queue_{queue},
+      log_{log},
+      port_{options.api_port},
+      key_{options.home},
+      certificate_{options, log} {}
+
+void ApiServer::open(int swarm_port) {
+    if (options_.read_model)
+        lists_ = std::make_unique<read_model::ReadModel>(
+            options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
+                log_.write("read_model", text, Json::object(), Level::warning);
+            });
+    http_ = std::make_unique<HttpApi>(
+        HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
+                       options_.api_names, options_.home, key_.text(), options_.api_origins,
+                       certificate_.identity(), lists_.get()},
+        queue_, view_, info_, log_);
+    port_ = http_->port();
+}
+
+void ApiServer::announce(const InviteLinks& links) {
+    dir_.write_file("api.url", http_->local_url() + '\n', 0644);
+    if (std::exchange(was_announced_, true)) return log_addresses("reopened", links);
+    key_.write_file();
+    log_addresses("ready", links);
+    if (!options_.log_file.empty()) {
+        log_.continue_in(options_.log_file);
+        log_addresses("ready", links);
+    }
+    options_.when_ready();
+}
+
+void ApiServer::log_addresses(const char* event, const InviteLinks& links) const {
+    const auto swarm_port = info_.get()->swarm_port;
+    log_.write(event,
+               "network " + links.magnet.name + ", swarm on port " + std::to_string(swarm_port) +
+                   ", API on " + http_->describe_urls() + '\n' + links.link_with_note(),
+               Json::object({{"api", port_},
+                             {"magnet", links.link()},
+                             {"network", view()->genesis->id().hex()},
+                             {"swarm", swarm_port}}));
+}
+
+void ApiServer::close() {
+    http_.reset();
+    lists_.reset();
+    view_.set(nullptr);
+}
+
+void ApiServer::publish(std::shared_ptr<const engine::View> view) {
+    if (lists_ != nullptr) lists_->follow(view);
+    view_.set(std::move(view));
+}
+
+void ApiServer::publish(api::NodeInfo info) {
+    info.version = JOT_VERSION;
+    info.started = started_;
+    info.api_port = port_;
+    info.tls = certificate_.info();
+    if (lists_ != nullptr) info.read_model = lists_->info();
+    info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
+}
+
+std::vector<std::string> ApiServer::addresses() const {
+    return is_open() ? http_->addresses() : std::vector<std::string>{};
+}
+
+}  // namespace node

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "node/api_certificate.hpp"
+#include "node/api_key.hpp"
+#include "node/http_api.hpp"
+#include "node/invite_links.hpp"
+#include "node/tick.hpp"
+#include "store/data_dir.hpp"
+
+namespace node {
+
+/// Opens and closes the HTTP API and the read model, and gives them the views of the engine.  The
+/// port, the certificate and `api.key` stay the same when the API is opened again.  Only the loop
+/// thread may use this class.
+class ApiServer {
+  public:
+    /// Throws StartupError if the certificate cannot be used.
+    ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue, Logger& log);
+
+    /// Requires: a view and information about the node were published.
+    void open(int swarm_port);
+    /// Tells the operator and programs on this machine that the node is ready.
+    void announce(const InviteLinks& links);
+    /// Waits for all threads that read views, and releases the last view.
+    void close();
+    void remove_key_file() const { key_.remove_file(); }
+    [[nodiscard]] bool is_open() const { return http_ != nullptr; }
+
+    void publish(std::shared_ptr<const engine::View> view);
+    /// Adds what this class knows to the information.
+    void publish(api::NodeInfo info);
+    [[nodiscard]] std::shared_ptr<const engine::View> view() const { return view_.get(); }
+    /// See HttpApi::addresses.  Empty while the API is closed.
+    [[nodiscard]] std::vector<std::string> addresses() const;
+    void refresh_certificate() { certificate_.refresh(); }
+
+  private:
+    void log_addresses(const char* event, const InviteLinks& links) const;
+
+    const Options& options_;
+    const store::DataDir& dir_;
+    EventQueue& queue_;
+    Logger& log_;
+    const base::Time started_ = wall_clock();
+    int port_;
+    bool was_announced_ = false;
+    ApiKey key_;
+    ApiCertificate certificate_;
+    Latest<engine::View> view_;
+    Latest<api::NodeInfo> info_;
+    std::unique_ptr<read_model::ReadModel> lists_;
+    std::unique_ptr<HttpApi> http_;
+};
+
+}  // namespace node

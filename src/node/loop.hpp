@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "engine/driver.hpp"
+#include "miner/miner.hpp"
+#include "node/api_server.hpp"
+#include "node/draft_budget.hpp"
+#include "node/genesis_file.hpp"
+#include "node/miner_jobs.hpp"
+#include "node/network.hpp"
+#include "node/private_file.hpp"
+#include "node/resource_monitor.hpp"
+#include "node/signers.hpp"
+#include "store/block_log.hpp"
+
+namespace node {
+
+/// Gives the events of the queue to an engine, and performs its effects in order.  So a block is on
+/// the disk before any peer hears of it.  Other threads push events and read the latest view.
+///
+/// A node can reopen: it destroys its loop and its swarm, and makes new ones from its files.
+class Loop final : engine::Host {
+  public:
+    /// The parts of the node that stay when it reopens.
+    struct LastingParts {
+        const Options& options;
+        const jose::RandomBytes& random_bytes;
+        Logger& log;
+        const store::DataDir& dir;
+        EventQueue& queue;
+        Signers& signers;
+        ApiServer& api;
+    };
+
+    Loop(LastingParts node, Network& network, const GenesisBlocks& first_blocks);
+    /// Closes the API.
+    ~Loop() override;
+
+    /// Restores the chain, opens the API and handles events.  Returns when the node was stopped or
+    /// must reopen.
+    void run();
+
+  private:
+    [[nodiscard]] base::Time now() const override { return wall_clock(); }
+    [[nodiscard]] std::int64_t steady_ms() const override;
+    void perform(engine::Reply reply) override;
+    void perform(engine::SendMessage message) override;
+    void perform(const engine::Disconnect& what) override { network_.disconnect(what); }
+    void perform(const engine::SetPeerWallet& what) override { network_.set_wallet(what); }
+    void perform(const engine::DownloadFile& file) override { files_.download(file); }
+    void perform(const engine::RemoveFile& file) override { files_.remove(file.id); }
+    void perform(const engine::ShareFile& file) override;
+    void perform(const engine::RequestDraft& request) override { draft_timer_.request(request); }
+    void perform(engine::StartMining what) override;
+    void perform(const engine::StopMining& what) override;
+    void perform(const engine::StoreBlock& block) override;
+    void perform(engine::StorePrivate what) override;
+    void perform(engine::PublishView what) override;
+    void perform(const engine::LogLine& line) override { node_.log.write("log", line.text); }
+    std::string sign(const engine::SignVote& vote) override;
+
+    void handle(ApiCommand command);
+    void handle(const StopRequest&) {}  // it only wakes the loop
+    void handle(const miner::Solution& solution);
+    void handle(wire::SwarmEvent event);
+    void handle_queue(std::chrono::milliseconds timeout);
+    void handle_message(engine::Scheduler::From from);
+
+    engine::Options engine_options();
+    void restore();
+    void handle_events();
+    void tick();
+    void renew_link_token();
+    void refresh_info();
+    [[nodiscard]] bool is_ending() const { return reopen_ || node_.queue.is_stopped(); }
+
+    LastingParts node_;
+    Network& network_;
+    TorrentFiles& files_;
+    const GenesisBlocks& first_blocks_;
+    store::BlockLog block_log_;
+    std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
+    ResourceMonitor resources_;
+    miner::Miner miner_;
+    MinerJobs jobs_;
+    DraftTimer draft_timer_;
+    engine::Ticket next_ticket_ = 1;
+    std::map<engine::Ticket, std::function<void(engine::Answer)>> tickets_;  // open API commands
+    bool reopen_ = false;
+    engine::Driver driver_;
+};
+
+}  // namespace node

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/network.hpp"
+
+#include "base/torrent.hpp"
+#include "chain/genesis.hpp"
+#include "node/addresses.hpp"
+#include "node/genesis_file.hpp"
+#include "node/join_report.hpp"
+#include "node/swarm_options.hpp"
+#include "node/tick.hpp"
+
+namespace node {
+
+Network::Network(const Options& options, const base::TorrentId& genesis, std::string node_id,
+                 const store::DataDir& dir, EventQueue& queue, Logger& log)
+    : options_{options},
+      queue_{queue},
+      log_{log},
+      torrents_{swarm_options(options, genesis, std::move(node_id)),
+                [&queue](wire::SwarmEvent event) { queue.push(std::move(event)); }},
+      files_{options.home, dir, torrents_, log},
+      known_peers_{dir} {
+    links_.magnet.id = genesis;
+    links_.magnet.trackers = options.trackers;
+}
+
+void Network::download_genesis(const wire::Magnet& link) {
+    using std::chrono::steady_clock;
+    for (const auto& peer : link.peers) torrents_.connect(peer);
+    for (const auto& peer : options_.peers) torrents_.connect(peer);
+    files_.begin_fetch({link.id, kGenesisFile, options_.home, "", kGenesisBytesMax, {}});
+    JoinReport report{torrents_, log_};
+    auto next_line = steady_clock::now() + std::chrono::seconds{1};
+    while (!queue_.is_stopped()) {
+        const auto next = queue_.pop(kEventWaitMax);
+        report.update();
+        if (steady_clock::now() >= next_line) {
+            files_.log_progress();
+            next_line += std::chrono::seconds{1};
+        }
+        const auto* event = next ? std::get_if<wire::SwarmEvent>(&*next) : nullptr;
+        if (event == nullptr) continue;
+        if (const auto* failed = std::get_if<wire::FetchFailed>(event))
+            throw StartupError{"The genesis file cannot be downloaded: " + failed->reason};
+        if (const auto* fetched = std::get_if<wire::FileFetched>(event))
+            return files_.finish_fetch(*fetched);
+        early_events_.push_back(*event);
+    }
+}
+
+void Network::join(const chain::ValidBlock& genesis, const std::string& genesis_text,
+                   const wire::Magnet* link) {
+    links_.genesis_v1 = base::torrent_v1(kGenesisFile, genesis_text).id;
+    links_.magnet.name = chain::network_name(genesis);
+    links_.magnet.network = genesis.id();
+    files_.seed(kGenesisFile);
+    for (const auto& peer : known_peers_.load()) torrents_.connect(peer);
+    for (const auto& peer : options_.peers) torrents_.connect(peer);
+    if (link != nullptr) {
+        for (const auto& peer : link->peers) torrents_.connect(peer);
+        known_peers_.add_names(link->peers);
+    }
+    known_peers_.add_names(options_.peers);
+}
+
+void Network::observe(const wire::SwarmEvent& event) {
+    if (const auto* up = std::get_if<wire::PeerUp>(&event)) {
+        addresses_[up->peer] = up->address;
+        known_peers_.add(up->address);
+    }
+    if (const auto* down = std::get_if<wire::PeerDown>(&event)) addresses_.erase(down->peer);
+    if (const auto* failed = std::get_if<wire::FetchFailed>(&event)) files_.fetch_failed(*failed);
+    if (const auto* fetched = std::get_if<wire::FileFetched>(&event)) {
+        files_.finish_fetch(*fetched);
+        files_.open_download(*fetched);
+    }
+}
+
+void Network::disconnect(const engine::Disconnect& what) {
+    const auto& rule = base::rule(what.why.fault);
+    log_.write("disconnected",
+               "disconnected peer " + addresses_[what.peer] + ": " +
+                   (what.why.detail.empty() ? std::string{rule.text} : what.why.detail) +
+                   " (rule " + std::string{rule.number} + ' ' + std::string{rule.name} + ')',
+               base::Json::object(), Level::warning);
+    torrents_.disconnect(what.peer);
+}
+
+void Network::set_wallet(const engine::SetPeerWallet& what) {
+    torrents_.set_wallet(what.peer, what.wallet);
+    // Only once for a connection, because it writes to the disk.
+    if (what.wallet && links_.peers.mark_member(what.peer))
+        known_peers_.add_member(addresses_.at(what.peer));
+}
+
+void Network::describe(api::NodeInfo& info, const engine::View* view,
+                       const std::vector<std::string>& apis) {
+    const auto stats = torrents_.stats();
+    links_.set_addresses(options_, torrents_.port(), stats.peers);
+    links_.set_final(view);
+    info.magnet = links_.link();
+    info.magnet_is_local = wire::works_only_locally(links_.magnet);
+    info.v1_magnet = links_.v1_link(apis);
+    info.listens_locally = wire::is_loopback(addresses_of(options_.listen).front() + ":1");
+    info.swarm_port = torrents_.port();
+    describe_swarm(info, stats);
+    info.downloads = files_.downloads();
+    info.torrent_files = files_.torrent_files();
+}
+
+}  // namespace node

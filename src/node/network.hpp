@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "node/event_queue.hpp"
+#include "node/invite_links.hpp"
+#include "node/known_peers.hpp"
+#include "node/torrent_files.hpp"
+
+namespace node {
+
+/// The connection of a node to other nodes: the swarm, its files, and the addresses of peers.  The
+/// events of the swarm go to the queue.  Only the loop thread may use this class.
+class Network {
+  public:
+    /// Opens the port.  `node_id` must be 16 random bytes.
+    Network(const Options& options, const base::TorrentId& genesis, std::string node_id,
+            const store::DataDir& dir, EventQueue& queue, Logger& log);
+
+    /// Returns when the genesis file is in the data directory, or the node was stopped.  Throws
+    /// StartupError.
+    void download_genesis(const wire::Magnet& link);
+    /// Seeds the genesis file and connects to all known peers.  `link` may be null.
+    void join(const chain::ValidBlock& genesis, const std::string& genesis_text,
+              const wire::Magnet* link);
+    /// Returns the events that were taken from the queue before there was an engine.
+    std::vector<wire::SwarmEvent> take_early_events() { return std::exchange(early_events_, {}); }
+
+    /// Must be called for each event before the engine gets it.
+    void observe(const wire::SwarmEvent& event);
+    void disconnect(const engine::Disconnect& what);
+    void set_wallet(const engine::SetPeerWallet& what);
+
+    /// `apis` has each ADDRESS:PORT of the node's API.  `view` may be null.
+    void describe(api::NodeInfo& info, const engine::View* view,
+                  const std::vector<std::string>& apis);
+    swarm::TorrentSwarm& torrents() { return torrents_; }
+    TorrentFiles& files() { return files_; }
+    [[nodiscard]] const InviteLinks& links() const { return links_; }
+
+  private:
+    const Options& options_;
+    EventQueue& queue_;
+    Logger& log_;
+    swarm::TorrentSwarm torrents_;
+    TorrentFiles files_;
+    KnownPeers known_peers_;
+    InviteLinks links_;
+    std::map<wire::PeerId, std::string> addresses_;  // of the connected peers
+    std::vector<wire::SwarmEvent> early_events_;
+};
+
+}  // namespace node

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/signers.hpp"
+
+#include "node/tick.hpp"
+#include "private_data/exchange.hpp"
+
+namespace node {
+
+Signers::Signers(const Options& options, std::unique_ptr<jose::Signer> key,
+                 std::unique_ptr<jose::Signer> previous_key, const Logger& log)
+    : options_{options},
+      log_{log},
+      devices_{log},
+      key_{devices_.watch(std::move(key))},
+      previous_key_{devices_.watch(std::move(previous_key))} {}
+
+std::optional<base::KeyId> Signers::key_id() const {
+    return key_ == nullptr ? std::nullopt : std::optional{key_->key().id()};
+}
+
+std::vector<engine::Witness> Signers::read_witnesses(const store::DataDir& dir,
+                                                     const base::NetworkId& network) {
+    std::vector<engine::Witness> witnesses;
+    if (key_ == nullptr || (!options_.mine && !options_.vote)) return witnesses;
+    const auto add = [&](jose::Signer& key, const char* file) {
+        const auto id = key.key().id();
+        const VoteStore store{dir, network, id, file};
+        witnesses.push_back({id, read_last_vote(store)});
+        voting_keys_.emplace(id, VotingKey{key, store});
+    };
+    add(*key_, VoteStore::kFile);
+    if (previous_key_ != nullptr) add(*previous_key_, VoteStore::kPreviousFile);
+    return witnesses;
+}
+
+/// If the option allows it, the witness votes although its last vote is not known.  An intact
+/// file always counts, because the option may stay in a service file.
+std::optional<engine::VoteMemory> Signers::read_last_vote(const VoteStore& store) const {
+    try {
+        const auto vote = store.read();
+        if (vote || !options_.vote_without_history) return vote;
+    } catch (const std::runtime_error&) {
+        if (!options_.vote_without_history) throw;
+    }
+    return engine::VoteMemory{};
+}
+
+std::string Signers::sign_vote(const engine::SignVote& vote) {
+    auto& key = voting_keys_.at(vote.key);
+    key.last_vote.write({vote.source, vote.target});
+    auto token = devices_.sign_vote(key.signer, vote.payload);
+    if (!token.empty()) log_.write("voted", "voted for block " + std::to_string(vote.target.value));
+    return token;
+}
+
+std::optional<chain::Block> Signers::sign_block(chain::Draft draft, const std::string& nonce) {
+    try {
+        const auto text = jose::sign_input(*key_, chain::draft_signing_input(draft, nonce));
+        auto token = chain::parse_block_token(text);
+        if (!token) throw std::logic_error{"the block that this node mined is not well-formed"};
+        return chain::Block{std::move(*token), std::move(draft.entries)};
+    } catch (const SigningError&) {
+        return std::nullopt;
+    }
+}
+
+std::optional<engine::LinkSigned> Signers::renew_link(const base::NetworkId& network,
+                                                      const base::Hash& tls_key, bool is_reader) {
+    if (key_ == nullptr) return std::nullopt;
+    if (!link_) link_.emplace(*key_, network, tls_key);
+    try {
+        const auto now = wall_clock();
+        auto token = link_->renew(now);
+        if (!token) return std::nullopt;
+        if (!is_reader) return engine::LinkSigned{std::move(*token)};
+        const auto jwk = jose::agreement_jwk(options_.data_keys->agreement);
+        auto reader = jose::sign_token(*key_, jose::Typ::reader,
+                                       private_data::reader_payload(network, jwk, now));
+        return engine::LinkSigned{std::move(*token), std::move(reader)};
+    } catch (const SigningError&) {
+        reset_link();  // the next call tries again
+        return std::nullopt;
+    }
+}
+
+void Signers::describe(api::NodeInfo& info) const {
+    using Task = api::NodeInfo::Task;
+    if (key_ != nullptr) info.wallet = base::text(key_->key().id());
+    info.task = options_.mine ? Task::mine : options_.vote ? Task::vote : Task::member;
+    info.hsm_fails = devices_.is_failing();
+}
+
+}  // namespace node

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/node_info.hpp"
+#include "node/key_devices.hpp"
+#include "node/node.hpp"
+#include "node/vote_store.hpp"
+
+namespace node {
+
+/// Signs blocks, votes and link tokens with the keys of the node.  Only the loop thread may use
+/// this class.
+class Signers {
+  public:
+    /// Both keys may be null.  See Node for their meaning.
+    Signers(const Options& options, std::unique_ptr<jose::Signer> key,
+            std::unique_ptr<jose::Signer> previous_key, const Logger& log);
+
+    /// Returns nullopt if the node has no wallet.
+    [[nodiscard]] std::optional<base::KeyId> key_id() const;
+    /// Returns the keys with which the node votes, and reads their last votes from the disk.
+    std::vector<engine::Witness> read_witnesses(const store::DataDir& dir,
+                                                const base::NetworkId& network);
+
+    /// Writes to the disk what the vote is for, then signs it.  If the HSM fails, returns an empty
+    /// text, and `take_late_votes` returns the vote later.
+    std::string sign_vote(const engine::SignVote& vote);
+    std::vector<std::string> take_late_votes() { return devices_.poll(); }
+    /// Returns nullopt if the HSM fails.
+    std::optional<chain::Block> sign_block(chain::Draft draft, const std::string& nonce);
+
+    /// Makes the next call of `renew_link` sign a token for a new swarm.
+    void reset_link() { link_.reset(); }
+    /// Returns new tokens if they are due.  `is_reader` says that the node keeps private values.
+    std::optional<engine::LinkSigned> renew_link(const base::NetworkId& network,
+                                                 const base::Hash& tls_key, bool is_reader);
+    void describe(api::NodeInfo& info) const;
+
+  private:
+    struct VotingKey {
+        jose::Signer& signer;
+        VoteStore last_vote;
+    };
+
+    [[nodiscard]] std::optional<engine::VoteMemory> read_last_vote(const VoteStore& store) const;
+
+    const Options& options_;
+    const Logger& log_;
+    KeyDevices devices_;  // the signers throw SigningError while their HSM fails
+    std::unique_ptr<jose::Signer> key_;
+    std::unique_ptr<jose::Signer> previous_key_;
+    std::map<base::KeyId, VotingKey> voting_keys_;
+    std::optional<engine::LinkSigner> link_;
+};
+
+}  // namespace node
