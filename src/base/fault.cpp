@@ -130,6 +130,8 @@ constexpr std::array kRules{
          "later"),
     RULE(no_private_store, "4.10", transactions, entry, 409,
          "This node cannot store private values"),
+    RULE(low_disk_space, "4.11", transactions, entry, 503,
+         "The disk of this node is nearly full. Try again later, or use another node"),
 
     // 5 actions
     RULE(unknown_action, "5.01", actions, entry, 422, "Unknown action"),

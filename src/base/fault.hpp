@@ -73,6 +73,7 @@ enum class Fault : std::uint8_t {
     pool_full,
     pool_wallet_full,
     no_private_store,
+    low_disk_space,
     // 5 actions and contracts
     unknown_action,
     missing_role,

@@ -4,7 +4,65 @@
 #include <algorithm>
 #include <ranges>
 
+#include "engine/known_blocks.hpp"
+
 namespace engine {
+
+namespace {
+
+/// Returns the height of a block of the best chain.
+std::optional<base::Height> height_in_best_chain(const base::BlockId& id, const chain::Chain& chain,
+                                                 Work& work) {
+    const auto& tip = *chain.tip();
+    if (const auto block = chain.find(id))
+        return tip.contains(*block) ? std::optional{block->height()} : std::nullopt;
+    if (tip.archive != nullptr) ++work.archive_reads;
+    return chain.find_height(id);
+}
+
+/// Returns the height after the first block of the locator that is in the best chain.
+base::Height first_wanted_height(const wire::GetHeaders& question, const chain::Chain& chain,
+                                 Work& work) {
+    for (const auto& id : question.locator)
+        if (const auto height = height_in_best_chain(id, chain, work)) return height->next();
+    return {1};
+}
+
+std::string token_at(const chain::ValidBlock& tip, base::Height height, Work& work) {
+    if (const auto* block = tip.ancestor(height)) return block->token.jws.token;
+    ++work.archive_reads;
+    return tip.summary_at(height).token.jws.token;
+}
+
+/// Returns an empty text if the archive does not have the block, or cannot read it.
+std::string archived_text(const base::BlockId& id, const chain::Chain& chain, Work& work) {
+    try {
+        const auto height = height_in_best_chain(id, chain, work);
+        if (!height || is_before_snapshot(chain, *height)) return {};
+        auto text = chain.tip()->text_at(*height);
+        work.archive_bytes += std::ssize(text);
+        return text;
+    } catch (const ledger::DamagedFile&) {
+        return {};  // the store has noted the damage, and the node repairs it
+    }
+}
+
+std::vector<std::string_view> lines_of(std::string_view text) {
+    std::vector<std::string_view> lines;
+    for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+        lines.push_back(text.substr(0, end));
+        text.remove_prefix(end + 1);
+    }
+    return lines;
+}
+
+std::vector<std::string_view> lines_of(const chain::Block& block) {
+    std::vector<std::string_view> lines{block.token.jws.token};
+    lines.insert(lines.end(), block.entries.begin(), block.entries.end());
+    return lines;
+}
+
+}  // namespace
 
 const std::string* find_entry(const base::EntryId& id, const Pool& pool,
                               const chain::Chain& chain) {
@@ -14,8 +72,9 @@ const std::string* find_entry(const base::EntryId& id, const Pool& pool,
     const auto& tip = *chain.tip();
     const auto* position = tip.find_entry(id);
     if (position == nullptr) return nullptr;
-    const auto& entries = tip.ancestor(position->height)->content.entries;
-    return &entries.at(static_cast<std::size_t>(position->index));
+    const auto* block = tip.ancestor(position->height);
+    if (block == nullptr) return nullptr;
+    return &block->content.entries.at(static_cast<std::size_t>(position->index));
 }
 
 wire::Inv list_entries(const Pool& pool, const chain::Chain& chain) {
@@ -54,42 +113,41 @@ std::vector<wire::Entries> answer(const wire::Get& question, const Pool& pool,
     return answers;
 }
 
-wire::Headers answer(const wire::GetHeaders& question, const chain::Chain& chain) {
+wire::Headers answer(const wire::GetHeaders& question, const chain::Chain& chain, Work& work) {
     const auto& tip = *chain.tip();
-    std::int64_t height = 0;
-    for (const auto& id : question.locator) {
-        const auto block = chain.find(id);
-        if (block == nullptr || !tip.contains(*block)) continue;
-        height = block->height().value;
-        break;
-    }
     wire::Headers answer;
-    std::size_t bytes = 0;
-    while (height < tip.height().value && answer.tokens.size() < wire::kHeadersMax) {
-        const auto& token = tip.ancestor({height + 1})->content.token.jws.token;
-        if ((bytes += token.size() + 8) > wire::kLinesBytesMax) break;
-        answer.tokens.push_back(token);
-        ++height;
+    try {
+        auto height = first_wanted_height(question, chain, work);
+        // A peer counts a fault if it gets headers, but not their blocks.
+        if (is_before_snapshot(chain, height)) return {};
+        std::size_t bytes = 0;
+        for (; height <= tip.height() && answer.tokens.size() < wire::kHeadersMax; ++height.value) {
+            auto token = token_at(tip, height, work);
+            if ((bytes += token.size() + 8) > wire::kLinesBytesMax) break;
+            answer.tokens.push_back(std::move(token));
+        }
+        answer.more = height <= tip.height();
+    } catch (const ledger::DamagedFile&) {
+        // The store has noted the damage.  The headers before it are intact.
     }
-    answer.more = height < tip.height().value;
     return answer;
 }
 
-wire::Blocks answer(const wire::GetBlocks& question, const chain::Chain& chain) {
+wire::Blocks answer(const wire::GetBlocks& question, const chain::Chain& chain, Work& work) {
     wire::Blocks answer{question.ids.front(), question.from, {}};
     std::size_t bytes = 0;
-    const auto add = [&](const std::string& line) {
+    const auto add = [&](std::string_view line) {
         if ((bytes += line.size() + 8) > wire::kLinesBytesMax) return false;
-        answer.lines.push_back(line);
+        answer.lines.emplace_back(line);
         return true;
     };
     auto skip = question.from;  // lines of the next block: its token, then its entries
     for (const auto& id : question.ids) {
         const auto block = chain.find(id);
-        if (block == nullptr || skip > std::ssize(block->content.entries)) break;
-        if (skip == 0 && !add(block->content.token.jws.token)) break;
-        const auto first = std::max<std::int64_t>(skip - 1, 0);
-        if (!std::ranges::all_of(block->content.entries | std::views::drop(first), add)) break;
+        const auto text = block ? std::string{} : archived_text(id, chain, work);
+        const auto lines = block ? lines_of(block->content) : lines_of(text);
+        if (skip >= std::ssize(lines) || !std::ranges::all_of(lines | std::views::drop(skip), add))
+            break;
         skip = 0;
     }
     return answer;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/driver.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace engine {
@@ -12,9 +14,35 @@ struct Overloaded : Handlers... {
     using Handlers::operator()...;
 };
 
+/// Returns true if neither a peer nor a client can learn of a block through this effect.
+bool is_internal(const Effect& effect) {
+    return std::holds_alternative<LogLine>(effect) || std::holds_alternative<StopMining>(effect) ||
+           std::holds_alternative<RequestDraft>(effect);
+}
+
+/// Lets consecutive blocks share the sync of the last one.
+void combine_syncs(Effects& effects) {
+    StoreBlock* previous = nullptr;
+    for (auto& effect : effects) {
+        if (is_internal(effect)) continue;
+        auto* block = std::get_if<StoreBlock>(&effect);
+        if (block != nullptr && previous != nullptr) previous->must_sync = false;
+        previous = block;
+    }
+}
+
 }  // namespace
 
 void Driver::handle(Event event) { perform(engine_.step(std::move(event), host_.now())); }
+
+void Driver::handle_all(std::vector<Event> events) {
+    Effects all;
+    for (auto& event : events) {
+        if (!all.empty() && std::holds_alternative<PublishView>(all.back())) all.pop_back();
+        std::ranges::move(engine_.step(std::move(event), host_.now()), std::back_inserter(all));
+    }
+    perform(std::move(all));
+}
 
 void Driver::receive(wire::SwarmEvent event) {
     std::visit(Overloaded{
@@ -53,6 +81,7 @@ std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from
 }
 
 void Driver::perform(Effects effects) {
+    combine_syncs(effects);
     for (auto& effect : effects) {
         if (!host_.may_continue()) return;
         std::visit(Overloaded{

@@ -54,6 +54,9 @@ class Driver {
         : engine_{std::move(options), std::move(genesis)}, host_{host} {}
 
     void handle(Event event);
+    /// Handles all events before it performs their effects, and publishes only the last view.  So
+    /// the blocks of a file need only one sync.  Requires: no event is a request of a client.
+    void handle_all(std::vector<Event> events);
     /// Handles what the swarm reports.  A message only enters the queue of its peer.  FileFetched
     /// is ignored, because only the host can read the file: it sends FileBlock and FileEnd.
     void receive(wire::SwarmEvent event);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// The events of a node.  messages.cpp contains what peers say.
+// The events of a node.  messages.cpp contains what peers say, and disk_events.cpp the events
+// about files.
 #include "engine/engine.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
-#include "base/torrent.hpp"
 #include "engine/answers.hpp"
+#include "engine/known_blocks.hpp"
 #include "private_data/exchange.hpp"
 #include "private_data/submission.hpp"
 
@@ -22,9 +23,15 @@ std::string name_of(const chain::BlockToken& token) {
     return "block " + std::to_string(token.header.height.value);
 }
 
-std::string not_accepted(const std::string& what, Fault fault) {
-    return what + " is on the disk, but is not valid: rule " +
-           std::string{base::rule(fault).number} + ' ' + std::string{base::rule(fault).name};
+/// A vote can refer to a block that the snapshot does not include.  The node cannot validate that
+/// vote or its block yet, and the sender is not to blame.
+template <class Validation>
+auto refuse_before_snapshot(const Validation& validate) -> decltype(validate()) {
+    try {
+        return validate();
+    } catch (const chain::BeforeSnapshot& error) {
+        return Refusal{Fault::unknown_parent, error.what()};
+    }
 }
 
 /// The transactions of the blocks from `tip` down to `common`, oldest first.
@@ -48,16 +55,20 @@ std::vector<std::string> reverted_transactions(const chain::ValidBlock& tip,
 
 Engine::Engine(Options options, chain::ValidBlockPtr genesis)
     : chain_{genesis, options.pinned},
-      pool_{std::move(genesis)},
+      pool_{options.saved ? options.saved : std::move(genesis)},
+      files_{options.saved ? Files{*options.saved} : Files{}},
       voters_{options.witnesses.begin(), options.witnesses.end()},
       miner_{options.miner, options.alone},
-      exchange_{std::move(options.exchange)} {}
+      pauses_{std::move(options.pauses)},
+      exchange_{std::move(options.exchange)} {
+    if (options.saved) chain_.resume_at(options.saved);
+}
 
 Effects Engine::step(Event event, base::Time now) {
     now_ = now;
     work_ = {};
     const auto signatures = cache_.verifier.count();
-    const auto old_tip = chain_.tip();
+    const auto old_tip = chain_.tip()->id();
     for (auto& voter : voters_) voter.begin_step(*chain_.tip(), now);
     clock_.begin_step(now);
     const auto* block = std::get_if<FileBlock>(&event);
@@ -67,16 +78,14 @@ Effects Engine::step(Event event, base::Time now) {
     is_reading_file_ = is_restoring_ || block || file;
     std::visit([this](auto&& what) { on(std::forward<decltype(what)>(what)); }, std::move(event));
     add_downloaded_blocks();
-    if (chain_.tip() != old_tip)
+    if (chain_.tip()->id() != old_tip)
         for (const auto peer : peers_.all()) update_wallet(peer);
     continue_sync();
     work_.signatures += cache_.verifier.count() - signatures;
     work_.failed_gas = pool_.take_failed_gas();
-    // While the node starts, its own segments are read last.  None may be written again before
-    // that.
-    if (!is_restoring_) seed_final_segment();
+    const bool must_wait = pauses_.any() || sync_.is_catching_up(now_);
     for (auto& voter : voters_)
-        if (auto sign = voter.next_vote(chain_, sync_.is_catching_up(now_), cache_))
+        if (auto sign = voter.next_vote(chain_, must_wait, cache_))
             effects_.push_back(std::move(*sign));
     const auto now_situation = situation();
     mine(now_situation);
@@ -88,6 +97,8 @@ Effects Engine::step(Event event, base::Time now) {
 }
 
 void Engine::on(const TokenSubmitted& event) {
+    if (pauses_.has(Pause::low_disk))
+        return replies_.push_back(Reply{event.ticket, Refusal{Fault::low_disk_space}});
     const auto check_disclosures = [&](const auto& tx,
                                        const auto& written) -> base::RuleResult<void> {
         if (!event.disclosures.empty() && exchange_ == nullptr)
@@ -125,6 +136,7 @@ void Engine::on(BlockMined event) {
     const auto name = name_of(event.block.token);
     const bool is_late = event.block.token.header.prev != chain_.tip()->id();
     miner_.block_mined();
+    if (pauses_.any()) return;  // the miner found the nonce before it was stopped
     const auto added = add_block(std::move(event.block), {});
     if (!added)
         remember_refusal(added.error(), "our own " + name);
@@ -136,106 +148,6 @@ void Engine::on(const VoteSigned& event) {
     const auto added = add_vote(event.token);
     if (!added) return remember_refusal(added.error(), "our own vote");
     send_ids({base::EntryId{base::sha256(event.token)}});
-}
-
-void Engine::on(BlockRestored event) {
-    const auto& token = event.block.token;
-    const auto name = name_of(token);
-    if (token.id == chain_.genesis()->id()) return;
-    if (chain_.find(token.header.prev) == nullptr) return detached_.add(std::move(event.block));
-    if (const auto added = add_block(std::move(event.block), {.from_disk = true}); !added)
-        log(not_accepted(name, added.fault()));
-}
-
-void Engine::on(const TransactionRestored& event) {
-    if (chain_.tip()->find_entry({base::sha256(event.token)}) != nullptr) return;
-    auto outcome = pool_.add(event.token, now_, cache_);
-    std::vector<RemovedTransaction> removed;
-    if (auto* refusal = std::get_if<Refusal>(&outcome))
-        removed.push_back({event.token, std::move(*refusal)});
-    else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
-        removed.push_back({event.token, std::move(*receipt)});
-    keep_lost(std::move(removed), *chain_.tip());
-}
-
-void Engine::on(const ExportRequested& event) {
-    const auto& tip = *chain_.tip();
-    if (event.from.value < 0 || event.to < event.from || event.to > tip.height()) {
-        replies_.push_back(
-            Reply{event.ticket, Refusal{Fault::unknown_parent,
-                                        "the best chain does not have all of these blocks"}});
-        return;
-    }
-    const auto last = chain_.find(tip.ancestor(event.to)->id());
-    base::TorrentHasher hasher;
-    std::int64_t bytes = 0;
-    for (auto height = event.from; height <= event.to; height = height.next()) {
-        const auto text = tip.text_at(height);
-        bytes += static_cast<std::int64_t>(text.size());
-        hasher.add(text);
-    }
-    const std::string name{base::kExportName};
-    const wire::FileOffer file{name, hasher.id(name), event.from, event.to};
-    replies_.push_back(Reply{event.ticket, ExportResult{file}});
-    seed({file, ShareFile::Source::chain, last}, bytes);
-}
-
-void Engine::on(const DownloadProgress& event) {
-    if (auto* file = sync_.file()) file->bytes_arrived(event.bytes, now_);
-}
-
-void Engine::on(const DownloadFailed& event) {
-    if (const auto* file = sync_.file(); file != nullptr && file->offer().id == event.id)
-        end_failed_file();
-}
-
-void Engine::on(FileBlock event) {
-    auto* file = sync_.file();
-    const bool is_download = event.download.has_value();
-    if (is_download && (file == nullptr || file->offer().id != *event.download)) return;
-    if (file_check_.has_failed()) return;  // the rest of an invalid file
-    const auto& token = event.block.token;
-    const bool is_other_network =
-        token.header.height.value == 0 && token.id != chain_.genesis()->id();
-    const auto old_tip = chain_.tip();
-    const auto added = is_other_network ? base::RuleResult<chain::ValidBlockPtr>{Fault::wrong_chain}
-                                        : add_block(std::move(event.block), {});
-    if (!added && is_download) return refuse_file(added.error());
-    if (!added) return file_check_.fail(added.error());
-    file_check_.add(*added);
-    if (!is_download) return;
-    file->block_read(now_);
-    if (chain_.tip() != old_tip) sync_.tip_advanced(file->from(), now_);
-}
-
-void Engine::on(const FileEnd& event) {
-    const auto* download = sync_.file();
-    if (event.download && (download == nullptr || download->offer().id != *event.download)) return;
-    const auto file = std::exchange(file_check_, {}).finish(event);
-    if (!event.download) {
-        if (file) return seed({*file, ShareFile::Source::disk, {}}, event.bytes);
-        return log(not_accepted(event.name, file.fault()));
-    }
-    if (!file) return refuse_file(file.error());
-    sync_.end_file(false);
-    if (files_.has_better_than(*file))
-        effects_.push_back(RemoveFile{*event.download});
-    else
-        seed({*file, ShareFile::Source::download, {}}, event.bytes);
-}
-
-void Engine::refuse_file(const Refusal& why) {
-    const auto refused = *sync_.file();
-    effects_.push_back(RemoveFile{refused.offer().id});
-    remember_refusal(why, "file " + refused.offer().name);
-    if (!chain::may_pass_later(why.fault)) disconnect(refused.from(), why);
-    end_failed_file();
-}
-
-void Engine::end_failed_file() {
-    const auto failed = sync_.end_file(true);
-    file_check_ = {};
-    peers_.remove_offer(failed.offer());
 }
 
 void Engine::on(const DraftAllowed& event) {
@@ -275,13 +187,15 @@ void Engine::on(const Tick&) {
         sync_.stop(peer);
         punish(peer, {{Fault::bad_message, "the peer has not answered"}, true});
     }
-    if (const auto* file = sync_.file(); file != nullptr && file->is_stuck(now_)) {
+    auto* file = sync_.file();
+    if (file != nullptr && pauses_.stops_downloads()) file->extend_deadlines(now_);
+    if (file != nullptr && file->is_stuck(now_)) {
         effects_.push_back(RemoveFile{file->offer().id});
         end_failed_file();
     }
 }
 
-base::RuleResult<chain::ValidBlockPtr> Engine::add_block(chain::Block block, const Source& source) {
+base::RuleResult<void> Engine::add_block(chain::Block block, const Source& source) {
     const auto old_tip = chain_.tip();
     auto added = add_single_block(std::move(block), source.from_disk);
     if (!added) return added;
@@ -291,21 +205,20 @@ base::RuleResult<chain::ValidBlockPtr> Engine::add_block(chain::Block block, con
     return added;
 }
 
-base::RuleResult<chain::ValidBlockPtr> Engine::add_single_block(chain::Block block,
-                                                                bool from_disk) {
+base::RuleResult<void> Engine::add_single_block(chain::Block block, bool from_disk) {
     const auto id = block.token.id;
-    if (auto known = chain_.find(id)) return known;
+    if (is_known(chain_, block.token)) return {};
     if (chain_.was_refused(id)) return Refusal{Fault::block_shape, "the block was refused before"};
     const auto name = name_of(block.token);
-    auto added = chain_.add(std::move(block), now_, cache_);
+    auto added = refuse_before_snapshot([&] { return chain_.add(std::move(block), now_, cache_); });
     if (!added) {
         remember_refusal(added.error(), name);
-        return added;
+        return added.error();
     }
     if (!from_disk) {
         auto lines = chain::block_text((*added)->content);
         work_.useful_bytes += std::ssize(lines);
-        effects_.push_back(StoreBlock{std::move(lines)});
+        effects_.push_back(StoreBlock{std::move(lines), id, (*added)->height()});
     }
     for (const auto& receipt : (*added)->receipts)
         if (const auto vote = chain_.votes().find(receipt.id); vote != chain_.votes().end())
@@ -318,7 +231,7 @@ base::RuleResult<chain::ValidBlockPtr> Engine::add_single_block(chain::Block blo
         if (const auto is_new = add_vote(token); is_new && *is_new)
             fresh.push_back({base::sha256(token)});
     send_ids(std::move(fresh));
-    return added;
+    return {};
 }
 
 base::RuleResult<bool> Engine::add_vote(const std::string& token) {
@@ -329,7 +242,8 @@ base::RuleResult<bool> Engine::add_vote(const std::string& token) {
     if (chain_.find(vote->target.id) == nullptr) return keep_early_vote(std::move(*vote));
     const auto copy = *vote;
     const auto old_tip = chain_.tip();
-    const auto is_new = chain_.add_vote(std::move(*vote), cache_);
+    const auto is_new =
+        refuse_before_snapshot([&] { return chain_.add_vote(std::move(*vote), cache_); });
     if (!is_new) return is_new;
     if (*is_new) vote_seen(copy);
     if (chain_.tip() != old_tip) tip_changed(old_tip, {});
@@ -385,27 +299,14 @@ MinerPolicy::Situation Engine::situation() {
             .has_peers = !peers_.empty(),
             .finality_pending = is_finality_pending(chain_, own_witnesses, cache_),
             .pending_gas = pool_.gas(),
-            .revision = {pool_.revision(), chain_.votes().size()}};
+            .revision = {pool_.revision(), chain_.votes().size()},
+            .is_paused = pauses_.any()};
 }
 
 void Engine::mine(const MinerPolicy::Situation& now_situation) {
     auto decision = miner_.decide(*chain_.tip(), now_situation, now_, cache_);
     if (const auto* stop = std::get_if<StopMining>(&decision)) effects_.push_back(*stop);
     if (const auto* request = std::get_if<RequestDraft>(&decision)) effects_.push_back(*request);
-}
-
-void Engine::seed_final_segment() {
-    auto segment = files_.take_final_segment(chain_);
-    if (!segment) return;
-    if (segment->replaced) effects_.push_back(RemoveFile{*segment->replaced});
-    const auto bytes = segment->last->segments.bytes;
-    seed({segment->file, ShareFile::Source::chain, segment->last}, bytes);
-}
-
-void Engine::seed(ShareFile file, std::int64_t bytes) {
-    files_.add(file.file, bytes);
-    effects_.push_back(std::move(file));
-    for (const auto peer : peers_.all()) send_hello(peer);
 }
 
 void Engine::keep_lost(std::vector<RemovedTransaction> removed, const chain::ValidBlock& before) {
@@ -452,6 +353,7 @@ void Engine::publish_view(const MinerPolicy::Situation& now_situation) {
     view->may_mine = allowed.may_sign;
     view->is_only_miner = allowed.is_only_miner;
     view->is_mining = miner_.is_mining();
+    view->pauses = pauses_;
     view->is_downloading = sync_.is_downloading_file();
     view->files = files_.list(tip);
     view->last_refusal = last_refusal_;

@@ -38,6 +38,9 @@ struct Options {
     std::optional<ledger::Checkpoint> pinned = std::nullopt;  // see chain::Chain
     /// With what it has restored from the disk.  Null if the node keeps no private values.
     std::shared_ptr<private_data::Exchange> exchange = nullptr;
+    /// The final block at which the chain continues: see chain::Chain::resume_at.  Null: block 0.
+    chain::ValidBlockPtr saved = nullptr;
+    Pauses pauses = {};  // that apply from the first event on
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,
@@ -52,6 +55,9 @@ class Engine {
 
     /// Handles one event.  The effects must be performed in order: a block is on the disk before
     /// any peer hears of it, and a client that gets a reply finds the change in the view.
+    ///
+    /// Throws ledger::DamagedFile if the state or the index of blocks is damaged.  The engine must
+    /// not be used after that.  A damaged block that a peer asks for is only left out.
     Effects step(Event event, base::Time now);
     /// The signatures, failed gas and useful bytes of the last step.
     [[nodiscard]] const Work& last_work() const { return work_; }
@@ -75,6 +81,9 @@ class Engine {
     void on(const FileEnd& event);
     void on(BlockRestored event);
     void on(const TransactionRestored& event);
+    void on(const SegmentsRestored& event);
+    void on(const BlockSaved& event);
+    void on(const PauseChanged& event);
     void on(const ExportRequested& event);
     void on(const DraftAllowed& event);
     void on(SnapshotsShared event);
@@ -102,8 +111,8 @@ class Engine {
         bool announce = true;    // false while more blocks follow
     };
     /// Adds a block, and those from the disk that waited for it.
-    base::RuleResult<chain::ValidBlockPtr> add_block(chain::Block block, const Source& source);
-    base::RuleResult<chain::ValidBlockPtr> add_single_block(chain::Block block, bool from_disk);
+    base::RuleResult<void> add_block(chain::Block block, const Source& source);
+    base::RuleResult<void> add_single_block(chain::Block block, bool from_disk);
     /// Disconnects the peer if the block is refused and the peer is to blame.
     base::RuleResult<void> add_block_of_peer(chain::Block block, wire::PeerId from, bool announce);
     void add_downloaded_blocks();
@@ -117,10 +126,12 @@ class Engine {
     void mine(const MinerPolicy::Situation& now_situation);
     [[nodiscard]] private_data::Situation private_situation();
     void perform(private_data::Output output);
-    void seed_final_segment();
+    void seed_saved_segments(const chain::ValidBlock& saved);
     void complete_block(wire::PeerId from);
     void continue_sync();
     void end_failed_file();
+    /// Ends the download without consequences for its peer.
+    void cancel_file();
     void refuse_file(const base::Refusal& why);
     /// Returns false if the block's signature is forged.  Then the peer is disconnected.
     bool check_clock(wire::PeerId from, const chain::BlockToken& block);
@@ -157,6 +168,7 @@ class Engine {
     std::vector<Voter> voters_;  // the present key of our wallet first
     MinerPolicy miner_;
     ClockCheck clock_;
+    Pauses pauses_;
     SnapshotOffers snapshot_offers_;
     std::shared_ptr<private_data::Exchange> exchange_;  // may be null
 

@@ -83,9 +83,25 @@ struct FileEnd {
 struct BlockRestored {
     chain::Block block;
 };
-/// The node has read a transaction that was pending when it stopped, at start.
+/// The node has read a transaction that was pending or lost when it stopped, at start.
 struct TransactionRestored {
     std::string token;
+    bool was_lost = false;
+    std::optional<base::Height> height = std::nullopt;  // see LostTransaction::height
+};
+/// The node seeds these segments, which were finished at Options::saved.  The engine offers them
+/// to peers without reading them.  The event may come at any time, and more than once.
+struct SegmentsRestored {
+    std::vector<chain::Segment> segments;
+};
+/// A final block is on the disk, with its state, its ancestors and the segments that they finish.
+struct BlockSaved {
+    chain::SavedBlock block;
+};
+/// A reason to pause has begun or ended.  Afterwards the node catches up by itself.
+struct PauseChanged {
+    Pause reason = Pause::low_disk;
+    bool applies = true;
 };
 /// The operator wants a file with the blocks `from` to `to` of the best chain.  The engine sends a
 /// Reply.
@@ -166,13 +182,13 @@ struct RemoveFile {
 /// Store a valid file under its name and seed it.
 struct ShareFile {
     enum class Source {
-        chain,     // write the blocks from `file.first` to `last`
-        download,  // move the downloaded file
+        chain,     // write the blocks from `file.first` to `file.last`
+        download,  // move the downloaded file, which is never a segment
         disk,      // the file is already there
     };
     wire::FileOffer file;
     Source source = Source::chain;
-    chain::ValidBlockPtr last;  // only with Source::chain
+    chain::ValidBlockPtr last;  // of a chain with these blocks; only with Source::chain
 };
 /// Send DraftAllowed when there is time for a draft.  The engine cannot measure how long drafts
 /// take, so the node decides when to make one and how large it may be.  A request replaces the
@@ -195,9 +211,14 @@ struct SignVote {
     base::Height source;
     base::Height target;
 };
-/// Append a block to the block log.  It must be on the disk before the next effect is performed.
+/// Append a block to the block log.
 struct StoreBlock {
     std::string lines;
+    base::BlockId id = {};
+    base::Height height = {};
+    /// If true, this block and all earlier ones must be on the disk before the next effect.  It is
+    /// false if another StoreBlock follows before anyone can learn of this block.
+    bool must_sync = true;
 };
 /// Change the file of private values, as private_data::Writes describes it.  The changes must be on
 /// the disk before the next effect is performed.

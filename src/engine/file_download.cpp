@@ -21,6 +21,11 @@ void FileDownload::block_read(base::Time now) {
     progress_at_ = now;
 }
 
+void FileDownload::extend_deadlines(base::Time now) {
+    started_.seconds += 1;
+    progress_at_ = now;
+}
+
 bool FileDownload::is_stuck(base::Time now) const {
     return now.seconds > progress_at_.seconds + (bytes_ < 0 ? kMetadataSeconds : kStallSeconds);
 }

@@ -33,6 +33,8 @@ class FileDownload {
     void bytes_arrived(std::int64_t bytes, base::Time now);
     /// The whole file has arrived, and the node has read one of its blocks.
     void block_read(base::Time now);
+    /// The node has paused for a second.  That time does not count against the download.
+    void extend_deadlines(base::Time now);
 
     /// Returns true if `block_read` has been called.
     [[nodiscard]] bool is_being_read() const { return is_being_read_; }

@@ -19,6 +19,13 @@ std::int64_t first_segment(const std::vector<wire::FileOffer>& files) {
     return -1;
 }
 
+wire::FileOffer offer_of(const chain::Segment& segment) {
+    return {chain::segment_name(segment.number), segment.id, segment.first, segment.last};
+}
+
+Files::Files(const chain::BlockSummary& saved)
+    : next_segment_{saved.segments.number + (saved.segments.complete_id ? 1 : 0)} {}
+
 void Files::add(const wire::FileOffer& file, std::int64_t bytes) {
     if (const auto number = chain::segment_number(file.name))
         segments_.insert_or_assign(*number, file);
@@ -26,27 +33,20 @@ void Files::add(const wire::FileOffer& file, std::int64_t bytes) {
         exported_ = {file, bytes};
 }
 
-bool Files::has_better_than(const wire::FileOffer& file) const {
-    const auto number = chain::segment_number(file.name);
-    if (!number) return exported_.has_value();
-    const auto own = segments_.find(*number);
-    return *number < next_segment_ || (own != segments_.end() && own->second == file);
+bool Files::wants_download(const wire::FileOffer& file) const {
+    return !chain::segment_number(file.name) && !exported_;
 }
 
-std::optional<Files::NewSegment> Files::take_final_segment(const chain::Chain& chain) {
-    const auto segment = chain::find_segment(*chain.final(), next_segment_);
-    if (!segment) return std::nullopt;
-    ++next_segment_;
-    std::optional<base::TorrentId> replaced;
-    if (const auto other = segments_.find(segment->number); other != segments_.end()) {
-        if (other->second.id == segment->id) return std::nullopt;
-        replaced = other->second.id;
+std::vector<Files::NewSegment> Files::take_saved_segments(const chain::ValidBlock& saved) {
+    std::vector<NewSegment> found;
+    while (const auto segment = chain::find_segment(saved, next_segment_)) {
+        const auto other = segments_.find(next_segment_++);
+        if (other == segments_.end())
+            found.push_back({offer_of(*segment), std::nullopt});
+        else if (other->second.id != segment->id)
+            found.push_back({offer_of(*segment), other->second.id});
     }
-    const auto last = chain.find(chain.final()->ancestor(segment->last)->id());
-    return NewSegment{
-        {chain::segment_name(segment->number), segment->id, segment->first, segment->last},
-        last,
-        replaced};
+    return found;
 }
 
 std::vector<wire::FileOffer> Files::offers_for(base::Height height,
@@ -70,22 +70,23 @@ std::vector<wire::FileOffer> Files::list(const chain::ValidBlock& tip) const {
     return files;
 }
 
-void FileCheck::add(chain::ValidBlockPtr block) {
-    if (!first_) first_ = block->height();
-    if (last_ && !fault_ && block->parent != last_)
-        fail({Fault::unknown_parent, "block " + std::to_string(block->height().value)});
-    last_ = std::move(block);
+void FileCheck::add(const chain::BlockSummary& block) {
+    if (first_ && !fault_ && block.header().prev != last_.id)
+        fail({Fault::unknown_parent, "block " + std::to_string(block.height().value)});
+    if (!first_) first_ = block.height();
+    last_ = {block.height(), block.id()};
+    position_ = block.segments;
+    if (!position_.is_known) is_complete_ = false;
 }
 
 base::RuleResult<wire::FileOffer> FileCheck::finish(const FileEnd& end) const {
     if (fault_) return *fault_;
     if (end.fault) return *end.fault;
-    if (!first_) return Refusal{Fault::block_shape, "the file is empty"};
-    const auto& segment = last_->segments;
+    if (!first_ && is_complete_) return Refusal{Fault::block_shape, "the file is empty"};
     const auto number = chain::segment_number(end.name);
-    if (number && (segment.number != *number || segment.complete_id != end.id))
+    if (number && is_complete_ && (position_.number != *number || position_.complete_id != end.id))
         return Refusal{Fault::wrong_segment, end.name};
-    return wire::FileOffer{end.name, end.id, *first_, last_->height()};
+    return wire::FileOffer{end.name, end.id, first_.value_or(last_.height), last_.height};
 }
 
 }  // namespace engine

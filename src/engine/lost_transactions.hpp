@@ -44,9 +44,7 @@ inline constexpr std::int64_t kLostSeconds = 7 * 24 * 60 * 60;
 /// the actions again.  When the list is full, the oldest transaction of the wallet with the most
 /// lost transactions is removed, so one wallet cannot displace those of others.
 ///
-/// The list is not written to the disk.  The block log still contains the reverted blocks, so a
-/// node loses the same transactions again when it reads the log at its next start.  It saves the
-/// others with the pending ones.
+/// The node keeps the tokens in a file, and gives them to the engine again at its next start.
 class LostTransactions {
   public:
     /// Remembers that a block with this transaction was reverted.  The transaction is pending

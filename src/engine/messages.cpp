@@ -11,6 +11,7 @@
 #include "engine/answers.hpp"
 #include "engine/engine.hpp"
 #include "engine/history_answers.hpp"
+#include "engine/known_blocks.hpp"
 #include "private_data/exchange.hpp"
 
 namespace engine {
@@ -205,7 +206,10 @@ void Engine::on_message(wire::PeerId from, wire::Head message) {
     if (!token) return disconnect(from, token.error());
     const auto height = token->header.height;
     peers_.set_head(from, height, token->id);
-    if (chain_.find(token->id) != nullptr || chain_.was_refused(token->id)) return;
+    if (is_known(chain_, *token) || is_before_snapshot(chain_, height) ||
+        chain_.was_refused(token->id))
+        return;
+    if (pauses_.stops_downloads()) return sync_.want_parents(from);
     if (!check_clock(from, *token)) return;
     if (!wallets_.wallet_of(from) && relay_.bytes() >= kRelayBytesMax)
         return sync_.want_headers(from);
@@ -235,8 +239,10 @@ void Engine::on_message(wire::PeerId from, wire::Head message) {
 }
 
 void Engine::complete_block(wire::PeerId from) {
-    if (auto block = relay_.take_complete(from))
-        static_cast<void>(add_block_of_peer(std::move(*block), from, true));
+    auto block = relay_.take_complete(from);
+    if (!block) return;
+    if (pauses_.stops_downloads()) return sync_.want_parents(from);
+    static_cast<void>(add_block_of_peer(std::move(*block), from, true));
 }
 
 base::RuleResult<void> Engine::add_block_of_peer(chain::Block block, wire::PeerId from,
@@ -250,7 +256,8 @@ base::RuleResult<void> Engine::add_block_of_peer(chain::Block block, wire::PeerI
 void Engine::on_message(wire::PeerId from, const wire::Inv& message) {
     wire::Get wanted;
     for (const auto& id : message.ids)
-        if (find_entry(id, pool_, chain_) == nullptr && !pool_.has_failed(id, now_))
+        if (find_entry(id, pool_, chain_) == nullptr && chain_.tip()->find_entry(id) == nullptr &&
+            !pool_.has_failed(id, now_))
             wanted.ids.push_back(id);
     if (!wanted.ids.empty()) send(from, wanted);
 }
@@ -291,11 +298,11 @@ void Engine::on_message(wire::PeerId from, wire::Entries message) {
 }
 
 void Engine::on_message(wire::PeerId from, const wire::GetHeaders& message) {
-    send(from, answer(message, chain_));
+    send(from, answer(message, chain_, work_));
 }
 
 void Engine::on_message(wire::PeerId from, const wire::GetBlocks& message) {
-    send(from, answer(message, chain_));
+    send(from, answer(message, chain_, work_));
 }
 
 void Engine::on_message(wire::PeerId from, const wire::Headers& message) {
@@ -310,6 +317,9 @@ void Engine::on_message(wire::PeerId from, wire::Blocks message) {
 }
 
 void Engine::on_message(wire::PeerId from, const wire::PrivateMessage& message) {
+    const bool brings_values = std::holds_alternative<wire::PutPrivate>(message) ||
+                               std::holds_alternative<wire::PrivateItems>(message);
+    if (brings_values && pauses_.has(Pause::low_disk)) return;  // the node asks for them later
     if (exchange_ && wallets_.wallet_of(from))
         perform(exchange_->receive(from, message, private_situation()));
 }
@@ -358,6 +368,7 @@ void Engine::perform(private_data::Output output) {
 }
 
 void Engine::add_downloaded_blocks() {
+    if (pauses_.stops_downloads()) return;
     while (auto next = sync_.take_block(chain_)) {
         const auto id = next->block.token.id;
         const auto old_tip = chain_.tip();
@@ -372,6 +383,7 @@ void Engine::add_downloaded_blocks() {
 }
 
 void Engine::continue_sync() {
+    if (pauses_.stops_downloads()) return;
     for (const auto peer : sync_.take_due_peers()) {
         const auto* hello = peers_.hello(peer);
         if (hello == nullptr) continue;

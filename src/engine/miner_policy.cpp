@@ -40,7 +40,7 @@ bool MinerPolicy::clock_allows_block(const chain::ValidBlock& tip, base::Time no
 
 bool MinerPolicy::wants_block(const chain::ValidBlock& tip, const Situation& situation,
                               base::Time now, ledger::ValidationCache& cache) {
-    if (!key_ || situation.is_catching_up || situation.clock_is_wrong ||
+    if (!key_ || situation.is_paused || situation.is_catching_up || situation.clock_is_wrong ||
         tip.rules.version != ledger::kProtocolVersion)
         return false;
     if (situation.pending_gas == 0) {

@@ -37,6 +37,7 @@ class MinerPolicy {
         std::int64_t pending_gas = 0;  // of all pending transactions; 0 if there are none
         /// Changes when a transaction or a vote arrives.
         std::pair<std::uint64_t, std::size_t> revision{};
+        bool is_paused = false;
     };
     using Decision = std::variant<std::monostate, StopMining, RequestDraft>;
     /// `monostate` means that everything goes on as it is.

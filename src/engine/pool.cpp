@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "base/assert.hpp"
 #include "chain/next_block.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
@@ -178,6 +179,14 @@ std::vector<RemovedTransaction> Pool::set_tip(chain::ValidBlockPtr tip,
     for (const auto& [arrival, id] : arrivals_)
         if (tip_->find_entry(id) == nullptr) tokens.push_back(pending_.find(id.hash)->token);
     return rebuild(tokens, now, cache);
+}
+
+void Pool::use_copy_of_tip(chain::ValidBlockPtr copy) {
+    JOT_ASSERT(copy->id() == tip_->id());
+    auto state = std::make_unique<ledger::Overlay>(&copy->state);
+    state->apply(state_->diff());
+    state_ = std::move(state);
+    tip_ = std::move(copy);
 }
 
 std::vector<RemovedTransaction> Pool::expire(base::Time now, ledger::ValidationCache& cache) {

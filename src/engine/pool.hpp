@@ -53,6 +53,8 @@ class Pool {
                                                           const std::vector<std::string>& reverted,
                                                           base::Time now,
                                                           ledger::ValidationCache& cache);
+    /// Replaces the tip by a copy of the same block.  Executes nothing.
+    void use_copy_of_tip(chain::ValidBlockPtr copy);
     /// Removes and returns the transactions that have expired, and those that are no longer valid
     /// without them.
     [[nodiscard]] std::vector<RemovedTransaction> expire(base::Time now,

@@ -11,6 +11,9 @@ namespace engine {
 namespace {
 
 constexpr std::size_t kFirstMessageBytesMax = ledger::kLinkTokenBytesMax + 64;
+// Microseconds, like the prices in wire/peer_limits.hpp.
+constexpr std::int64_t kArchiveReadPrice = 30;
+constexpr std::int64_t kArchiveKibPrice = 3;
 
 }  // namespace
 

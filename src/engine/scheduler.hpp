@@ -17,8 +17,10 @@ struct Work {
     std::int64_t received_bytes = 0;
     std::int64_t sent_bytes = 0;  // to the same peer
     std::int64_t signatures = 0;
-    std::int64_t failed_gas = 0;    // of transactions that were executed and not kept
-    std::int64_t useful_bytes = 0;  // of valid blocks, transactions and votes that the node lacked
+    std::int64_t failed_gas = 0;     // of transactions that were executed and not kept
+    std::int64_t useful_bytes = 0;   // of valid blocks, transactions and votes that the node lacked
+    std::int64_t archive_reads = 0;  // of ids, summaries and blocks that are not in memory
+    std::int64_t archive_bytes = 0;  // of these blocks
     std::int64_t snapshot_offers = 0;  // that were not in the cache
 
     /// Estimates the microseconds.  Prices are constants, so that simulations can be repeated.

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/known_blocks.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/protocol.hpp"
 
@@ -50,7 +51,8 @@ void Sync::HeaderChain::add(const chain::BlockToken& token) {
 
 /// Known blocks are the first ones, because the chain contains the parent of each of its blocks.
 void Sync::HeaderChain::skip_known(const chain::Chain& chain) {
-    while (!missing.empty() && chain.find(missing.front().id) != nullptr) missing.pop_front();
+    while (!missing.empty() && is_known(chain, missing.front().id, missing.front().height))
+        missing.pop_front();
 }
 
 void Sync::remove_peer(wire::PeerId peer) {
@@ -100,8 +102,9 @@ base::RuleResult<Sync::HeaderChain> Sync::begin_chain(const chain::BlockToken& f
                                                       const chain::Chain& chain, base::Time now,
                                                       ledger::ValidationCache& cache) {
     const auto parent = chain.find(first.header.prev);
-    if (parent == nullptr) return Fault::unknown_parent;
-    if (!parent->contains(*chain.final()))
+    if (parent == nullptr && !has_outdated_parent(chain, first.header))
+        return Fault::unknown_parent;
+    if (parent == nullptr || !parent->contains(*chain.final()))
         return Refusal{Fault::below_final, "block " + std::to_string(first.header.height.value)};
     if (const auto valid = chain::validate_signed_header(*parent, first, now, cache); !valid)
         return valid.error();
@@ -133,7 +136,9 @@ Sync::HeadersResult Sync::receive_headers(wire::PeerId peer, const wire::Headers
         const auto token = chain::parse_block_token(text);
         if (!token) return refuse(token.error());
         if (!headers) {
-            if (chain.find(token->id) != nullptr) continue;
+            // The peer lacks the block of our snapshot, so it has nothing that we can use.
+            if (is_before_snapshot(chain, token->header.height)) return {};
+            if (is_known(chain, *token)) continue;
             auto begun = begin_chain(*token, chain, now, cache);
             if (!begun) return refuse(begun.error());
             headers = std::move(*begun);
@@ -229,7 +234,7 @@ Sync::Step Sync::begin(const Turn& turn) {
     if (!download.locator.empty()) return ask_headers(turn, std::exchange(download.locator, {}));
     auto& reasons = download.reasons;
     if (!may_be_better(hello, chain)) reasons.hello = false;
-    if (chain.find(hello.head) != nullptr) reasons = {};
+    if (is_known(chain, hello.head, hello.height)) reasons = {};
     if (!reasons.any() || (!reasons.incomplete_block && waits_for_file(turn))) return {};
     // If there are members to ask, a stranger must show headers before its file is downloaded.
     const auto is_member = [](const auto& other) { return other.second.is_member; };
@@ -256,6 +261,10 @@ Sync::Step Sync::continue_chain(const Turn& turn) {
     const auto& [peer, download, hello, chain, now] = turn;
     auto& headers = *download.chain;
     headers.skip_known(chain);
+    if (!headers.missing.empty() && headers.missing.front().height <= chain.final()->height()) {
+        download.chain.reset();  // another branch has become final meanwhile
+        return {};
+    }
     if (!headers.is_better) {
         const bool has_votes = hello.justified > chain.justified()->height();
         headers.is_better = headers.last.work >= chain.tip()->work() || has_votes;

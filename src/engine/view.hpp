@@ -11,6 +11,7 @@
 
 #include "chain/chain.hpp"
 #include "engine/lost_transactions.hpp"
+#include "engine/pauses.hpp"
 #include "wire/messages.hpp"
 
 namespace private_data {
@@ -53,7 +54,7 @@ struct View {
 
     chain::ValidBlockPtr genesis;
     chain::ValidBlockPtr tip;
-    ledger::Trie<chain::ValidBlockPtr> blocks;  // of all branches, by id
+    ledger::Trie<chain::ValidBlockPtr> blocks;  // in memory, of all branches, by id
     std::vector<chain::ValidBlockPtr> leaves;   // see chain::Chain::leaves
 
     ledger::Trie<PendingTransaction> pending;  // by entry id
@@ -90,6 +91,7 @@ struct View {
     bool may_mine = false;             // the rules allow this node to sign the next block
     bool is_only_miner = false;        // it may mine, and no other wallet has the role `miner`
     bool is_mining = false;
+    Pauses pauses;
     std::int64_t clock_error = 0;  // see ClockCheck::error
 
     bool is_downloading = false;         // a file of blocks

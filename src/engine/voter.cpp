@@ -16,7 +16,9 @@ bool contains(const std::vector<base::KeyId>& sorted, const base::KeyId& id) {
 const chain::ValidBlock& newest_checkpoint(const chain::Chain& chain) {
     const auto& tip = *chain.tip();
     const auto interval = tip.params().checkpoint_interval;
-    return *tip.ancestor({tip.height().value / interval * interval});
+    // After a start, the oldest block in memory need not be a checkpoint.
+    const base::Height height{tip.height().value / interval * interval};
+    return *tip.ancestor(std::max(height, chain.final()->height()));
 }
 
 void Voter::begin_step(const chain::ValidBlock& tip, base::Time now) {

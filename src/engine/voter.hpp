@@ -57,7 +57,7 @@ class Voter {
     base::Time votes_from_;       // no vote before this time
 };
 
-/// The newest checkpoint of the best chain.
+/// The newest checkpoint of the best chain, or the last final block if that is newer.
 const chain::ValidBlock& newest_checkpoint(const chain::Chain& chain);
 
 }  // namespace engine
