@@ -27,5 +27,11 @@ std::vector<wire::Entries> answer(const wire::Get& question, const Pool& pool,
 // damaged or lies before the snapshot, so it can be empty.  The peer then asks another node.
 wire::Headers answer(const wire::GetHeaders& question, const chain::Chain& chain, Work& work);
 wire::Blocks answer(const wire::GetBlocks& question, const chain::Chain& chain, Work& work);
+/// The same for simulated peers and tests, which have no budget.
+template <class Question>
+auto answer(const Question& question, const chain::Chain& chain) {
+    Work ignored;
+    return answer(question, chain, ignored);
+}
 
 }  // namespace engine

@@ -120,11 +120,11 @@ struct SnapshotsShared {
 };
 /// Happens once per second.
 struct Tick {};
-using Event =
-    std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
-                 wire::MessageProgress, InvalidMessage, PeerUp, PeerDown, DownloadProgress,
-                 DownloadFailed, FileBlock, FileEnd, BlockRestored, TransactionRestored,
-                 ExportRequested, DraftAllowed, SnapshotsShared, Tick>;
+using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
+                           wire::MessageProgress, InvalidMessage, PeerUp, PeerDown,
+                           DownloadProgress, DownloadFailed, FileBlock, FileEnd, BlockRestored,
+                           TransactionRestored, SegmentsRestored, BlockSaved, PauseChanged,
+                           ExportRequested, DraftAllowed, SnapshotsShared, Tick>;
 
 // Answers to requests.
 
