@@ -15,7 +15,7 @@ namespace chain_store {
 /// branches.  docs/STORAGE.md describes the format.  All offsets are logical: they stay the same
 /// when older records are dropped.  The log has at most one record in memory.
 ///
-/// After `open`, one thread may append while one other drops records, and any thread may read.
+/// After `open`, one thread may append while one other drops or rewrites.  Any thread may read.
 class BlockLog {
   public:
     BlockLog(disk::Disk& disk, std::string path);
@@ -45,11 +45,27 @@ class BlockLog {
     /// operating system has the data, and returns when the data is on the disk.  If it throws
     /// disk::NoSpace, the log is unchanged.  Requires: `lines` ends with a newline.
     std::uint64_t append(std::string_view lines, const std::function<void()>& on_written = {});
+    /// Like `append`, but the data is on the disk only after the next `append` or `sync`.  After a
+    /// power failure before that, `open` can report these records as damaged.
+    std::uint64_t append_unsynced(std::string_view lines);
+    /// Any thread may call it.
+    void sync();
 
     /// Drops the records below `offset` by copying the others to a new file.  `append` waits only
     /// for the last megabyte and the rename.  If it throws disk::NoSpace, the log is unchanged.
     /// Requires: `offset` is the end of a record, or not above `begin()`.
     void drop_before(std::uint64_t offset);
+
+    /// Writes a record to the new file and returns the offset behind it.
+    using Add = std::function<std::uint64_t(std::string_view lines)>;
+    /// Atomically replaces all records by those that `fill` adds.  Their offsets begin at the
+    /// present `end()`.  `fill` may read the old records, and `append` waits.  If anything throws,
+    /// the log is unchanged.
+    void rewrite(const std::function<void(const Add&)>& fill);
+    /// Keeps the present file as PATH.damaged-N, and returns that path.
+    [[nodiscard]] std::string keep_damaged_file();
+    /// Reads the header again.  `rewrite` repairs it.
+    [[nodiscard]] bool has_intact_header() const;
 
     /// The offset of the first record.
     [[nodiscard]] std::uint64_t begin() const { return extent().begin; }
@@ -75,12 +91,11 @@ class BlockLog {
     void open_file();
     [[nodiscard]] bool is_between_records(std::uint64_t offset) const;
     [[nodiscard]] OpenResult check(std::uint64_t from) const;
-    [[nodiscard]] std::string keep_damaged_file();
-    void rewrite(std::uint64_t from);
+    void repair(std::uint64_t begin, std::uint64_t checked_from);
 
     disk::Disk& disk_;
     std::string path_;
-    std::mutex write_mutex_;           // held while appending and while replacing the file
+    std::mutex write_mutex_;           // held while writing, syncing or replacing the file
     mutable std::mutex extent_mutex_;  // never held while waiting for the disk
     Extent extent_;
 };

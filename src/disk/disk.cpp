@@ -9,7 +9,7 @@ std::string folder_of(const std::string& path) {
 }
 
 std::string join(const std::string& folder, std::string_view name) {
-    return (folder.empty() ? folder : folder + '/').append(name);
+    return (folder.empty() ? folder : folder + '/') + std::string{name};
 }
 
 std::optional<std::string> read_file(Disk& disk, const std::string& path, std::size_t bytes_max) {

@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <gtest/gtest.h>
-#include <sys/resource.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <csignal>
 #include <filesystem>
 #include <stdexcept>
 #include <system_error>
 #include <vector>
 
-#include "store/block_log.hpp"
 #include "store/data_dir.hpp"
 #include "store/erasable_log.hpp"
 
@@ -26,13 +22,6 @@ class Store : public testing::Test {
         folder = ::mkdtemp(pattern.data());
     }
     ~Store() override { std::filesystem::remove_all(folder); }
-    std::vector<std::string> read_back(BlockLog::OpenResult* report = nullptr) const {
-        std::vector<std::string> records;
-        BlockLog log{folder + "/blocks.log"};
-        const auto result = log.open([&](std::string_view lines) { records.emplace_back(lines); });
-        if (report != nullptr) *report = result;
-        return records;
-    }
     std::string folder;
 };
 
@@ -71,119 +60,6 @@ TEST_F(Store, an_erasable_log_keeps_no_old_text_and_survives_a_crash_at_each_byt
         open_and_write({{b, "next"}});
         EXPECT_EQ(open_and_write({}), (Texts{{a, was_appending ? "old" : "new"}, {b, "next"}}));
     }
-}
-
-TEST_F(Store, a_log_returns_the_appended_records) {
-    {
-        BlockLog log{folder + "/blocks.log"};
-        log.open([](std::string_view) {});
-        log.append("a.b.c\n");
-        log.append("d.e.f\ng.h.i\n");
-    }
-    EXPECT_EQ(read_back(), (std::vector<std::string>{"a.b.c\n", "d.e.f\ng.h.i\n"}));
-}
-
-TEST_F(Store, a_log_drops_an_unfinished_last_record_and_can_be_continued) {
-    const std::string path = folder + "/blocks.log";
-    {
-        BlockLog log{path};
-        log.open([](std::string_view) {});
-        log.append("first\n");
-    }
-    const auto whole = std::filesystem::file_size(path);
-    {
-        BlockLog log{path};
-        log.open([](std::string_view) {});
-        log.append("second\n");
-    }
-    const auto full = *read_file(path, 10'000);
-    for (std::size_t size = whole + 1; size < full.size(); ++size) {
-        write_file(path, std::string_view{full}.substr(0, size), 0644);
-        BlockLog::OpenResult result;
-        EXPECT_EQ(read_back(&result), std::vector<std::string>{"first\n"}) << size;
-        EXPECT_EQ(result.unfinished_bytes, static_cast<std::int64_t>(size - whole));
-        EXPECT_EQ(result.damaged_copy, "");
-        BlockLog log{path};
-        log.open([](std::string_view) {});
-        log.append("third\n");
-        EXPECT_EQ(read_back(), (std::vector<std::string>{"first\n", "third\n"}));
-    }
-}
-
-TEST_F(Store, a_flipped_bit_loses_only_its_own_record) {
-    const std::string path = folder + "/blocks.log";
-    std::size_t first = 0;
-    {
-        BlockLog log{path};
-        log.open([](std::string_view) {});
-        log.append("first\n");
-        first = std::filesystem::file_size(path);
-        log.append("second\n");
-    }
-    const auto full = *read_file(path, 10'000);
-    for (std::size_t at = 0; at < full.size(); ++at) {
-        auto changed = full;
-        changed[at] = static_cast<char>(changed[at] ^ 4);
-        write_file(path, changed, 0644);
-        EXPECT_EQ(read_back(), std::vector<std::string>{at < first ? "second\n" : "first\n"}) << at;
-    }
-}
-
-TEST_F(Store, a_damaged_log_is_kept_and_replaced_by_its_intact_records) {
-    const std::string path = folder + "/blocks.log";
-    {
-        BlockLog log{path};
-        log.open([](std::string_view) {});
-        for (const char* lines : {"a.b.c\n", "d.e.f\n", "g.h.i\nj.k.l\n", "m.n.o\n"})
-            log.append(lines);
-    }
-    auto damaged = *read_file(path, 10'000);
-    damaged[damaged.find("d.e.f")] = '#';
-    damaged.resize(damaged.size() - 3);  // makes the last record unfinished
-    write_file(path, damaged, 0644);
-    {
-        BlockLog log{path};
-        std::vector<std::string> records;
-        const auto result = log.open([&](std::string_view lines) { records.emplace_back(lines); });
-        EXPECT_EQ(records, (std::vector<std::string>{"a.b.c\n", "g.h.i\nj.k.l\n"}));
-        EXPECT_EQ(result.records, 2);
-        EXPECT_GT(result.damaged_bytes, 0);
-        EXPECT_GT(result.unfinished_bytes, 0);
-        EXPECT_EQ(result.damaged_copy, path + ".damaged-1");
-        EXPECT_EQ(read_file(result.damaged_copy, 10'000), damaged);
-        log.append("d.e.f\n");
-    }
-    BlockLog::OpenResult result;
-    EXPECT_EQ(read_back(&result),
-              (std::vector<std::string>{"a.b.c\n", "g.h.i\nj.k.l\n", "d.e.f\n"}));
-    EXPECT_EQ(result.damaged_copy, "");
-    write_file(path, "no record\n", 0644);
-    EXPECT_TRUE(read_back(&result).empty());
-    EXPECT_EQ(result.damaged_copy, path + ".damaged-2");
-}
-
-TEST_F(Store, a_full_disk_does_not_change_the_log) {
-    const std::string path = folder + "/blocks.log";
-    const pid_t child = ::fork();
-    ASSERT_GE(child, 0);
-    if (child == 0) {
-        BlockLog log{path};
-        log.open([](std::string_view) {});
-        log.append("first\n");
-        ::signal(SIGXFSZ, SIG_IGN);
-        const rlimit small{200, 200};
-        ::setrlimit(RLIMIT_FSIZE, &small);
-        try {
-            log.append(std::string(5'000, 'x') + '\n');
-        } catch (const std::system_error&) {
-            ::_exit(std::filesystem::file_size(path) < 200 ? 0 : 2);
-        }
-        ::_exit(1);
-    }
-    int status = 0;
-    ::waitpid(child, &status, 0);
-    EXPECT_EQ(status, 0);
-    EXPECT_EQ(read_back(), std::vector<std::string>{"first\n"});
 }
 
 TEST_F(Store, a_data_directory_cannot_be_locked_twice) {

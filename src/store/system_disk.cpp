@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "store/system_disk.hpp"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <filesystem>
+
+#include "base/assert.hpp"
+
+namespace store {
+
+namespace {
+
+[[noreturn]] void throw_disk_error(const std::string& path, int error = errno) {
+    if (error == ENOSPC || error == EDQUOT) throw disk::NoSpace{path};
+    throw std::system_error{error, std::generic_category(), path};
+}
+
+/// For errors after which the content of a file is unknown.  No destructor may write anything.
+[[noreturn]] void exit_after_disk_error(const std::string& path) {
+    constexpr int kMachineFailure = 3;
+    const auto reason = std::generic_category().message(errno);
+    std::fprintf(stderr,
+                 "%s could not be written to the disk: %s. The node has stopped, because the data "
+                 "may be lost. Check the disk, restart the machine, and start the node again.\n",
+                 path.c_str(), reason.c_str());
+    ::_exit(kMachineFailure);
+}
+
+class SystemFile final : public disk::File {
+  public:
+    /// Takes the result of `open`.
+    SystemFile(int fd, const std::string& path) : fd_{fd} {
+        if (fd_ < 0) throw_disk_error(path);
+        path_ = path;
+    }
+    SystemFile(const SystemFile&) = delete;
+    SystemFile& operator=(const SystemFile&) = delete;
+    ~SystemFile() override { ::close(fd_); }
+
+    [[nodiscard]] std::uint64_t size() const override {
+        struct stat info {};
+        if (::fstat(fd_, &info) != 0) throw_disk_error(path_);
+        return static_cast<std::uint64_t>(info.st_size);
+    }
+
+    [[nodiscard]] std::string read_at(std::uint64_t offset, std::size_t count) const override {
+        const auto end = size();
+        std::string bytes(std::min(count, end - std::min(offset, end)), '\0');
+        for (std::size_t at = 0; at < bytes.size();) {
+            const auto read =
+                ::pread(fd_, &bytes[at], bytes.size() - at, static_cast<off_t>(offset + at));
+            if (read < 0 && errno == EINTR) continue;
+            if (read < 0) throw_disk_error(path_);
+            if (read == 0) bytes.resize(at);
+            at += static_cast<std::size_t>(read);
+        }
+        return bytes;
+    }
+
+    [[nodiscard]] disk::Mapping map(std::uint64_t bytes_max, disk::Access access) const override {
+        const auto length = std::max<std::size_t>(bytes_max, 1);
+        void* data = ::mmap(nullptr, length, PROT_READ, MAP_SHARED, fd_, 0);
+        if (data == MAP_FAILED) throw_disk_error(path_);
+        ::madvise(data, length, access == disk::Access::random ? MADV_RANDOM : MADV_SEQUENTIAL);
+        return {static_cast<char*>(data), [length](char* begin) { ::munmap(begin, length); }};
+    }
+
+    void append(std::string_view bytes) override {
+        const auto old_size = static_cast<off_t>(size());
+        for (auto at = old_size; !bytes.empty();) {
+            const auto written = ::pwrite(fd_, bytes.data(), bytes.size(), at);
+            if (written < 0 && errno == EINTR) continue;
+            if (written < 0) {
+                const int error = errno;
+                if (at != old_size && ::ftruncate(fd_, old_size) != 0) exit_after_disk_error(path_);
+                throw_disk_error(path_, error);
+            }
+            at += written;
+            bytes.remove_prefix(static_cast<std::size_t>(written));
+        }
+    }
+
+    void truncate(std::uint64_t size) override {
+        if (::ftruncate(fd_, static_cast<off_t>(size)) != 0) throw_disk_error(path_);
+    }
+
+    void sync() override {
+        while (::fdatasync(fd_) != 0)
+            if (errno != EINTR) exit_after_disk_error(path_);
+    }
+
+  private:
+    int fd_;
+    std::string path_;
+};
+
+}  // namespace
+
+std::unique_ptr<disk::File> SystemDisk::open(const std::string& path) {
+    const auto name = full(path);
+    const int fd = ::open(name.c_str(), O_RDWR | O_CLOEXEC);
+    if (fd < 0 && errno == ENOENT) return nullptr;
+    return std::make_unique<SystemFile>(fd, name);
+}
+
+std::unique_ptr<disk::File> SystemDisk::create(const std::string& path) {
+    const auto name = full(path);
+    // Truncating the old file instead would end the process when a thread reads its mapping.
+    if (::unlink(name.c_str()) != 0 && errno != ENOENT) throw_disk_error(name);
+    const int fd = ::open(name.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+    return std::make_unique<SystemFile>(fd, name);
+}
+
+void SystemDisk::rename(const std::string& from, const std::string& to) {
+    const auto name = full(from);
+    if (::rename(name.c_str(), full(to).c_str()) != 0) throw_disk_error(name);
+}
+
+bool SystemDisk::link(const std::string& from, const std::string& to) {
+    return ::link(full(from).c_str(), full(to).c_str()) == 0;
+}
+
+void SystemDisk::remove(const std::string& path) {
+    JOT_ASSERT(!path.empty());
+    std::filesystem::remove_all(full(path));
+}
+
+bool SystemDisk::exists(const std::string& path) const {
+    return std::filesystem::exists(full(path));
+}
+
+void SystemDisk::create_folder(const std::string& path) {
+    if (path.empty()) return;
+    create_folder(disk::folder_of(path));
+    const auto name = full(path);
+    if (::mkdir(name.c_str(), 0755) != 0 && errno != EEXIST) throw_disk_error(name);
+    // A killed process may have created the folder without syncing its name.
+    sync_folder(disk::folder_of(path));
+}
+
+std::vector<std::string> SystemDisk::list(const std::string& folder) const {
+    std::vector<std::string> names;
+    if (!std::filesystem::is_directory(full(folder))) return names;
+    for (const auto& entry : std::filesystem::directory_iterator{full(folder)})
+        names.push_back(entry.path().filename().string());
+    std::ranges::sort(names);
+    return names;
+}
+
+void SystemDisk::sync_folder(const std::string& folder) {
+    const auto name = full(folder);
+    const int fd = ::open(name.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0) throw_disk_error(name);
+    while (::fsync(fd) != 0)
+        if (errno != EINTR) exit_after_disk_error(name);
+    ::close(fd);
+}
+
+std::uint64_t SystemDisk::free_bytes() const { return std::filesystem::space(root_).available; }
+
+}  // namespace store
