@@ -166,7 +166,9 @@ void Engine::on(const Tick&) {
     lost_.clean_up(*chain_.tip(), now_);
     sync_.check_speed(now_);
     for (const auto peer : peers_.all()) update_wallet(peer);  // link tokens expire
-    if (exchange_) perform(exchange_->tick(private_situation()));
+    // A chain that is only partly restored must not decide which private values are deleted.
+    if (exchange_ && !pauses_.has(Pause::unvalidated_history))
+        perform(exchange_->tick(private_situation()));
     std::vector<wire::PeerId> late;
     std::vector<wire::PeerId> silent;
     for (const auto peer : peers_.all()) {

@@ -69,7 +69,7 @@ void Engine::on(LinkSigned event) {
     for (const auto peer : peers_.all()) send(peer, wire::Identity{link_token_});
     if (exchange_ == nullptr) return;
     exchange_->set_token(std::move(event.reader_token));
-    perform(exchange_->tick(private_situation()));
+    if (!pauses_.has(Pause::unvalidated_history)) perform(exchange_->tick(private_situation()));
 }
 
 void Engine::on(const wire::MessageProgress& event) {

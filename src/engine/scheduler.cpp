@@ -21,7 +21,8 @@ std::int64_t Work::duration() const {
     return wire::kMessagePrice + received_bytes * wire::kReceivedKibPrice / 1'024 +
            sent_bytes * wire::kSentKibPrice / 1'024 + signatures * wire::kSignaturePrice +
            failed_gas * wire::kThousandGasPrice / 1'000 +
-           snapshot_offers * wire::kSnapshotOfferPrice;
+           snapshot_offers * wire::kSnapshotOfferPrice + archive_reads * kArchiveReadPrice +
+           archive_bytes * kArchiveKibPrice / 1'024;
 }
 
 std::int64_t Work::price() const {

@@ -313,6 +313,8 @@ bool Sync::waits_for_file(const Turn& turn) const {
 
 std::optional<wire::FileOffer> Sync::begin_file(const Turn& turn) {
     if (file_ || turn.download.file_failed) return std::nullopt;
+    // After a snapshot, the files are left to the validation of the history.
+    if (!turn.chain.tip()->segments.is_known) return std::nullopt;
     // The file that brings us furthest.  Other blocks follow by gossip.
     const auto ours = turn.chain.tip()->height();
     const wire::FileOffer* best = nullptr;
