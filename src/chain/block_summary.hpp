@@ -50,6 +50,9 @@ struct BlockBody {
     Block content;
     std::vector<ledger::Receipt> receipts = {};
     ledger::RecordDiff protocol_changes = {};  // see ledger::State::protocol_changes
+    /// The records of the collection `changes` that the block has removed.  They have the tokens of
+    /// the functions that an approval has registered.
+    std::vector<std::string> closed_changes = {};
 };
 
 /// Copies share the body.

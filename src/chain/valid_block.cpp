@@ -106,6 +106,9 @@ ValidBlockPtr make_valid_block(const ValidBlockPtr& parent, Block block, Executi
     summary.segments = segment_position(block, parent.get(), parent->params());
     auto body = std::make_shared<BlockBody>(BlockBody{
         std::move(block), std::move(executed.receipts), executed.state.protocol_changes()});
+    for (const auto& [key, text] : body->protocol_changes)
+        if (key.collection == "changes" && !text)
+            body->closed_changes.emplace_back(parent->state.get(key).value());
     auto valid = std::make_shared<ValidBlock>(ExecutedBlock{std::move(summary), std::move(body)},
                                               parent, std::move(executed.state));
     valid->entries = parent->entries;
