@@ -37,7 +37,8 @@ Change read_change(const std::string& id, const Json& record) {
 /// An approval names only the id of a change.  The node may belong to the proposer, so the actions
 /// that an admin reads must be those of the transaction with this id.
 void check_against_proposal(const std::string& url, const Change& change) {
-    const auto found = get(url, "/v1/transactions/" + api::percent_encode(change.id));
+    const auto found = get(url, "/v1/transactions/" + api::percent_encode(change.id) +
+                                    "?height=" + std::to_string(change.height.value));
     const auto tx = ledger::parse_tx(text_of(found, "token"));
     const auto proposal = Json::object({{"action", "propose_change"}, {"actions", change.actions}});
     if (!tx || tx->id.hex() != change.id || tx->actions != Json::Array(1, proposal))

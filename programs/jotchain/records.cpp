@@ -231,7 +231,9 @@ std::int64_t RecordReader::read_pages(const std::string& query, std::int64_t lim
     return count;
 }
 
-void RecordReader::read_history(const std::string& key, const std::function<void(Json)>& visit) {
+std::int64_t RecordReader::read_history(const std::string& key,
+                                        const std::function<void(Json)>& visit) {
+    std::int64_t begins_at = 0;
     const auto record = percent_encode(collection_.name) + '/' + percent_encode(key);
     for_each_page([&](const std::string& after) {
         const auto query = "?limit=50" + after;
@@ -242,8 +244,10 @@ void RecordReader::read_history(const std::string& key, const std::function<void
                 version.set("value", page.values.reveal(collection_.mark_erased(*value)));
             visit(std::move(version));
         }
+        if (page.answer.find("begins_at")) begins_at = number_of(page.answer, "begins_at");
         return std::move(page.answer);
     });
+    return begins_at;
 }
 
 }  // namespace programs

@@ -76,7 +76,8 @@ class RecordReader {
     void read(const RecordSelection& selection, const std::function<void(ListedRecord)>& visit);
     /// Calls `visit` for each version as `/v1/history` describes it, newest first.  Its `value` is
     /// like that of ListedRecord, or has the digests after `skip_private_values`.
-    void read_history(const std::string& key, const std::function<void(base::Json)>& visit);
+    /// Returns the height of the snapshot at which the history begins, or 0.
+    std::int64_t read_history(const std::string& key, const std::function<void(base::Json)>& visit);
 
     [[nodiscard]] const ListedCollection& collection() const { return collection_; }
     /// Says why private values were missing in what was read so far.  Empty if none were.

@@ -161,7 +161,9 @@ Json wait_until_final(const std::string& url, Json found, int seconds, bool prin
                                " s. See `jotchain status`."};
         if (print_progress) progress.update(get(url, "/v1/status"));
         std::this_thread::sleep_for(200ms);
-        auto next = find(url, path);
+        auto next = find(url, in_block(found)
+                                  ? path + "?height=" + std::to_string(number_of(found, "height"))
+                                  : path);
         if (!next) throw RefusedError{"The node no longer knows the transaction. Submit it again."};
         check_not_lost(*next);
         if (in_block(*next)) check_applied(*next);

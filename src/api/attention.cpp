@@ -21,8 +21,7 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kAttentionItemsMax = 100;         // of each kind
-constexpr std::size_t kAttentionReceiptsMax = 100'000;  // that one request searches for refusals
+constexpr std::size_t kAttentionItemsMax = 100;  // of each kind
 
 /// Makes the lists for one wallet, or for all.
 class AttentionLists {
@@ -50,9 +49,9 @@ class AttentionLists {
         return items;
     }
 
-    Json::Array list_refused() {
+    Json::Array list_refused(RefusalSearch& refusals) {
         auto items = list_lost();
-        for (Json& item : list_refused_in_blocks()) items.push_back(std::move(item));
+        for (Json& item : list_refused_in_blocks(refusals)) items.push_back(std::move(item));
         std::ranges::stable_sort(items, std::ranges::greater{},
                                  [](const Json& item) { return *item.find("since")->integer(); });
         return items;
@@ -118,20 +117,16 @@ class AttentionLists {
         return items;
     }
 
-    Json::Array list_refused_in_blocks() {
+    Json::Array list_refused_in_blocks(RefusalSearch& refusals) {
         const base::Time oldest{context_.time.seconds - engine::kLostSeconds};
         Json::Array items;
-        std::size_t searched = 0;
-        for (const auto* block = view_.tip.get(); block != nullptr; block = block->parent.get()) {
-            block = block->ancestor(block->last_transaction);
-            if (block->header().iat < oldest || searched >= kAttentionReceiptsMax) break;
-            add_refusals(*block, items);
-            searched += block->receipts.size();
-        }
+        const auto wallet = wallet_ ? std::optional{wallet_->id} : std::nullopt;
+        const auto add = [&](const chain::ExecutedBlock& block) { add_refusals(block, items); };
+        if (!refusals.run(*view_.tip, oldest, wallet, add)) is_truncated_ = true;
         return items;
     }
 
-    void add_refusals(const chain::ValidBlock& block, Json::Array& items) {
+    void add_refusals(const chain::ExecutedBlock& block, Json::Array& items) {
         for (std::size_t i = block.receipts.size(); i-- > 0;) {
             const auto& receipt = block.receipts[i];
             if (receipt.status == contract::Status::applied || !is_selected(receipt.sender))
@@ -189,7 +184,8 @@ class AttentionLists {
 }  // namespace
 
 Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
-                          Json::Array join_requests, ledger::ValidationCache& cache) {
+                          Json::Array join_requests, ledger::ValidationCache& cache,
+                          RefusalSearch& refusals) {
     std::optional<ledger::Wallet> wallet;
     if (const auto id = query_value(query, "wallet")) {
         auto found = find_named_wallet(view.tip->state, *id);
@@ -200,7 +196,7 @@ Response answer_attention(std::string_view query, const engine::View& view, base
     auto answer = Json::object({{"height", view.tip->height().value}});
     answer.set("changes", lists.list_changes(cache));
     answer.set("join_requests", std::move(join_requests));
-    answer.set("refused", lists.list_refused());
+    answer.set("refused", lists.list_refused(refusals));
     answer.set("waiting", lists.list_waiting());
     answer.set("truncated", lists.is_truncated());
     return json_response(answer);

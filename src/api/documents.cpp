@@ -7,6 +7,7 @@
 
 #include "api/functions.hpp"
 #include "api/lost.hpp"
+#include "api/old_blocks.hpp"
 #include "api/request.hpp"
 #include "chain/genesis.hpp"
 
@@ -28,13 +29,13 @@ std::string decimal(base::uint128 number) {
 /// Whether no other wallet may mine, or the block is final, or another member has it: as the miner
 /// of this block or of the tip, or by its own word.  Otherwise the block may exist only on this
 /// node, and another one may replace it.  What strangers claim does not count.
-bool is_shared(const engine::View& view, const chain::ValidBlock& block) {
+bool is_shared(const engine::View& view, const chain::ExecutedBlock& block) {
     if (view.is_only_miner || block.height() <= view.final->height()) return true;
     if (block.content.token.jws.kid != view.miner || view.tip->content.token.jws.kid != view.miner)
         return true;
     return std::ranges::any_of(view.members, [&](const auto& member) {
         const auto* head = view.blocks.find(member.second.head.hash);
-        return head != nullptr && (*head)->ancestor(block.height()) == &block;
+        return head != nullptr && (*head)->contains(block);
     });
 }
 
@@ -76,7 +77,7 @@ Json rule_document(const base::Refusal& why) {
                          {"rule", rule.number}});
 }
 
-Json block_document(const chain::ValidBlock& block) {
+Json block_document(const chain::ExecutedBlock& block) {
     const auto& header = block.header();
     Json::Array entries;
     for (std::size_t i = 0; i < block.content.entries.size(); ++i)
@@ -103,8 +104,12 @@ Json block_document(const chain::ValidBlock& block) {
 
 Json blocks_document(const chain::ValidBlock& tip, base::Height from, std::int64_t count) {
     Json::Array blocks;
-    const auto* block = tip.ancestor({std::min(from.value, tip.height().value)});
-    for (; block != nullptr && count > 0; block = block->parent.get(), --count) {
+    if (from < tip.first_height()) throw chain::BeforeSnapshot{from};
+    LimitedBlocks reader{tip};
+    for (auto height = std::min(from, tip.height());
+         height >= tip.first_height() && std::ssize(blocks) < count; --height.value) {
+        const auto* block = reader.read(height);
+        if (block == nullptr) break;
         std::set<std::string> events;
         std::int64_t failed = 0;
         for (const auto& receipt : block->receipts) {
@@ -125,24 +130,24 @@ Json blocks_document(const chain::ValidBlock& tip, base::Height from, std::int64
     return Json::object({{"blocks", std::move(blocks)}, {"height", tip.height().value}});
 }
 
-Json transaction_document(const engine::View& view, const base::EntryId& id) {
-    if (const auto* place = view.tip->find_entry(id)) {
-        const auto* block = view.tip->ancestor(place->height);
+Json transaction_document(const engine::View& view, const base::EntryId& id,
+                          std::optional<chain::EntryPosition> place) {
+    if (place) {
+        const auto block = read_executed_block(*view.tip, place->height);
         const auto index = static_cast<std::size_t>(place->index);
-        const auto& receipt = block->receipts.at(index);
-        const auto& token = block->content.entries.at(index);
-        auto json = Json::object({{"block", block->id().hex()},
+        const auto& receipt = block.receipts.at(index);
+        const auto& token = block.content.entries.at(index);
+        auto json = Json::object({{"block", block.id().hex()},
                                   {"final", place->height <= view.final->height()},
                                   {"height", place->height.value},
                                   {"id", id.hex()},
                                   {"index", place->index},
                                   {"receipt", ledger::to_json(receipt)},
-                                  {"shared", is_shared(view, *block)},
+                                  {"shared", is_shared(view, block)},
                                   {"status", "in_block"},
                                   {"token", token}});
-        if (block->parent != nullptr)
-            if (auto failure = failure_document(*block->parent, token, receipt))
-                json.set("failure", std::move(*failure));
+        if (auto failure = failure_document(*view.tip, token, receipt, place->height))
+            json.set("failure", std::move(*failure));
         return json;
     }
     if (const auto* waiting = view.pending.find(id.hash))
@@ -171,8 +176,7 @@ Json chain_document(const engine::View& view) {
     if (leaves.size() > kBranchesMax) leaves.resize(kBranchesMax);
     Json::Array branches;
     for (const auto& leaf : leaves) {
-        const auto* fork = leaf.get();
-        while (view.tip->ancestor(fork->height()) != fork) fork = fork->parent.get();
+        const auto* fork = &chain::common_ancestor(*leaf, *view.tip);
         auto branch = with_work(*leaf);
         branch.set("blocks", leaf->height().value - fork->height().value);
         branch.set("fork", place(*fork));

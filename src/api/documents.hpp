@@ -16,12 +16,13 @@ namespace api {
 
 /// The payload of a token.  Null if it cannot be read.
 std::optional<base::Json> payload_of(std::string_view token);
-base::Json block_document(const chain::ValidBlock& block);
+base::Json block_document(const chain::ExecutedBlock& block);
 /// Up to `count` blocks of the tip's chain at and below `from`, newest first, without their
-/// entries.
+/// entries.  The list ends early at a snapshot, and at the limit of LimitedBlocks.
 base::Json blocks_document(const chain::ValidBlock& tip, base::Height from, std::int64_t count);
 /// An entry and its status: in a block, pending or lost.  Null if the node does not know it.
-base::Json transaction_document(const engine::View& view, const base::EntryId& id);
+base::Json transaction_document(const engine::View& view, const base::EntryId& id,
+                                std::optional<chain::EntryPosition> place);
 /// The best chain, and up to 100 other branches that contain the last final block, newest first.
 base::Json chain_document(const engine::View& view);
 /// The collections that any version of a registered function declares.

@@ -8,10 +8,12 @@
 #include <optional>
 
 #include "api/documents.hpp"
+#include "api/entry_search.hpp"
 #include "api/error_pages.hpp"
 #include "api/functions.hpp"
 #include "api/handler_checks.hpp"
 #include "api/lists.hpp"
+#include "api/old_blocks.hpp"
 #include "api/openapi.hpp"
 #include "api/private_values.hpp"
 #include "api/proofs.hpp"
@@ -52,17 +54,22 @@ Response list_blocks(const ChainRequest& request) {
 
 /// Finds blocks of the best chain by height, and blocks of all branches by id.
 Response get_block(const ChainRequest& request) {
+    const auto& tip = request.tip;
     const auto& wanted = request.path.at("block");
     if (const auto height = parse_number(wanted); height && wanted.size() < 16) {
-        const auto* block = request.tip.ancestor({*height});
-        return block == nullptr ? not_found("There is no block " + wanted + " yet.")
-                                : document(block_document(*block));
+        if (*height > tip.height().value) return not_found("There is no block " + wanted + " yet.");
+        // A node that has started from a snapshot has block 0 too.
+        if (*height == 0) return document(block_document(**request.blocks.find(tip.network.hash)));
+        return document(block_document(read_executed_block(tip, {*height})));
     }
     const auto id = base::id_from_hex<base::BlockId>(wanted);
     if (!id) return refused({Fault::bad_hex, "expected the height or the id of a block"});
     const auto* block = request.blocks.find(id->hash);
-    return block == nullptr ? not_found("This node has no block with this id.")
-                            : document(block_document(**block));
+    if (block != nullptr && (*id == tip.network || (*block)->height() >= first_with_receipts(tip)))
+        return document(block_document(**block));
+    if (const auto height = find_archived(tip, *id))
+        return document(block_document(read_executed_block(tip, *height)));
+    return not_found("This node has no block with this id.");
 }
 
 /// Admins need these collections on a node without a read model too.
@@ -146,15 +153,18 @@ Outcome get_events(const NodeRequest& request) {
     return std::move(*wanted);
 }
 
-Outcome get_transaction(const NodeRequest& request) {
-    const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
-    if (!id) return refused({Fault::bad_hex, "expected the id of a transaction"});
-    auto found = transaction_document(request.view, *id);
+Response answer_transaction(const engine::View& view, const base::EntryId& id,
+                            std::optional<chain::EntryPosition> position) {
+    auto found = transaction_document(view, id, position);
     if (found.is_null()) return not_found("This node knows no transaction with this id.");
     if (const Json* token = found.find("token"))
-        if (auto copies = copies_of(request.view, *token->string()))
+        if (auto copies = copies_of(view, *token->string()))
             found.set("private", std::move(*copies));
     return document(found);
+}
+
+Outcome get_transaction(const NodeRequest& request) {
+    return search_entry(request, answer_transaction);
 }
 
 /// Also accepts the thumbprint of the wallet's current key, which differs from the id if the key

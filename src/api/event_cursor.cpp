@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/functions.hpp"
+#include "api/old_blocks.hpp"
 
 namespace api {
 
@@ -37,16 +38,18 @@ EventCursor::EventCursor(EventRequest request, const engine::View& view, std::ui
 }
 
 std::string EventCursor::id() const {
-    return block_->id().hex() + '.' + std::to_string(events_left_) + '.' +
+    return block_->id.hex() + '.' + std::to_string(events_left_) + '.' +
            std::to_string(final_.value) + '.' + std::to_string(final_entries_);
 }
 
-/// Leaves `block_` null if the id cannot be used.
+/// Leaves `block_` empty if the id cannot be used.
 void EventCursor::resume(std::string_view event_id, const engine::View& view) {
     const auto hex = event_id.substr(0, event_id.find('.'));
     const auto block_id = base::id_from_hex<base::BlockId>(hex);
-    const auto* block = block_id ? view.blocks.find(block_id->hash) : nullptr;
-    if (block == nullptr) return;
+    if (!block_id) return;
+    const auto* block = view.blocks.find(block_id->hash);
+    const auto height = block ? (*block)->height() : find_archived(*view.tip, *block_id);
+    if (!height) return;
     std::array<std::int64_t, 3> numbers{};
     const char* at = event_id.data() + hex.size();
     const char* end = event_id.data() + event_id.size();
@@ -57,19 +60,30 @@ void EventCursor::resume(std::string_view event_id, const engine::View& view) {
         at = parsed.ptr;
     }
     if (at != end) return;
-    block_ = *block;
+    block_ = ledger::Checkpoint{*height, *block_id};
+    branch_ = block ? *block : view.tip;
     events_left_ = static_cast<std::size_t>(numbers[0]);
     final_ = {numbers[1]};
     final_entries_ = static_cast<std::size_t>(numbers[2]);
 }
 
 void EventCursor::move_to_tip(const engine::View& view) {
-    block_ = view.tip;
+    move_to(view, view.tip->height());
     final_ = view.final->height();
     events_left_ = final_entries_ = 0;
 }
 
-/// `fork` is the last block that the listener's chain shares with the best one.
+void EventCursor::move_to(const engine::View& view, base::Height height) {
+    block_ = ledger::Checkpoint{height, view.tip->id_at(height)};
+    branch_ = view.tip;
+}
+
+/// Returns the height of the last block that the listener's chain shares with the best one.
+std::optional<base::Height> EventCursor::find_fork(const engine::View& view) const {
+    if (!block_) return std::nullopt;
+    return std::min(block_->height, chain::common_ancestor(*branch_, *view.tip).height());
+}
+
 bool EventCursor::needs_reset(const engine::View& view, base::Height fork) const {
     // This happens if the operator has pinned a block of another branch.
     const bool reverts_final = fork < final_ || (fork == final_ && final_entries_ > 0);
@@ -79,18 +93,26 @@ bool EventCursor::needs_reset(const engine::View& view, base::Height fork) const
 
 std::optional<std::string> EventCursor::read(EventIndex& index) {
     const auto& view = index.view();
-    const auto* fork = block_ == nullptr ? nullptr : &chain::common_ancestor(*block_, *view.tip);
-    if (fork == nullptr || needs_reset(view, fork->height())) {
-        move_to_tip(view);
-        return message("reset", "{}");
+    try {
+        if (const auto fork = find_fork(view); fork && !needs_reset(view, *fork))
+            return read_after(*fork, index);
+    } catch (const chain::BeforeSnapshot&) {
+        // The position is from a node that has older blocks.
     }
-    if (fork != block_.get()) {
-        block_ = *view.blocks.find(fork->id().hash);
+    move_to_tip(view);
+    return message("reset", "{}");
+}
+
+std::optional<std::string> EventCursor::read_after(base::Height fork, EventIndex& index) {
+    const auto& view = index.view();
+    if (fork < block_->height) {
+        move_to(view, fork);
         events_left_ = 0;
-        return message("reorg", base::write_json(Json::object({{"height", fork->height().value}})));
+        return message("reorg", base::write_json(Json::object({{"height", fork.value}})));
     }
-    if (block_ != view.tip || events_left_ > 0) return read_block(index);
-    if (final_ < view.final->height()) return read_final(view);
+    branch_ = view.tip;
+    if (fork < view.tip->height() || events_left_ > 0) return read_block(index);
+    if (final_ < view.final->height()) return read_final(index);
     if (request_.attention && std::exchange(attention_, index.attention()) != index.attention())
         return message("attention", "{}");
     return read_unmined(index);
@@ -98,13 +120,12 @@ std::optional<std::string> EventCursor::read(EventIndex& index) {
 
 std::string EventCursor::read_block(EventIndex& index) {
     if (events_left_ == 0) {
-        const auto& view = index.view();
-        block_ = *view.blocks.find(view.tip->ancestor(block_->height().next())->id().hash);
+        move_to(index.view(), block_->height.next());
         const bool wants_content =
             !request_.records.empty() || !request_.collections.empty() || !request_.wallets.empty();
         events_left_ = wants_content ? SIZE_MAX : 1;
     }
-    const auto& events = index.events_of(*block_);
+    const auto& events = index.events_of(block_->height);
     events_left_ = std::min(events_left_, events.all().size());
     std::string text;
     while (events_left_ > 0 && text.size() < kEventBatchBytes) {
@@ -115,12 +136,13 @@ std::string EventCursor::read_block(EventIndex& index) {
     return text;
 }
 
-std::string EventCursor::read_final(const engine::View& view) {
+std::string EventCursor::read_final(EventIndex& index) {
+    const auto& view = index.view();
     std::string text;
     if (request_.wallets.empty()) {
         final_ = view.final->height();
     } else {
-        const auto& receipts = view.final->ancestor(final_.next())->receipts;
+        const auto& receipts = index.events_of(final_.next()).receipts();
         while (final_entries_ < receipts.size()) {
             const auto& receipt = receipts[final_entries_++];
             if (ledger::is_transaction(receipt)) text += write(receipt, final_.next(), true);
@@ -153,12 +175,12 @@ std::string EventCursor::write(const BlockEvents::Event& event, const BlockEvent
     using enum BlockEvents::Kind;
     switch (event.kind) {
         case block: return request_.blocks ? message("block", all.summary()) : "";
-        case transaction: return write(*event.receipt, block_->height(), false);
+        case transaction: return write(*event.receipt, block_->height, false);
         case record:
             const auto& key = event.change->first;
             if (!request_.collections.contains(key.collection) && !request_.records.contains(key))
                 return {};
-            return message("record", record_event(event, block_->height()));
+            return message("record", record_event(event, block_->height));
     }
     std::unreachable();
 }
@@ -180,7 +202,7 @@ std::string EventCursor::message(std::string_view name, std::string_view data) c
 }
 
 std::string EventCursor::heartbeat() const {
-    return block_ == nullptr ? ": heartbeat\n\n" : ": heartbeat\nid: " + id() + "\n\n";
+    return !block_ ? ": heartbeat\n\n" : ": heartbeat\nid: " + id() + "\n\n";
 }
 
 }  // namespace api

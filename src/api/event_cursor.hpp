@@ -30,7 +30,7 @@ class EventCursor {
 
     /// Returns the next events, from at most one block.  The text is empty if the listener wants
     /// none of them.  Returns nullopt if the listener is up to date.  Requires: the view of `index`
-    /// is not older than any that this cursor has seen.
+    /// is not older than any that this cursor has seen.  Throws ledger::DamagedFile.
     std::optional<std::string> read(EventIndex& index);
     /// Returns a message that is not an event, but tells the client the position.
     [[nodiscard]] std::string heartbeat() const;
@@ -38,9 +38,12 @@ class EventCursor {
   private:
     void resume(std::string_view event_id, const engine::View& view);
     void move_to_tip(const engine::View& view);
+    void move_to(const engine::View& view, base::Height height);
+    [[nodiscard]] std::optional<base::Height> find_fork(const engine::View& view) const;
+    std::optional<std::string> read_after(base::Height fork, EventIndex& index);
     [[nodiscard]] bool needs_reset(const engine::View& view, base::Height fork) const;
     std::string read_block(EventIndex& index);
-    std::string read_final(const engine::View& view);
+    std::string read_final(EventIndex& index);
     std::optional<std::string> read_unmined(EventIndex& index);
     [[nodiscard]] std::string write(const BlockEvents::Event& event, const BlockEvents& all) const;
     [[nodiscard]] std::string write(const ledger::Receipt& receipt, base::Height height,
@@ -51,10 +54,14 @@ class EventCursor {
     EventRequest request_;
 
     // An id consists of these four members.
-    chain::ValidBlockPtr block_;     // null if the node does not know the client's position
-    std::size_t events_left_ = 0;    // of `block_`
-    base::Height final_;             // the listener knows that this block is final
-    std::size_t final_entries_ = 0;  // and that this many entries of the next block are
+    std::optional<ledger::Checkpoint> block_;  // nullopt if the node does not know it
+    std::size_t events_left_ = 0;              // of `block_`
+    base::Height final_;                       // the listener knows that this block is final
+    std::size_t final_entries_ = 0;            // and that this many entries of the next block are
+
+    /// A chain that contains `block_`.  Each `read` replaces it, so that it keeps no old files
+    /// open.
+    chain::ValidBlockPtr branch_;
 
     std::uint64_t unmined_ = 0;  // the last number of EventIndex::unmined that was handled
     std::optional<std::uint64_t> attention_;  // not known for a client that resumes

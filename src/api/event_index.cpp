@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/event_index.hpp"
 
+#include <algorithm>
 #include <set>
 #include <string_view>
 
 #include "api/lost.hpp"
+#include "api/old_blocks.hpp"
 
 namespace api {
 
@@ -29,7 +31,7 @@ Json transaction_event(const base::EntryId& id, const base::WalletId& wallet, co
                          {"wallet", base::text(wallet)}});
 }
 
-BlockEvents::BlockEvents(const chain::ValidBlock& block) {
+BlockEvents::BlockEvents(const chain::ExecutedBlock& block) : id_{block.id()}, body_{block.body} {
     for (const auto& receipt : block.receipts) {
         if (!ledger::is_transaction(receipt)) continue;
         for (const auto& change : receipt.changes)
@@ -37,12 +39,12 @@ BlockEvents::BlockEvents(const chain::ValidBlock& block) {
                 events_.push_back({Kind::record, &receipt, &change});
         events_.push_back({Kind::transaction, &receipt});
     }
-    if (block.parent != nullptr) add_protocol_changes(block);
+    if (block.height().value > 0) add_protocol_changes(block);
     summarise(block);
     events_.push_back({Kind::block});
 }
 
-void BlockEvents::add_protocol_changes(const chain::ValidBlock& block) {
+void BlockEvents::add_protocol_changes(const chain::ExecutedBlock& block) {
     protocol_changes_ = block.body->protocol_changes;
     for (const auto& event : events_) {
         if (event.kind != Kind::record) continue;
@@ -54,7 +56,7 @@ void BlockEvents::add_protocol_changes(const chain::ValidBlock& block) {
         if (has_record_events(change.first)) events_.push_back({Kind::record, nullptr, &change});
 }
 
-void BlockEvents::summarise(const chain::ValidBlock& block) {
+void BlockEvents::summarise(const chain::ExecutedBlock& block) {
     std::set<std::string_view> collections;
     std::int64_t transactions = 0;
     for (const auto& event : events_) {
@@ -75,12 +77,14 @@ void EventIndex::update(std::shared_ptr<const engine::View> view, std::uint64_t 
     attention_ = attention;
 }
 
-const BlockEvents& EventIndex::events_of(const chain::ValidBlock& block) {
-    const std::pair key{block.height(), block.id()};
-    // The lowest block is removed, so a replay does not displace the blocks that most clients need.
-    if (blocks_.size() >= kIndexedBlocksMax && !blocks_.contains(key))
-        blocks_.erase(blocks_.begin());
-    return blocks_.try_emplace(key, block).first->second;
+const BlockEvents& EventIndex::events_of(base::Height height) {
+    const auto known = std::ranges::find(blocks_, view_->tip->id_at(height), &BlockEvents::id);
+    if (known == blocks_.end())
+        blocks_.emplace_front(read_executed_block(*view_->tip, height));
+    else
+        blocks_.splice(blocks_.begin(), blocks_, known);
+    if (blocks_.size() > kIndexedBlocksMax) blocks_.pop_back();
+    return blocks_.front();
 }
 
 const std::map<std::uint64_t, EventIndex::Unmined>& EventIndex::unmined() {

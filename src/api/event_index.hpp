@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <list>
 #include <map>
 #include <memory>
 #include <string>
@@ -12,7 +13,7 @@
 namespace api {
 
 /// All events of one block, in the order in which they are sent.  The order depends only on the
-/// block, so a position in it means the same on every node.  The block must outlive this object.
+/// block, so a position in it means the same on every node.
 class BlockEvents {
   public:
     enum class Kind : std::uint8_t { record, transaction, block };
@@ -22,7 +23,7 @@ class BlockEvents {
         const ledger::RecordDiff::value_type* change = nullptr;  // of a record
     };
 
-    explicit BlockEvents(const chain::ValidBlock& block);
+    explicit BlockEvents(const chain::ExecutedBlock& block);
     BlockEvents(const BlockEvents&) = delete;
     BlockEvents& operator=(const BlockEvents&) = delete;
 
@@ -30,11 +31,15 @@ class BlockEvents {
     [[nodiscard]] const std::vector<Event>& all() const { return events_; }
     /// The data of the event `block`.
     [[nodiscard]] const std::string& summary() const { return summary_; }
+    [[nodiscard]] const base::BlockId& id() const { return id_; }
+    [[nodiscard]] const std::vector<ledger::Receipt>& receipts() const { return body_->receipts; }
 
   private:
-    void add_protocol_changes(const chain::ValidBlock& block);
-    void summarise(const chain::ValidBlock& block);
+    void add_protocol_changes(const chain::ExecutedBlock& block);
+    void summarise(const chain::ExecutedBlock& block);
 
+    base::BlockId id_;
+    std::shared_ptr<const chain::BlockBody> body_;
     ledger::RecordDiff protocol_changes_;  // that no transaction has made
     std::vector<Event> events_;
     std::string summary_;
@@ -50,14 +55,13 @@ class EventIndex {
         std::string data;
     };
 
-    /// `attention` is a number that changes when the requests to join change.  Requires: all views
-    /// are from one engine, which never frees a block.
+    /// `attention` is a number that changes when the requests to join change.
     void update(std::shared_ptr<const engine::View> view, std::uint64_t attention);
 
     [[nodiscard]] const engine::View& view() const { return *view_; }
     [[nodiscard]] std::uint64_t attention() const { return attention_; }
-    /// The reference is valid until the next call.
-    const BlockEvents& events_of(const chain::ValidBlock& block);
+    /// Requires: the best chain has this height.  The reference is valid until the next call.
+    const BlockEvents& events_of(base::Height height);
     /// A transaction gets a new, higher number whenever it becomes pending or lost.  So a listener
     /// needs to remember only one number.  The first one is 1.
     const std::map<std::uint64_t, Unmined>& unmined();
@@ -67,7 +71,7 @@ class EventIndex {
 
     std::shared_ptr<const engine::View> view_;
     std::uint64_t attention_ = 0;
-    std::map<std::pair<base::Height, base::BlockId>, BlockEvents> blocks_;
+    std::list<BlockEvents> blocks_;  // the one that was used last comes first
     std::map<std::uint64_t, Unmined> unmined_;
     std::map<base::EntryId, std::uint64_t> pending_numbers_;
     std::map<base::EntryId, std::uint64_t> lost_numbers_;

@@ -2,6 +2,7 @@
 #include "api/functions.hpp"
 
 #include "api/documents.hpp"
+#include "api/old_blocks.hpp"
 #include "lang/compiler.hpp"
 
 namespace api {
@@ -18,37 +19,47 @@ std::optional<Json> record(const ledger::State& state, const std::string& key) {
     return std::move(*json);
 }
 
-/// Finds the function token with this id in a transaction or a proposal in `block`.
-std::optional<std::string> token_in_actions(const chain::ValidBlock& block, const Json& owner,
-                                            const std::string& id) {
+/// Finds the function token with this id in a transaction or a proposal.
+std::optional<std::string> token_in_actions(const Json& owner, const std::string& id) {
     const Json* actions = owner.find("actions");
     if (actions == nullptr) return std::nullopt;  // a vote
     for (const Json& action : *actions->array()) {
         const auto& name = *action.find("action")->string();
-        if (name == "register_function") {
-            const auto& token = *action.find("token")->string();
-            if (base::hex(base::sha256(token)) == id) return token;
-        }
-        // Each of these two is the only action of its transaction.
-        if (name == "propose_change") return token_in_actions(block, action, id);
-        if (name == "approve_change") {
-            const auto change =
-                block.parent->state.get({"changes", *action.find("change")->string()});
-            if (change) return token_in_actions(block, *base::parse_json(*change), id);
-        }
+        const Json* token = name == "register_function" ? action.find("token") : nullptr;
+        if (token && token->string() && base::hex(base::sha256(*token->string())) == id)
+            return *token->string();
+        // A proposal is the only action of its transaction.
+        if (name == "propose_change") return token_in_actions(action, id);
     }
     return std::nullopt;
 }
 
 /// The token with this id, which the block has registered.
-std::optional<std::string> token_in(const chain::ValidBlock& block, const std::string& id) {
+std::optional<std::string> token_in(const chain::ExecutedBlock& block, const std::string& id) {
+    for (const auto& change : block.body->closed_changes)
+        if (auto token = token_in_actions(*base::parse_json(change), id)) return token;
     for (std::size_t i = 0; i < block.receipts.size(); ++i) {
         // In a transaction that has failed, the ledger has not validated all arguments.
         if (block.receipts[i].status != contract::Status::applied) continue;
         if (const auto payload = payload_of(block.content.entries.at(i)))
-            if (auto token = token_in_actions(block, *payload, id)) return token;
+            if (auto token = token_in_actions(*payload, id)) return token;
     }
     return std::nullopt;
+}
+
+/// Returns the version of the function that the block at this height has called, or 0.
+std::int64_t find_version_before(const ledger::State& state, const std::string& name,
+                                 base::Height height) {
+    const auto prefix = name + '@';
+    std::int64_t version = 0;
+    state.for_each_from({"functions", prefix}, [&](auto collection, auto key, auto text) {
+        if (collection != "functions" || !key.starts_with(prefix)) return false;
+        const Json function = *base::parse_json(text);
+        if (*function.find("height")->integer() < height.value)
+            version = std::max(version, *function.find("version")->integer());
+        return true;
+    });
+    return version;
 }
 
 }  // namespace
@@ -78,33 +89,37 @@ std::optional<Json> function_document(const chain::ValidBlock& tip, std::string_
     if (version == 0) version = find_current_version(tip.state, name);
     auto document = record(tip.state, std::string{name} + '@' + std::to_string(version));
     if (!document) return std::nullopt;
-    const auto* block = tip.ancestor({*document->find("height")->integer()});
-    const auto token =
-        block == nullptr ? std::nullopt : token_in(*block, *document->find("token")->string());
+    const base::Height height{*document->find("height")->integer()};
+    const auto id = *document->find("token")->string();
+    document->set("id", id);
+    document->erase("token");
+    if (height < first_with_receipts(tip)) return document;
+    const auto token = token_in(tip.block_at(height), id);
     if (!token) return std::nullopt;
-    document->set("id", *document->find("token"));
     document->set("token", *token);
     if (const auto payload = payload_of(*token))
         if (const Json* source = payload->find("source")) document->set("source", *source);
     return document;
 }
 
-std::optional<Json> failure_document(const chain::ValidBlock& before, std::string_view token,
-                                     const ledger::Receipt& receipt) {
+std::optional<Json> failure_document(const chain::ValidBlock& tip, std::string_view token,
+                                     const ledger::Receipt& receipt,
+                                     std::optional<base::Height> height) {
     if (receipt.status == contract::Status::applied) return std::nullopt;
     const auto tx = payload_of(token);
     const Json* list = tx ? tx->find("actions") : nullptr;
     const auto* actions = list != nullptr ? list->array() : nullptr;
     const auto index = static_cast<std::size_t>(receipt.action);
     if (actions == nullptr || index >= actions->size()) return std::nullopt;
-    return describe_failed_call(before, *(*actions)[index].find("action")->string(), receipt);
+    return describe_failed_call(tip, *(*actions)[index].find("action")->string(), receipt, height);
 }
 
-Json describe_failed_call(const chain::ValidBlock& before, const std::string& name,
-                          const ledger::Receipt& receipt) {
+Json describe_failed_call(const chain::ValidBlock& tip, const std::string& name,
+                          const ledger::Receipt& receipt, std::optional<base::Height> height) {
     auto failure = Json::object(
         {{"action", receipt.action}, {"function", name}, {"message", failure_message(receipt)}});
-    const auto function = function_document(before, name, 0);
+    const auto function =
+        function_document(tip, name, height ? find_version_before(tip.state, name, *height) : 0);
     if (!function) return failure;
     failure.set("version", *function->find("version"));
     const int line = lang::line_at(lang::source_lines(*function), receipt.pc);

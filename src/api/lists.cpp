@@ -30,6 +30,13 @@ Response list_response(Json list, base::Height height, const engine::View& view)
         200, "application/json", base::write_json(list) + '\n', {{"Cache-Control", "no-store"}}};
 }
 
+/// Also says where the list begins, if the node has started from a snapshot.
+Response history_response(Json list, Queries& queries, const engine::View& view) {
+    if (const auto first = queries.first_height(); first.value > 0)
+        list.set("begins_at", first.value);
+    return list_response(std::move(list), queries.height(), view);
+}
+
 Outcome make_query(ListParameters& parameters, decltype(Query::answer) answer) {
     const bool may_be_stale = parameters.take_flag("stale");
     if (auto refusal = parameters.refuse()) return std::move(*refusal);
@@ -85,12 +92,12 @@ Response answer_records(const RecordQuery& query, Queries& queries, const engine
                         PrivateReader* reader) {
     const auto page = queries.list_records(query);
     if (!page) return problem(400, "Bad Request", page.error());
-    const auto& block = query.at ? *queries.block().ancestor(*query.at) : queries.block();
+    const auto at = query.at.value_or(queries.height());
     Json::Array records;
     for (const auto& [key, text, height] : page->rows) {
         records.push_back(Json::object({{"height", height.value}, {"key", key}}));
         records.back().set("value", *base::parse_json(text));
-        if (reader) reader->add({{query.collection, key}, text}, block);
+        if (reader) reader->add({{query.collection, key}, text}, queries.block(), at);
     }
     auto list = Json::object();
     list.set("records", std::move(records));
@@ -99,7 +106,7 @@ Response answer_records(const RecordQuery& query, Queries& queries, const engine
     if (page->total) list.set("total", *page->total);
     if (!page->next.empty()) list.set("next", page->next);
     if (reader) list.set("private", reader->items());
-    return list_response(std::move(list), block.height(), view);
+    return list_response(std::move(list), at, view);
 }
 
 Outcome query_records(const NodeRequest& request, bool is_private) {
@@ -143,19 +150,20 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
     const auto& block = queries.block();
     const auto versions = queries.list_versions(key, before, limit + 1);
     for (const auto& version : versions)
-        if (reader && version.text)
-            reader->add_version(key, version, *block.ancestor(version.height));
+        if (reader && version.text) reader->add_version(key, version, block);
     Json::Array items;
     for (std::size_t i = 0; i < versions.size() && std::ssize(items) < limit; ++i) {
         const auto* older = i + 1 < versions.size() ? &versions[i + 1] : nullptr;
         items.push_back(version_document(versions[i], block.state));
         items.back().set("changed", changed_members(older, versions[i], reader));
+        if (versions[i].height.value > 0 && versions[i].height == queries.first_height())
+            items.back().set("from_snapshot", true);
     }
     auto list = Json::object({{"versions", items}});
     if (versions.size() > items.size())
         list.set("next", std::to_string(versions[items.size() - 1].position));
     if (reader) list.set("private", reader->items());
-    return list_response(std::move(list), block.height(), view);
+    return history_response(std::move(list), queries, view);
 }
 
 Outcome query_versions(const NodeRequest& request, bool is_private) {
@@ -196,7 +204,7 @@ Response answer_transactions(TransactionQuery query, Queries& queries, const eng
     for (const auto& row : rows)
         items.push_back(transaction_row_document(row, queries.block().state));
     list.set("transactions", std::move(items));
-    return list_response(std::move(list), queries.block().height(), view);
+    return history_response(std::move(list), queries, view);
 }
 
 Response answer_collections(Queries& queries, const engine::View& view) {
@@ -215,7 +223,7 @@ Response answer_collections(Queries& queries, const engine::View& view) {
                                       {"name", name},
                                       {"protocol", contract::is_protocol_collection(name)}}));
     }
-    return list_response(Json::object({{"collections", items}}), queries.block().height(), view);
+    return list_response(Json::object({{"collections", items}}), queries.height(), view);
 }
 
 }  // namespace

@@ -2,9 +2,10 @@
 #include "api/private_values.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "api/documents.hpp"
+#include "api/handler_checks.hpp"
+#include "api/old_blocks.hpp"
 #include "api/problems.hpp"
 #include "contract/disclosure.hpp"
 #include "private_data/snapshot.hpp"
@@ -21,6 +22,10 @@ Response private_response(const Json& json) {
 }
 
 std::optional<Response> refuse_unready(const engine::View& view) {
+    if (view.private_values == nullptr && view.tip->first_height().value > 0)
+        return problem(403, "Forbidden",
+                       "This node has started from a snapshot. It keeps no private values until it "
+                       "has validated the history.");
     if (view.private_values == nullptr)
         return problem(403, "Forbidden",
                        "This node has no private values, because it runs without a wallet. Start "
@@ -52,6 +57,31 @@ std::vector<const private_data::StoredValue*> values_of_token(const engine::View
     return values;
 }
 
+/// The text of the record is empty if it does not exist.
+Response answer_private_record(PrivateReader& reader, const ledger::Record& record,
+                               const chain::ValidBlock& tip, base::Height height) {
+    if (record.text.empty())
+        return not_found("There is no such record in " + record.key.collection + '.');
+    reader.add(record, tip, height);
+    return private_response(
+        Json::object({{"private", reader.items()}, {"value", *base::parse_json(record.text)}}));
+}
+
+Response answer_old_private_record(const Caller& caller, const ledger::RecordKey& key,
+                                   base::Height height, Queries& queries,
+                                   const engine::View& view) {
+    PrivateReader reader{view, caller, key.collection};
+    if (auto refusal = reader.refuse()) return std::move(*refusal);
+    ledger::Record record{key, {}};
+    if (base::is_utf8(key.key) && !key.key.contains('\0')) {
+        const auto page =
+            queries.list_records({.collection = key.collection, .keys = {key.key}, .at = height});
+        if (!page) return bad_request(page.error());
+        if (!page->rows.empty()) record.text = page->rows.front().text;
+    }
+    return answer_private_record(reader, record, queries.block(), height);
+}
+
 }  // namespace
 
 PrivateReader::PrivateReader(const engine::View& view, const Caller& caller, std::string collection)
@@ -77,20 +107,21 @@ std::optional<Response> PrivateReader::refuse() const {
     return std::nullopt;
 }
 
-void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& block) {
+void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& tip,
+                        base::Height height) {
     for (const auto digest : contract::find_digests(record.text))
-        add_item(digest, block.digests.find_id(record.key, digest));
+        add_item(digest, tip.digests.find_id(record.key, digest, height));
 }
 
 void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersion& version,
-                                const chain::ValidBlock& block) {
+                                const chain::ValidBlock& tip) {
     const auto transaction = base::id_from_hex<base::EntryId>(version.transaction);
     if (!transaction) return;
     for (const auto digest : contract::find_digests(*version.text)) {
         // A later transaction in the same block may have replaced the value.
         const auto written = ledger::value_id(*transaction, digest);
-        const auto* id = block.digests.find_id(key, digest);
-        if (id == nullptr) id = block.parent->digests.find_id(key, digest);
+        const auto* id = tip.digests.find_id(key, digest, version.height);
+        if (id == nullptr) id = tip.digests.find_id(key, digest, {version.height.value - 1});
         add_item(digest, id ? id : &written);
     }
 }
@@ -126,32 +157,25 @@ Json PrivateReader::describe(const ledger::ValueId* id) const {
         return Json::object({{"disclosure", stored->disclosure},
                              {"value", contract::parse_disclosure(stored->disclosure)->value}});
     if (value->removed || !is_allowed) return Json::object({{"missing", "deleted"}});
-    const auto& entry = *view_.tip->find_entry(value->transaction);
-    const auto& block = *view_.tip->ancestor(entry.height);
-    const auto& sender = block.receipts.at(static_cast<std::size_t>(entry.index)).sender;
-    return Json::object(
-        {{"by", ledger::find_wallet(block.state, sender)->name}, {"missing", "not_delivered"}});
+    return Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
+                         {"missing", "not_delivered"}});
 }
 
 Outcome get_private_record(const NodeRequest& request) {
     PrivateReader reader{request.view, request.http.caller, request.path.at("collection")};
     if (auto refusal = reader.refuse()) return std::move(*refusal);
-    const auto* block = request.view.tip.get();
-    if (const auto at = query_value(request.http.query, "at")) {
-        base::Height height{-1};
-        const auto* end = at->data() + at->size();
-        if (std::from_chars(at->data(), end, height.value).ptr != end || height.value < 0 ||
-            height > block->height())
-            return problem(400, "Bad Request", "`at` must be the height of a block.");
-        block = block->ancestor(height);
-    }
+    const auto& tip = *request.view.tip;
+    const auto at = query_value(request.http.query, "at");
+    const base::Height height{at ? parse_number(*at).value_or(-1) : tip.height().value};
+    if (height.value < 0 || height > tip.height())
+        return bad_request("`at` must be the height of a block.");
     const ledger::RecordKey key{request.path.at("collection"), request.path.at("key")};
-    const auto text = block->state.get(key);
-    if (!text)
-        return problem(404, "Not Found", "There is no such record in " + key.collection + '.');
-    reader.add({key, std::string{*text}}, *block);
-    return private_response(
-        Json::object({{"private", reader.items()}, {"value", *base::parse_json(*text)}}));
+    if (const auto state = tip.state_at(height))
+        return answer_private_record(reader, {key, std::string{state->get(key).value_or("")}}, tip,
+                                     height);
+    return Query{.answer =
+                     std::bind_front(answer_old_private_record, request.http.caller, key, height),
+                 .without_read_model = refuse_old_state(height, "Ask a node with a read model.")};
 }
 
 Outcome get_disclosures(const NodeRequest& request) {

@@ -16,11 +16,11 @@ class PrivateReader {
     /// Returns an error unless both the node and the caller may read the values.  Only then may the
     /// other functions be used.
     [[nodiscard]] std::optional<Response> refuse() const;
-    /// Adds the values of a record as it is after this block.
-    void add(const ledger::Record& record, const chain::ValidBlock& block);
-    /// Adds the values of a version in this block.  Requires: it is not a deletion.
+    /// Adds the values of a record as it is after the block at this height of the chain of `tip`.
+    void add(const ledger::Record& record, const chain::ValidBlock& tip, base::Height height);
+    /// Adds the values of a version in the chain of `tip`.  Requires: it is not a deletion.
     void add_version(const ledger::RecordKey& key, const RecordVersion& version,
-                     const chain::ValidBlock& block);
+                     const chain::ValidBlock& tip);
     /// The member `private` of a response.
     [[nodiscard]] base::Json items() const;
     /// Replaces the digests of a record by the values that were added.

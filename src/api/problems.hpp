@@ -27,6 +27,10 @@ inline constexpr ProblemType kTransactionFails{"transaction_fails", 422,
                                                "The transaction would fail"};
 inline constexpr ProblemType kPrivateValuesBehind{"private_values_behind", 503,
                                                   "Service Unavailable"};
+inline constexpr ProblemType kBeforeSnapshot{"before_snapshot", 409, "Before the snapshot"};
+inline constexpr ProblemType kNotIndexed{"not_indexed", 409, "Old transactions are not indexed"};
+inline constexpr ProblemType kIndexBehind{"index_behind", 503, "Service Unavailable"};
+inline constexpr ProblemType kStateNotKept{"state_not_kept", 410, "The state is no longer kept"};
 
 /// The type of the error for a broken rule.  Its code is the name of the rule.
 ProblemType problem_type_of(const base::Rule& rule);

@@ -5,9 +5,11 @@
 #include <optional>
 #include <set>
 
+#include "api/entry_search.hpp"
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
 #include "api/lists.hpp"
+#include "api/old_blocks.hpp"
 #include "api/problems.hpp"
 #include "api/respond.hpp"
 #include "chain/proof_token.hpp"
@@ -39,7 +41,8 @@ Response refuse_not_final(std::int64_t height, const chain::ValidBlock& tip) {
 }
 
 /// Says why the votes in the chain do not lead from `start` to a later block.
-Response refuse_succession(const chain::ValidBlock& start, const chain::ValidBlock& tip) {
+Response refuse_succession(const chain::BlockSummary& start, const chain::ValidBlock& tip) {
+    if (start.height() < tip.first_height()) throw chain::BeforeSnapshot{start.height().next()};
     const auto known = std::to_string(start.height().value);
     if (start.finality.restarts == tip.finality.restarts)
         return problem(kVotesMissing,
@@ -54,9 +57,9 @@ Response refuse_succession(const chain::ValidBlock& start, const chain::ValidBlo
 }
 
 /// Returns the block whose height is the value of this parameter, or that at `preset`.
-std::expected<const chain::ValidBlock*, Response> find_final_block(const ChainRequest& request,
-                                                                   const std::string& parameter,
-                                                                   base::Height preset) {
+std::expected<chain::BlockSummary, Response> find_final_block(const ChainRequest& request,
+                                                              const std::string& parameter,
+                                                              base::Height preset) {
     const auto& tip = request.tip;
     const auto text = query_value(request.query, parameter);
     auto height = std::optional{preset.value};
@@ -65,7 +68,9 @@ std::expected<const chain::ValidBlock*, Response> find_final_block(const ChainRe
         return std::unexpected{
             bad_request('`' + parameter + "` must be the height of a block, or `final`.")};
     if (*height > tip.finality.final.value) return std::unexpected{refuse_not_final(*height, tip)};
-    return tip.ancestor({*height});
+    // A node that has started from a snapshot has block 0 too.
+    if (*height == 0) return (*request.blocks.find(tip.network.hash))->summary_at({0});
+    return tip.summary_at({*height});
 }
 
 Response proof_document(const Json& proof) {
@@ -79,6 +84,12 @@ Response prove_records(const ChainRequest& request, const std::vector<ledger::Re
     if (!start) return start.error();
     const auto at = find_final_block(request, "at", tip.finality.final);
     if (!at) return at.error();
+    if (at->height() < tip.first_height()) throw chain::BeforeSnapshot{at->height()};
+    const auto state = tip.state_at(at->height());
+    if (!state)
+        return refuse_old_state(at->height(),
+                                "Prove the records at a newer block, or prove the transaction that "
+                                "wrote them.");
     std::set<std::string> known;  // collections
     std::size_t bytes = 0;
     for (const auto& key : keys) {
@@ -89,11 +100,22 @@ Response prove_records(const ChainRequest& request, const std::vector<ledger::Re
         if (known.insert(key.collection).second)
             if (auto refusal = refuse_unknown_collection(key.collection, tip.state))
                 return std::move(*refusal);
-        bytes += (*at)->state.get(key).value_or("").size();
+        bytes += state->get(key).value_or("").size();
         if (bytes > kProofDocumentMax) return refuse_large_proof();
     }
-    const auto proof = chain::prove(tip, **start, **at, keys);
-    return proof ? proof_document(chain::to_json(*proof)) : refuse_succession(**start, tip);
+    const auto proof = chain::prove(tip, *start, *at, keys);
+    return proof ? proof_document(chain::to_json(*proof)) : refuse_succession(*start, tip);
+}
+
+Response prove_entry(const std::string& query, const engine::View& view, const base::EntryId&,
+                     std::optional<chain::EntryPosition> place) {
+    const auto& tip = *view.tip;
+    if (!place) return not_found("No block contains a transaction with this id.");
+    const auto start = find_final_block({{}, query, tip, view.blocks}, "start", {0});
+    if (!start) return start.error();
+    if (place->height > tip.finality.final) return refuse_not_final(place->height.value, tip);
+    const auto proof = chain::prove(tip, *start, tip.block_at(place->height), place->index);
+    return proof ? proof_document(chain::to_json(*proof)) : refuse_succession(*start, tip);
 }
 
 }  // namespace
@@ -119,26 +141,20 @@ Response get_record_proof(const ChainRequest& request) {
     return prove_records(request, {{request.path.at("collection"), request.path.at("key")}});
 }
 
-Response get_transaction_proof(const ChainRequest& request) {
-    const auto& tip = request.tip;
-    const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
-    if (!id) return refused({Fault::bad_hex, "expected the id of a transaction"});
-    const auto* place = tip.find_entry(*id);
-    if (place == nullptr) return not_found("No block contains a transaction with this id.");
-    const auto start = find_final_block(request, "start", {0});
-    if (!start) return start.error();
-    if (place->height > tip.finality.final) return refuse_not_final(place->height.value, tip);
-    const auto proof = chain::prove(tip, **start, *tip.ancestor(place->height), place->index);
-    return proof ? proof_document(chain::to_json(*proof)) : refuse_succession(**start, tip);
+Outcome get_transaction_proof(const NodeRequest& request) {
+    return search_entry(request, std::bind_front(prove_entry, request.http.query));
 }
 
 Response get_succession(const ChainRequest& request) {
     const auto& tip = request.tip;
     const auto start = find_final_block(request, "from", {0});
     if (!start) return start.error();
+    const auto at = find_final_block(request, "at", tip.finality.final);
+    if (!at) return at.error();
+    if (at->height() < tip.first_height()) throw chain::BeforeSnapshot{at->height()};
     const std::vector<ledger::RecordKey> none;
-    const auto proof = chain::prove(tip, **start, *tip.ancestor(tip.finality.final), none);
-    if (!proof) return refuse_succession(**start, tip);
+    const auto proof = chain::prove(tip, *start, *at, none);
+    if (!proof) return refuse_succession(*start, tip);
     auto json = chain::to_json(*proof);
     for (const char* member : {"network", "records"}) json.erase(member);
     return proof_document(json);

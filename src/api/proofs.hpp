@@ -8,7 +8,7 @@ namespace api {
 
 Response get_proof(const ChainRequest& request);
 Response get_record_proof(const ChainRequest& request);
-Response get_transaction_proof(const ChainRequest& request);
+Outcome get_transaction_proof(const NodeRequest& request);
 Response get_succession(const ChainRequest& request);
 
 }  // namespace api

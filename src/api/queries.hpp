@@ -90,8 +90,15 @@ class Queries {
   public:
     virtual ~Queries() = default;
 
-    /// The newest block that the snapshot contains.
+    /// The height of the newest block that the snapshot contains.
+    [[nodiscard]] virtual base::Height height() const = 0;
+    /// This block, or a descendant if it is no longer in memory.
     [[nodiscard]] virtual const chain::ValidBlock& block() const = 0;
+    /// The height at which histories begin.  If it is not 0, the read model has the records after
+    /// this block, but only the transactions of later blocks.
+    virtual base::Height first_height() = 0;
+    /// Finds a transaction or a vote.
+    virtual std::optional<chain::EntryPosition> find_entry(const base::EntryId& id) = 0;
     /// All collections that have or had records, sorted by name.
     virtual std::vector<CollectionInfo> list_collections() = 0;
     /// The error is a sentence that says what is wrong with the query.
@@ -108,6 +115,8 @@ class Queries {
 struct Query {
     std::function<Response(Queries&, const engine::View&)> answer;
     bool may_be_stale = false;  // it does not wait until the read model has the newest block
+    /// The response of a node without a read model, if it is not `read_model_off`.
+    std::optional<Response> without_read_model = {};
 };
 
 }  // namespace api

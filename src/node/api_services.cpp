@@ -8,6 +8,7 @@
 #include "api/attention.hpp"
 #include "api/dry_run.hpp"
 #include "api/json_response.hpp"
+#include "api/old_blocks.hpp"
 #include "chain/next_block.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
@@ -50,7 +51,7 @@ void ApiServices::submit(api::WorkerRequest what, const api::Request& request,
                          ApiWorker::Done done) {
     auto task = [this, what, request] {
         try {
-            return answer(what, request);
+            return api::answer_if_readable([&] { return answer(what, request); });
         } catch (const std::exception& error) {
             warn("A request to the API has failed", error);
             return api::problem(500, "Internal Server Error",
@@ -70,7 +71,8 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     switch (what) {
         case dry_run:
             return api::answer_dry_run(request.body, tip, now, wallet::random_bytes, cache_);
-        case attention: return api::answer_attention(request.query, *view, now, list(), cache_);
+        case attention:
+            return api::answer_attention(request.query, *view, now, list(), cache_, refusals_);
         case list_join_requests:
             return api::json_response(base::Json::object({{"join_requests", list()}}));
         case add_join_request:

@@ -5,6 +5,7 @@
 
 #include "api/function_catalog.hpp"
 #include "api/join_requests.hpp"
+#include "api/refusal_search.hpp"
 #include "engine/view.hpp"
 #include "node/api_worker.hpp"
 #include "node/latest.hpp"
@@ -38,8 +39,9 @@ class ApiServices {
     std::atomic<std::uint64_t> join_revision_ = 0;
     std::mutex catalog_mutex_;
     api::FunctionCatalog catalog_;
-    // Only the thread of the worker uses the next two members.
+    // Only the thread of the worker uses the next three members.
     ledger::ValidationCache cache_;
+    api::RefusalSearch refusals_;
     api::JoinRequests join_requests_;
     ApiWorker worker_;
 };

@@ -9,6 +9,7 @@
 
 #include "api/access_log.hpp"
 #include "api/limits.hpp"
+#include "api/old_blocks.hpp"
 #include "api/respond.hpp"
 #include "api/same_origin.hpp"
 #include "api/tracker.hpp"
@@ -69,7 +70,8 @@ struct HttpApi::Impl {
                   // BitTorrent clients refuse a tracker with a self-signed certificate.
                   .plain_path = "/announce"},
                  [this](const api::Request& request, const Respond& respond) {
-                     handle(request, respond);
+                     if (auto error = api::catch_unreadable([&] { handle(request, respond); }))
+                         respond(std::move(*error));
                  }} {
         own_port = server.port();
         local_port = server.local_port();
@@ -129,24 +131,27 @@ struct HttpApi::Impl {
 
     void ask_read_model(const api::Request& request, api::Query query, const Respond& respond) {
         if (options.lists == nullptr)
-            return respond(
+            return respond(query.without_read_model.value_or(
                 api::problem(501, "Not Implemented",
                              "This node has no lists and histories, because it runs with "
-                             "--read-model off. Ask another node."));
-        options.lists->ask(request, std::move(query),
-                           [this, request, respond](api::Response response) {
-                               log_access(request, response);
-                               auto sent = responses.admit(std::move(response));
-                               respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
-                           });
+                             "--read-model off. Ask another node.")));
+        options.lists->ask(
+            request, std::move(query), [this, request, respond](api::Response response) {
+                // Private values are not sent without their line in the log.
+                if (auto error = api::catch_unreadable([&] { log_access(request, response); }))
+                    response = std::move(*error);
+                auto sent = responses.admit(std::move(response));
+                respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+            });
     }
 
     /// The response may explain why a contract failed.  For this, the source of the contract is
     /// compiled, which would take too long for the thread of the engine.
     static std::function<void(engine::Answer)> answer_with(const Respond& respond) {
         return [respond](engine::Answer answer) {
-            respond(Reply{std::function<api::Response()>{
-                [answer = std::move(answer)] { return api::to_response(answer); }}});
+            respond(Reply{std::function<api::Response()>{[answer = std::move(answer)] {
+                return api::answer_if_readable([&] { return api::to_response(answer); });
+            }}});
         };
     }
 

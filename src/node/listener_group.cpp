@@ -27,7 +27,12 @@ class ListenerGroup::Listener {
         if (!last_sent_) return send("retry: 2000\n" + cursor_.heartbeat(), now);
         if (!connection_->flush())
             return now - *last_sent_ >= kSendTimeout ? State::ended : State::waiting;
-        auto events = cursor_.read(index);
+        std::optional<std::string> events;
+        try {
+            events = cursor_.read(index);
+        } catch (const ledger::DamagedFile&) {
+            return State::ended;  // The client resumes after the repair.
+        }
         if (events && !events->empty()) return send(std::move(*events), now);
         if (now - *last_sent_ >= kHeartbeat) return send(cursor_.heartbeat(), now);
         return events ? State::busy : State::waiting;

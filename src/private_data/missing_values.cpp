@@ -18,7 +18,11 @@ void MissingValues::update(const chain::ValidBlockPtr& tip, const ledger::Wallet
     };
     const auto old_tip = std::exchange(tip_, tip);
     const auto roles = own && !own->revoked ? own->roles : std::vector<std::string>{};
-    if (std::exchange(roles_, roles) != roles || !old_tip) {
+    const auto fork = old_tip ? chain::common_ancestor(*old_tip, *tip).height() : base::Height{};
+    const auto is_in_memory = [&](const chain::ValidBlockPtr& end) {
+        return end && (end->height() == fork || end->ancestor(fork.next()) != nullptr);
+    };
+    if (std::exchange(roles_, roles) != roles || !is_in_memory(old_tip) || !is_in_memory(tip)) {
         missing_.clear();
         queue_.clear();
         tip->digests.values().for_each([&](const base::Hash& id, const auto&) { check({id}); });
@@ -28,9 +32,8 @@ void MissingValues::update(const chain::ValidBlockPtr& tip, const ledger::Wallet
         for (const auto* end : {old_tip.get(), tip.get()})
             if (const auto* id = end->digests.find_id(change.record, change.digest)) check(*id);
     };
-    const auto* common = &chain::common_ancestor(*old_tip, *tip);
     for (const auto* block : {old_tip.get(), tip.get()})
-        for (; block != common; block = block->parent.get())
+        for (; block != nullptr && block->height() > fork; block = block->parent.get())
             for (const auto& receipt : block->receipts)
                 std::ranges::for_each(receipt.digests, check_record);
 }

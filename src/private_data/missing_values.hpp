@@ -15,8 +15,8 @@ namespace private_data {
 /// each.  A value may never be delivered, so the pauses grow from two seconds to four minutes.
 class MissingValues {
   public:
-    /// Reads the blocks since the last call, or all values if the roles have changed.  `own` may be
-    /// null.
+    /// Reads the blocks since the last call, or all values if the roles have changed or these
+    /// blocks are no longer in memory.  `own` may be null.
     void update(const chain::ValidBlockPtr& tip, const ledger::Wallet* own, const Values& values);
     void remove(const ValueId& id);
     /// Ends all pauses, because another member has connected.

@@ -27,11 +27,16 @@ base::Time deletion_limit(const chain::ValidBlock& tip, const chain::ValidBlock&
             std::max(tip.params().private_keep_seconds, final.params().private_keep_seconds)};
 }
 
-base::Height last_block_until(const chain::ValidBlock& last, base::Time time) {
+/// `known` is the last result.  It usually still holds, which saves reading the archive.
+base::Height last_block_until(const chain::ValidBlock& last, base::Time time, base::Height known) {
+    const auto is_until = [&](base::Height height) {
+        return height <= last.height() && last.summary_at(height).header().iat <= time;
+    };
+    if ((known.value == 0 || is_until(known)) && !is_until(known.next())) return known;
     std::int64_t low = 0;
     for (auto high = last.height().value; low < high;) {
         const auto middle = (low + high + 1) / 2;
-        if (last.ancestor({middle})->header().iat <= time)
+        if (is_until({middle}))
             low = middle;
         else
             high = middle - 1;
@@ -43,6 +48,8 @@ base::Height last_block_until(const chain::ValidBlock& last, base::Time time) {
 
 bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBlock& tip,
                  const chain::ValidBlock& final, base::Time now) {
+    // After a start from a snapshot, the index lacks the values of older records.
+    if (tip.first_height().value > 0) return false;
     const auto limit = deletion_limit(tip, final, now);
     if (tip.digests.find(id) != nullptr) {
         const auto* value = final.digests.find(id);
@@ -50,7 +57,8 @@ bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBloc
     }
     // No record has had the value: its transaction has failed, has not stored it, or was lost.
     if (const auto* entry = final.find_entry(origin.transaction))
-        return final.ancestor(entry->height)->header().iat <= limit;
+        return final.summary_at(entry->height).header().iat <= limit;
+    // If an older block has the transaction, this time is later than that of the block.
     return origin.received.seconds + kUnusedSeconds < std::min(final.header().iat, limit).seconds;
 }
 
@@ -87,8 +95,10 @@ void Values::put(const ValueId& id, StoredValue value) {
 void Values::sweep(const Situation& situation, Writes& writes) {
     const auto& tip = *situation.tip;
     const auto& final = *situation.final;
+    if (tip.first_height().value > 0) return;
     if (next_swept_ == ValueId{})
-        sweep_height_ = last_block_until(final, deletion_limit(tip, final, situation.now));
+        sweep_height_ =
+            last_block_until(final, deletion_limit(tip, final, situation.now), sweep_height_);
     auto next = ids_.lower_bound(next_swept_);
     for (int left = kValuesPerSweep; left > 0 && next != ids_.end(); --left) {
         const auto id = *next++;

@@ -19,7 +19,7 @@ void Follower::add_task() {
 
 void Follower::follow(ViewPtr view) {
     const std::scoped_lock lock{mutex_};
-    if (view->tip != view_->tip) add_task();
+    if (view->tip->id() != view_->tip->id()) add_task();
     view_.swap(view);
 }
 
@@ -72,6 +72,10 @@ void Follower::run(const std::stop_token& stop) {
         } catch (const DamagedFile& error) {
             writer_.reset();
             report_damage(error.what());
+        } catch (const ledger::DamagedFile&) {
+            // The node reports and repairs this file.  Clients must not learn its path.
+            writer_.reset();
+            problem = "a file with blocks or records is damaged";
         } catch (const std::exception& error) {
             writer_.reset();
             problem = error.what();
@@ -88,15 +92,16 @@ void Follower::work(const std::stop_token& stop) {
     std::unique_lock lock{mutex_};
     if (done_ == last_ticket_) return;
     const auto ticket = last_ticket_;
-    const auto tip = view_->tip;
     const auto sortings = std::exchange(sortings_, {});
     const bool must_open = !writer_ || !damage_.empty();
     lock.unlock();
 
     if (must_open) open_writer();
-    for (base::Height height{-1}; height < tip->height();) {
+    for (bool is_behind = true; is_behind;) {
         if (stop.stop_requested()) return;
-        height = writer_->advance(*tip);
+        const auto tip = view()->tip;  // An old tip would keep deleted files on the disk.
+        const auto height = writer_->advance(*tip);
+        is_behind = height < tip->height();
         const std::scoped_lock progress{mutex_};
         if (!damage_.empty()) return;
         info_.height = height;

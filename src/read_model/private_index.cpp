@@ -14,7 +14,8 @@ namespace {
 /// Reads the terms of the records of one collection.
 struct PrivateLoader {
     Database& database;
-    const chain::ValidBlock& block;
+    const chain::ValidBlock& tip;
+    base::Height height;
     const engine::View& view;
     std::int64_t collection;
     std::string name;
@@ -64,7 +65,7 @@ struct PrivateLoader {
 
     /// Returns null if the node does not have the value.
     base::Json open(const ledger::RecordKey& key, const std::string& digest, PrivateTerms& terms) {
-        const auto* id = block.digests.find_id(key, digest);
+        const auto* id = tip.digests.find_id(key, digest, height);
         if (id == nullptr) return {};
         const auto* stored = view.private_values->values.find(id->hash);
         terms.lacks_values |= stored == nullptr;
@@ -84,7 +85,7 @@ std::string_view PrivateTerms::sort_key(std::string_view member) const {
     return kMissing;
 }
 
-void PrivateIndex::update(Database& database, const chain::ValidBlockPtr& block,
+void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base::Height height,
                           const engine::View& view) {
     const auto* values = view.private_values.get();
     if (values == nullptr || !values->is_current) {
@@ -92,7 +93,10 @@ void PrivateIndex::update(Database& database, const chain::ValidBlockPtr& block,
         return;
     }
     const std::pair counts{values->count, values->missing};
+    const ledger::Checkpoint block{height, tip.id_at(height)};
     if (block == block_ && counts == values_) return;
+    const bool continues =
+        block_ && block_->height <= height && tip.id_at(block_->height) == block_->id;
     const auto members = database.find_integer("SELECT count(*) FROM members WHERE is_private");
     if (members != private_members_) collections_.clear();  // the records lack its sort keys
     private_members_ = members;
@@ -103,11 +107,12 @@ void PrivateIndex::update(Database& database, const chain::ValidBlockPtr& block,
             collections_.erase(id);
             continue;
         }
-        PrivateLoader loader{database, *block, view, id, row.text(1), collections_[id]};
-        if (block_) loader.reload_above(common_ancestor(*block_, *block).height());
+        PrivateLoader loader{database, tip, height, view, id, row.text(1), collections_[id]};
+        if (block_) loader.reload_above(continues ? block_->height : final_);
         loader.load_new_records();
     }
     block_ = block;
+    final_ = std::min(height, tip.finality.final);
     values_ = counts;
 }
 

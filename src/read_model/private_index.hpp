@@ -27,15 +27,18 @@ using PrivateCollection = std::vector<PrivateTerms>;
 /// use it.  After an exception, or for a new file, it must be replaced by an empty one.
 class PrivateIndex {
   public:
-    /// Reads what has changed.  Requires: `block` is the newest block in `database`.
-    void update(Database& database, const chain::ValidBlockPtr& block, const engine::View& view);
+    /// Reads what has changed.  Requires: the newest block in `database` is the one at `height` in
+    /// the chain of `tip`.
+    void update(Database& database, const chain::ValidBlock& tip, base::Height height,
+                const engine::View& view);
     /// Returns null if the node may not read the collection.
     [[nodiscard]] const PrivateCollection* find(std::int64_t collection) const;
 
   private:
     std::map<std::int64_t, PrivateCollection> collections_;
     std::optional<std::int64_t> private_members_;  // how many all collections had
-    chain::ValidBlockPtr block_;
+    std::optional<ledger::Checkpoint> block_;
+    base::Height final_;  // no reorganisation replaces this ancestor of `block_`
     std::pair<std::int64_t, std::int64_t> values_;  // how many the node had, and how many it lacked
 };
 

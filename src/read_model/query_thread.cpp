@@ -6,6 +6,8 @@
 
 #include <utility>
 
+#include "api/old_blocks.hpp"
+#include "api/problems.hpp"
 #include "read_model/reader.hpp"
 
 namespace read_model {
@@ -21,18 +23,23 @@ constexpr seconds kWaitForWriter{5};
 constexpr seconds kAnonymousTime{1};  // of the processor, for one query
 constexpr seconds kSignedInTime{5};
 
-api::Response try_later(const std::string& reason) {
-    auto response = api::problem(503, "Service Unavailable", reason + " Try again.");
+/// A query that needs the read model only for old blocks gets an error code of its own.
+api::Response try_later(const api::Query& query, const std::string& reason) {
+    const auto detail = reason + " Try again.";
+    auto response = query.without_read_model ? api::problem(api::kIndexBehind, detail)
+                                             : api::problem(503, "Service Unavailable", detail);
     response.headers.emplace_back("Retry-After", "1");
     return response;
 }
 
-api::Response report_delay(const api::ReadModelInfo& info, base::Height tip) {
+api::Response report_delay(const api::Query& query, const api::ReadModelInfo& info,
+                           base::Height tip) {
     if (!info.problem.empty())
-        return try_later("The node cannot write its read model. Its log says why.");
-    if (info.height >= tip) return try_later("The read model is not ready for this request yet.");
-    return try_later("The read model has " + std::to_string(info.height.value + 1) + " of " +
-                     std::to_string(tip.value + 1) + " blocks so far.");
+        return try_later(query, "The node cannot write its read model. Its log says why.");
+    if (info.height >= tip)
+        return try_later(query, "The read model is not ready for this request yet.");
+    return try_later(query, "The read model has " + std::to_string(info.height.value + 1) + " of " +
+                                std::to_string(tip.value + 1) + " blocks so far.");
 }
 
 }  // namespace
@@ -50,7 +57,7 @@ void QueryThread::push(const std::string& client, api::Query query, Respond resp
     if (own == jobs_.end() ? jobs_.size() == kClientsMax
                            : own->second.size() == kJobsPerClientMax) {
         lock.unlock();
-        return respond(try_later("Too many requests for lists are waiting."));
+        return respond(try_later(query, "Too many requests for lists are waiting."));
     }
     jobs_[client].push_back({std::move(query), std::move(respond), ticket, height,
                              steady_clock::now() + kWaitForWriter});
@@ -88,14 +95,16 @@ api::Response QueryThread::answer(Job& job, const std::stop_token& stop) {
         const auto newest = follower_.last_ticket();
         if (std::exchange(job.ticket, newest) == newest) break;
     }
-    return report_delay(follower_.info(), follower_.view()->tip->height());
+    return report_delay(job.query, follower_.info(), follower_.view()->tip->height());
 }
 
 std::optional<api::Response> QueryThread::try_query(const api::Query& query, base::Height height) {
     try {
         auto file = follower_.open();
         try {
-            return read(file, query, height);
+            std::optional<api::Response> response;
+            auto error = api::catch_unreadable([&] { response = read(file, query, height); });
+            return error ? std::move(error) : std::move(response);
         } catch (const DamagedFile& error) {
             follower_.report_damage(error.what());
         }
@@ -115,12 +124,15 @@ std::optional<api::Response> QueryThread::read(Follower::OpenFile& file, const a
                                                base::Height height) {
     const auto id = begin_reading(file.database);
     const auto view = follower_.view();  // afterwards, so that it knows the block
-    const auto* block = id ? view->blocks.find(id->hash) : nullptr;
-    if (block == nullptr || (*block)->height() < height) return std::nullopt;
+    if (!id) return std::nullopt;
+    const auto* block = view->blocks.find(id->hash);
+    const auto& tip = block ? **block : *view->tip;
+    const auto newest = block ? tip.height() : api::find_archived(tip, *id);
+    if (!newest || *newest < height) return std::nullopt;
     if (std::exchange(generation_, file.generation) != file.generation) private_index_ = {};
-    if (clients_ == Clients::signed_in) private_index_.update(file.database, *block, *view);
+    if (clients_ == Clients::signed_in) private_index_.update(file.database, tip, *newest, *view);
     file.database.limit_time(clients_ == Clients::signed_in ? kSignedInTime : kAnonymousTime);
-    Reader reader{file.database, **block, private_index_};
+    Reader reader{file.database, tip, *newest, private_index_};
     return query.answer(reader, *view);
 }
 

@@ -95,8 +95,8 @@ struct Lists : testing::Test {
         try {
             Database database{path, Database::Mode::read};
             ASSERT_EQ(begin_reading(database), tip->id());
-            index.update(database, tip, *view());
-            Reader reader{database, *tip, index};
+            index.update(database, *tip, tip->height(), *view());
+            Reader reader{database, *tip, tip->height(), index};
             use(reader);
         } catch (const SortKeysMissing& missing) {
             writer->add_sorting(missing.collection, missing.member);

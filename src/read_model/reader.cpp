@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/reader.hpp"
 
+#include <algorithm>
+#include <ranges>
+
 #include "read_model/pages.hpp"
 #include "read_model/schema.hpp"
 
@@ -8,16 +11,14 @@ namespace read_model {
 
 namespace {
 
-bool is_in_chain(const ledger::RecordKey& key, const api::RecordVersion& version,
-                 const chain::ValidBlock& tip) {
-    const auto* block = tip.ancestor(version.height);
-    if (block == nullptr) return false;
-    if (version.transaction.empty()) return block->state.get(key) == version.text;
-    const auto index = static_cast<std::size_t>(version.position % kPositionsPerBlock);
-    if (index >= block->receipts.size()) return false;
-    const auto& receipt = block->receipts[index];
-    return receipt.changes.contains(key) && receipt.changes.at(key) == version.text &&
-           base::text(receipt.sender) == version.wallet;
+/// The only check for a text that cannot be compared with the chain.
+bool is_json_or_deleted(const std::optional<std::string>& text) {
+    return !text || base::parse_json(*text).has_value();
+}
+
+const ledger::Receipt* find_receipt(const chain::ExecutedBlock& block, std::int64_t position) {
+    const auto index = static_cast<std::size_t>(position % kPositionsPerBlock);
+    return index < block.receipts.size() ? &block.receipts[index] : nullptr;
 }
 
 }  // namespace
@@ -29,6 +30,70 @@ std::optional<base::BlockId> begin_reading(Database& database) {
     const auto id = base::id_from_hex<base::BlockId>(row.view(0));
     if (!id) throw DamagedFile{"the id of a block is not valid"};
     return *id;
+}
+
+base::Height Reader::first_height() {
+    return {*database_.find_integer("SELECT min(height) FROM blocks")};
+}
+
+const chain::ExecutedBlock* Reader::read_block(base::Height height) {
+    if (height.value < 0 || height > height_) throw DamagedFile{"a row belongs to no block"};
+    return height < api::first_with_receipts(block_) ? nullptr : blocks_.read(height);
+}
+
+bool Reader::may_be_text_after(base::Height height, const ledger::RecordKey& key,
+                               const std::optional<std::string>& text) {
+    const auto* block = read_block(height);
+    if (block == nullptr || (height.value > 0 && height == first_height()))
+        return is_json_or_deleted(text);
+    if (const auto& changes = block->body->protocol_changes; changes.contains(key))
+        return changes.at(key) == text;
+    for (const auto& receipt : block->receipts | std::views::reverse) {
+        if (!receipt.changes.contains(key)) continue;
+        // The block has changed such a record back, and only an earlier block has its text.
+        if (contract::is_protocol_collection(key.collection)) return is_json_or_deleted(text);
+        return receipt.changes.at(key) == text;
+    }
+    return false;
+}
+
+bool Reader::may_be_in_chain(const ledger::RecordKey& key, const api::RecordVersion& version) {
+    if (version.transaction.empty()) return may_be_text_after(version.height, key, version.text);
+    const auto* block = read_block(version.height);
+    if (block == nullptr) return is_json_or_deleted(version.text);
+    const auto* receipt = find_receipt(*block, version.position);
+    return receipt && receipt->changes.contains(key) && receipt->changes.at(key) == version.text &&
+           base::text(receipt->sender) == version.wallet;
+}
+
+void Reader::check_rows(const std::string& collection, const api::RecordPage& page,
+                        base::Height at) {
+    const auto state = block_.state_at(at);
+    // Most old records have not changed since, so the newest state saves reading their blocks.
+    std::vector<const api::RecordPage::Row*> others;
+    for (const auto& row : page.rows)
+        if ((state ? *state : block_.state).get({collection, row.key}) != row.text)
+            others.push_back(&row);
+    std::ranges::sort(others, {}, &api::RecordPage::Row::height);
+    for (const auto* row : others)
+        if (state || !may_be_text_after(row->height, {collection, row->key}, row->text))
+            throw DamagedFile{"a record differs from the chain"};
+}
+
+std::optional<chain::EntryPosition> Reader::find_entry(const base::EntryId& id) {
+    auto row = database_.query("SELECT position FROM entries WHERE id_start = ?", {id_start(id)});
+    while (row.next()) {
+        const auto position = row.integer(0);
+        const base::Height height{position / kPositionsPerBlock};
+        if (position < 0 || height > height_) throw DamagedFile{"an entry belongs to no block"};
+        const auto block = api::read_executed_block(block_, height);
+        const auto* receipt = find_receipt(block, position);
+        if (receipt == nullptr || id_start(receipt->id) != id_start(id))
+            throw DamagedFile{"an entry differs from the chain"};
+        if (receipt->id == id)
+            return chain::EntryPosition{height, static_cast<int>(position % kPositionsPerBlock)};
+    }
+    return std::nullopt;
 }
 
 std::vector<api::CollectionInfo> Reader::list_collections() {
@@ -45,11 +110,11 @@ std::vector<api::CollectionInfo> Reader::list_collections() {
 }
 
 std::expected<api::RecordPage, std::string> Reader::list_records(const api::RecordQuery& query) {
-    const auto* block = block_.ancestor(query.at.value_or(block_.height()));
-    if (block == nullptr)
+    const auto at = query.at.value_or(height_);
+    if (at < first_height()) throw chain::BeforeSnapshot{at};
+    if (at > height_)
         return std::unexpected{"There is no block " + std::to_string(query.at->value) +
-                               " yet. The newest one is " + std::to_string(block_.height().value) +
-                               '.'};
+                               " yet. The newest one is " + std::to_string(height_.value) + '.'};
     const auto id =
         database_.find_integer("SELECT id FROM collections WHERE name = ?", {query.collection})
             .value_or(0);
@@ -60,9 +125,7 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     if (!collection.members.contains(query.sort)) page->unknown_member = query.sort;
     for (const auto& filter : query.filters)
         if (!collection.members.contains(filter.member)) page->unknown_member = filter.member;
-    for (const auto& row : page->rows)
-        if (block->state.get({query.collection, row.key}) != row.text)
-            throw DamagedFile{"a record differs from the chain"};
+    check_rows(query.collection, *page, at);
     return page;
 }
 
@@ -81,7 +144,7 @@ std::vector<api::RecordVersion> Reader::list_versions(const ledger::RecordKey& k
                             row.text(4),
                             row.text(5),
                             row.text(6)});
-        if (!is_in_chain(key, versions.back(), block_))
+        if (!may_be_in_chain(key, versions.back()))
             throw DamagedFile{"a version of a record differs from the chain"};
     }
     return versions;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include "api/old_blocks.hpp"
 #include "api/queries.hpp"
 #include "read_model/private_index.hpp"
 
@@ -9,14 +10,19 @@ namespace read_model {
 std::optional<base::BlockId> begin_reading(Database& database);
 
 /// Answers queries from one snapshot of the file.  It compares each record that it lists with the
-/// state of the chain, and throws DamagedFile if they differ.
+/// chain, and throws DamagedFile if they differ.  Where the state is gone, it compares with the
+/// receipts, up to the limit of api::LimitedBlocks.
 class Reader final : public api::Queries {
   public:
-    /// Requires: `block` is the one that begin_reading has named.
-    Reader(Database& database, const chain::ValidBlock& block, const PrivateIndex& private_index)
-        : database_{database}, block_{block}, private_index_{private_index} {}
+    /// Requires: begin_reading has named the block at `height` in the chain of `block`.
+    Reader(Database& database, const chain::ValidBlock& block, base::Height height,
+           const PrivateIndex& private_index)
+        : database_{database}, block_{block}, height_{height}, private_index_{private_index} {}
 
     [[nodiscard]] const chain::ValidBlock& block() const override { return block_; }
+    [[nodiscard]] base::Height height() const override { return height_; }
+    base::Height first_height() override;
+    std::optional<chain::EntryPosition> find_entry(const base::EntryId& id) override;
     std::vector<api::CollectionInfo> list_collections() override;
     std::expected<api::RecordPage, std::string> list_records(
         const api::RecordQuery& query) override;
@@ -25,10 +31,18 @@ class Reader final : public api::Queries {
     std::vector<api::TransactionRow> list_transactions(const api::TransactionQuery& query) override;
 
   private:
+    void check_rows(const std::string& collection, const api::RecordPage& page, base::Height at);
+    bool may_be_in_chain(const ledger::RecordKey& key, const api::RecordVersion& version);
+    bool may_be_text_after(base::Height height, const ledger::RecordKey& key,
+                           const std::optional<std::string>& text);
+    /// Returns null if the node lacks the block, or if this query has read too much.
+    const chain::ExecutedBlock* read_block(base::Height height);
     api::TransactionRow read_transaction(std::int64_t position);
 
     Database& database_;
     const chain::ValidBlock& block_;
+    base::Height height_;
+    api::LimitedBlocks blocks_{block_};
     const PrivateIndex& private_index_;
 };
 

@@ -5,14 +5,23 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/id.hpp"
+
 namespace read_model {
 
 /// A file with another version is made again.  Raise it when the schema or terms.cpp changes.
-inline constexpr std::int64_t kSchemaVersion = 1;
+inline constexpr std::int64_t kSchemaVersion = 2;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: its key, and the first 32 names that its records use.
 inline constexpr std::size_t kMembersMax = 33;
+
+/// The column `id_start` of the table `entries`.
+inline std::int64_t id_start(const base::EntryId& id) {
+    std::uint64_t start = 0;
+    for (std::size_t i = 0; i < sizeof start; ++i) start = start << 8U | id.hash[i];
+    return static_cast<std::int64_t>(start);
+}
 
 inline constexpr const char* kSchema = R"(
 CREATE TABLE blocks (                -- the newest row says how far the file is
@@ -36,6 +45,12 @@ CREATE TABLE transactions (
 );
 CREATE INDEX transactions_by_wallet ON transactions (wallet);
 CREATE INDEX refused_transactions ON transactions (position, wallet) WHERE refusal IS NOT NULL;
+
+CREATE TABLE entries (               -- finds transactions and votes by their ids
+    position INTEGER PRIMARY KEY,
+    id_start INTEGER NOT NULL        -- the first 8 bytes
+);
+CREATE INDEX entries_by_id ON entries (id_start);
 
 CREATE TABLE collections (
     id    INTEGER PRIMARY KEY,

@@ -3,6 +3,7 @@
 
 #include "api/functions.hpp"
 #include "api/lists.hpp"
+#include "api/old_blocks.hpp"
 #include "ledger/limits.hpp"
 #include "read_model/schema.hpp"
 
@@ -12,14 +13,16 @@ static_assert(ledger::kBlockEntriesCeiling < kPositionsPerBlock);
 
 namespace {
 
+constexpr std::size_t kCommitBytes = 16 << 20;
+constexpr std::size_t kRowBytes = 500;
+
 SqlValue text_or_null(const std::optional<std::string>& text) {
     return text ? SqlValue{*text} : SqlValue{};
 }
 
 /// Roughly the memory that the changes of a block need until they are committed.
-std::size_t bytes_of_changes(const chain::ValidBlock& block) {
-    constexpr std::size_t kRowBytes = 500;
-    std::size_t bytes = kRowBytes;
+std::size_t bytes_of_changes(const chain::ExecutedBlock& block) {
+    std::size_t bytes = kRowBytes * (4 + block.receipts.size());
     for (const auto& receipt : block.receipts)
         for (const auto& [key, text] : receipt.changes)
             bytes += kRowBytes + (text ? text->size() : 0);
@@ -45,19 +48,63 @@ Writer::Writer(const std::string& path) : database_{path, Database::Mode::write}
 }
 
 base::Height Writer::advance(const chain::ValidBlock& tip) {
-    constexpr std::size_t kCommitBytes = 16 << 20;
     database_.run("BEGIN IMMEDIATE");
-    auto height = find_fork(tip);
-    undo_above(height);
+    const auto fork = find_fork(tip);
+    check_beginning(tip, fork);
+    undo_above(fork);
     next_version_ = *database_.find_integer("SELECT max(id) FROM versions") + 1;
+    const auto height = fork.next() < api::first_with_receipts(tip) ? copy_first_state(tip)
+                                                                    : add_blocks_above(fork, tip);
+    index_.write();
+    database_.run("COMMIT");
+    return height;
+}
+
+void Writer::check_beginning(const chain::ValidBlock& tip, base::Height fork) {
+    const auto first = database_.find_integer("SELECT height FROM blocks ORDER BY height");
+    if (!first && !first_state_ && database_.find_integer("SELECT id FROM versions"))
+        throw DamagedFile{"it has only a part of a snapshot"};
+    if ((first > 0 || first_state_) && tip.first_height().value == 0)
+        throw DamagedFile{"the node now has the history before its snapshot"};
+    if (first && fork.next() < api::first_with_receipts(tip))
+        throw DamagedFile{"it ends before the snapshot of the node"};
+}
+
+base::Height Writer::copy_first_state(const chain::ValidBlock& tip) {
+    if (!first_state_) {
+        auto height = tip.first_height();
+        // A newer base may have replaced the snapshot.  The oldest block in memory is final too.
+        if (!tip.state_at(height))
+            for (const auto* block = &tip; block != nullptr; block = block->parent.get())
+                height = block->height();
+        first_state_ = FirstState{tip.summary_at(height), tip.state_at(height).value()};
+    }
+    const auto height = first_state_->block.height();
+    ledger::RecordDiff records;
+    std::size_t bytes = 0;
+    first_state_->state.for_each_from(
+        first_state_->next, [&](auto collection, auto key, auto text) {
+            records[{std::string{collection}, std::string{key}}] = text;
+            bytes += kRowBytes + text.size();
+            return bytes < kCommitBytes;
+        });
+    add_changes(height.next().value * kPositionsPerBlock - 1, records);
+    if (bytes >= kCommitBytes) {
+        first_state_->next = records.rbegin()->first;  // adding it again has no effect
+        return {-1};
+    }
+    add_block_row(first_state_->block, 1);
+    first_state_.reset();
+    return height;
+}
+
+base::Height Writer::add_blocks_above(base::Height height, const chain::ValidBlock& tip) {
     for (std::size_t bytes = 0; height < tip.height() && bytes < kCommitBytes;) {
         height = height.next();
-        const auto& block = *tip.ancestor(height);
+        const auto block = tip.block_at(height);
         add_block(block);
         bytes += bytes_of_changes(block);
     }
-    index_.write();
-    database_.run("COMMIT");
     return height;
 }
 
@@ -68,11 +115,11 @@ void Writer::add_sorting(std::int64_t collection, const std::string& member) {
 }
 
 base::Height Writer::find_fork(const chain::ValidBlock& tip) {
-    for (auto row = database_.query("SELECT height, id FROM blocks ORDER BY height DESC");
-         row.next();)
-        if (const auto* block = tip.ancestor({row.integer(0)});
-            block != nullptr && block->id().hex() == row.view(1))
-            return block->height();
+    auto row = database_.query(
+        "SELECT height, id FROM blocks WHERE height BETWEEN ? AND ? ORDER BY height DESC",
+        {tip.first_height().value, tip.height().value});
+    while (row.next())
+        if (tip.id_at({row.integer(0)}).hex() == row.view(1)) return {row.integer(0)};
     return {-1};
 }
 
@@ -81,6 +128,9 @@ void Writer::undo_above(base::Height height) {
     const auto first = database_.find_integer(
         "SELECT first_version FROM blocks WHERE height > ? ORDER BY height", {height.value});
     if (!first) return;
+    constexpr std::int64_t kUndoneVersionsMax = 200'000;  // their records are kept in memory
+    if (database_.find_integer("SELECT max(id) - ? FROM versions", {*first}) > kUndoneVersionsMax)
+        throw DamagedFile{"too many of its blocks are not in the chain"};
     std::vector<std::int64_t> records;
     for (auto row = database_.query("SELECT record, key, value FROM latest WHERE record IN "
                                     "(SELECT record FROM versions WHERE id >= ?)",
@@ -96,20 +146,30 @@ void Writer::undo_above(base::Height height) {
             index_.update(record, row.text(0), std::nullopt, row.optional_text(1));
     database_.run("DELETE FROM transactions WHERE position >= ?",
                   {height.next().value * kPositionsPerBlock});
+    database_.run("DELETE FROM entries WHERE position >= ?",
+                  {height.next().value * kPositionsPerBlock});
     database_.run("DELETE FROM blocks WHERE height > ?", {height.value});
 }
 
-void Writer::add_block(const chain::ValidBlock& block) {
+void Writer::add_block_row(const chain::BlockSummary& block, std::int64_t first_version) {
     database_.run(
         "INSERT INTO blocks VALUES (?, ?, ?, ?)",
-        {block.height().value, block.id().hex(), block.header().iat.seconds, next_version_});
+        {block.height().value, block.id().hex(), block.header().iat.seconds, first_version});
+}
+
+void Writer::add_block(const chain::ExecutedBlock& block) {
+    add_block_row(block, next_version_);
     // The protocol also changes records without a transaction, and can revert the change of one.
     auto rest = block.body->protocol_changes;
     const auto first = block.height().value * kPositionsPerBlock;
     for (auto position = first; const auto& receipt : block.receipts) {
-        if (is_transaction(receipt)) add_transaction(position, receipt);
+        // If such a record is not in `rest`, the block ends with the text that it had before.
         for (const auto& [key, text] : receipt.changes)
-            if (contract::is_protocol_collection(key.collection)) rest[key] = block.state.get(key);
+            if (contract::is_protocol_collection(key.collection) &&
+                api::is_in_read_model(key.collection) && !rest.contains(key))
+                rest[key] = current_text(find_or_add_record(key));
+        if (is_transaction(receipt)) add_transaction(position, receipt);
+        database_.run("INSERT INTO entries VALUES (?, ?)", {position, id_start(receipt.id)});
         ++position;
     }
     add_changes(first + kPositionsPerBlock - 1, rest);

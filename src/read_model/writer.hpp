@@ -9,22 +9,37 @@ namespace read_model {
 /// with the chain, undoes what differs, and adds what is missing.  So it continues correctly after
 /// a reorganisation, a crash or a pause.
 ///
+/// If the chain begins with a snapshot, the file begins with the records after one block.
+///
 /// After an exception, the object must be destroyed.  The file then has its last commit.
 class Writer {
   public:
     /// Creates the file if there is none.  Throws DamagedFile, also if it has another schema.
     explicit Writer(const std::string& path);
 
-    /// Writes one commit of limited size.  Returns the height of the newest block in the file.
+    /// Writes one commit of limited size.  Returns the height of the newest block in the file, or
+    /// -1.  Throws DamagedFile if the file must begin with another block.
     base::Height advance(const chain::ValidBlock& tip);
     void add_sorting(std::int64_t collection, const std::string& member);
     [[nodiscard]] bool was_deleted() const { return database_.has_moved(); }
 
   private:
+    /// A state that is being copied into an empty file.
+    struct FirstState {
+        chain::BlockSummary block;
+        ledger::State state;
+        ledger::RecordKey next = {};
+    };
+
+    void check_beginning(const chain::ValidBlock& tip, base::Height fork);
+    /// Adds the next records.  Returns the height of their block after the last one, and -1 before.
+    base::Height copy_first_state(const chain::ValidBlock& tip);
+    base::Height add_blocks_above(base::Height height, const chain::ValidBlock& tip);
     /// Returns the height of the newest block that the file and the chain share, or -1.
     base::Height find_fork(const chain::ValidBlock& tip);
     void undo_above(base::Height height);
-    void add_block(const chain::ValidBlock& block);
+    void add_block_row(const chain::BlockSummary& block, std::int64_t first_version);
+    void add_block(const chain::ExecutedBlock& block);
     void add_transaction(std::int64_t position, const ledger::Receipt& receipt);
     void add_changes(std::int64_t position, const ledger::RecordDiff& changes);
     std::int64_t find_or_add_collection(const std::string& name);
@@ -35,6 +50,7 @@ class Writer {
     RecordIndex index_{database_};
     std::map<std::string, std::int64_t> collections_;
     std::int64_t next_version_ = 1;
+    std::optional<FirstState> first_state_;
 };
 
 }  // namespace read_model

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import {Transport} from "./transport.js" */
 /** @import {FollowOptions, Transaction} from "./types.js" */
-import {LostError, RefusedError, UnconfirmedError, isTemporary} from "./errors.js";
+import {ApiError, LostError, RefusedError, UnconfirmedError, isTemporary} from "./errors.js";
 import {sleep} from "./time.js";
 import {apiPath} from "./transport.js";
 
@@ -34,6 +34,8 @@ export async function followTransaction(transport, id, options) {
       previous = state;
       if (isComplete(found, until)) return found;
     } catch (error) {
+      if (error instanceof ApiError && error.code === "not_indexed")
+        throw new UnconfirmedError(id, error);
       if (!isTemporary(error)) throw error;
       cause = error;
     }

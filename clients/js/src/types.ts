@@ -126,7 +126,7 @@ export interface Page {
 export interface Row<T> { key: string; value: T; height: number }
 export interface Version<T> {
   height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
-  name?: string; changed: string[];
+  name?: string; changed: string[]; from_snapshot?: boolean;
 }
 export interface Collection {
   name: string; count: number; protocol: boolean; members: {name: string; private: boolean}[];

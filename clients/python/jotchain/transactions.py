@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 """Seals, sends and follows transactions."""
-import contextlib
 import functools
 import time
 
@@ -57,8 +56,10 @@ def send_transaction(client, token, disclosures):
             raise RefusedError(error.problem["failure"]) from None
         is_uncertain = error.status in (None, 500, 502, 504)
         if is_uncertain or error.code == "seq_used":  # The first copy of a repeated request may have used the number.
-            with contextlib.suppress(JotchainError):
+            try:
                 return client.transport.request(api_path("transactions", transaction_id))
+            except JotchainError as cause:
+                is_uncertain = is_uncertain or cause.status != 404
         if is_uncertain:
             raise UnconfirmedError(transaction_id) from error
         raise
@@ -83,6 +84,8 @@ def follow_transaction(transport, transaction_id, until, timeout_seconds):
             if _is_complete(transaction, until):
                 return transaction
         except JotchainError as error:
+            if isinstance(error, ApiError) and error.code == "not_indexed":
+                raise UnconfirmedError(transaction_id) from error
             if not error.is_temporary:
                 raise
             cause = error

@@ -21,6 +21,9 @@ void verify_function(const ContractVerifyOptions& options) {
         get(node_url(options.common), "/v1/functions/" + api::percent_encode(options.name));
     const auto name = text_of(function, "name");
     const auto version = number_of(function, "version");
+    if (!function.find("token"))
+        throw RefusedError{"The node has started from a snapshot and does not have the source of " +
+                           name + " yet. Try again later, or ask another node."};
     if (const auto mismatch = find_source_mismatch(function); !mismatch.empty())
         throw RefusedError{
             fmt::format("{} version {} does not match its source: {}", name, version, mismatch)};

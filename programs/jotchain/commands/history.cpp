@@ -37,9 +37,11 @@ void print_record_version(const Json& version, const Json& older) {
     if (const Json* value = older.find("value")) change.before = *value;
     if (const Json* value = version.find("value")) change.after = *value;
     const auto time = std::clamp<std::int64_t>(number_of(version, "iat"), 0, kEndOfYear9999);
-    print(fmt::format("{:%Y-%m-%d %H:%M:%S} UTC, block {}: {} by {}", fmt::gmtime(time),
-                      number_of(version, "height"), change.verb(),
-                      describe_version_author(version)));
+    const auto what = version.find("from_snapshot") ? "as in the snapshot"
+                                                    : fmt::format("{} by {}", change.verb(),
+                                                                  describe_version_author(version));
+    print(fmt::format("{:%Y-%m-%d %H:%M:%S} UTC, block {}: {}", fmt::gmtime(time),
+                      number_of(version, "height"), what));
     change.print_members();
 }
 
@@ -48,16 +50,21 @@ void show_history(const HistoryOptions& options) {
     RecordReader reader{common, request_collection(node_url(common), options.collection)};
     if (options.digests) reader.skip_private_values();
     Json newer;
-    reader.read_history(options.key, [&](Json version) {
+    const auto begins_at = reader.read_history(options.key, [&](Json version) {
         if (common.json)
             print_json(version);
         else if (!newer.is_null())
             print_record_version(newer, version);
         newer = std::move(version);
     });
+    if (begins_at > 0)
+        print_error(fmt::format("note: The history begins at block {}. The node has started from a "
+                                "snapshot and is still validating the earlier blocks.",
+                                begins_at));
     if (newer.is_null())
-        throw RefusedError{"There has never been a record " + options.collection + '/' +
-                           options.key + '.'};
+        throw RefusedError{(begins_at > 0 ? "Since the snapshot, there has been no record "
+                                          : "There has never been a record ") +
+                           options.collection + '/' + options.key + '.'};
     if (!common.json) print_record_version(newer, {});
     if (!reader.note().empty()) print_error("note: " + reader.note());
 }

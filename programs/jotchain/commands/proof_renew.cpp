@@ -31,7 +31,7 @@ SignedProof read_proof(const std::string& file) {
     return {std::move(parts->token), std::move(*proof), std::move(parts->disclosures)};
 }
 
-/// Returns what to request for a new proof of the same facts.
+/// Returns what a new proof of the same facts must be about.
 ProofSubject subject_of(const chain::CheckedProof& proof) {
     ProofSubject subject{{}, std::to_string(proof.block.header.height.value), {}};
     if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts)) {
@@ -43,19 +43,34 @@ ProofSubject subject_of(const chain::CheckedProof& proof) {
     return subject;
 }
 
+/// The node may no longer have the state of the block, or an index of its transactions.  So the
+/// facts come from the old proof, and the node only proves that their block is final.
+base::Json request_renewal(const std::string& url, const chain::CheckedProof& old,
+                           const std::optional<ledger::Checkpoint>& pin) {
+    auto payload = get(url, fmt::format("/v1/succession?from={}&at={}", pin ? pin->height.value : 0,
+                                        old.block.header.height.value));
+    const auto token = payload.find("history") ? text_of(member_of(payload, "history"), "block")
+                       : payload.find("final") ? text_of(payload, "final")
+                                               : text_of(member_of(payload, "start"), "block");
+    if (const auto block = chain::parse_block_token(token); !block || block->id != old.block.id)
+        throw RefusedError{fmt::format(
+            "The proof is about another block {} than that of the node. It belongs to another "
+            "network, or to a chain that other blocks have replaced.",
+            old.block.header.height.value)};
+    const auto facts = chain::to_json(old.proof);
+    for (const char* member : {"network", "receipt", "records"})
+        if (const auto* value = facts.find(member)) payload.set(member, *value);
+    return payload;
+}
+
 void renew_proof(const ProofRenewOptions& options) {
     const auto old = read_proof(options.file);
     const auto subject = subject_of(old.content);
     const auto pin = parse_pin(options.pin);
     const auto url = node_url(options.common);
-    const auto payload = request_proof(url, subject, pin);
+    const auto payload = request_renewal(url, old.content, pin);
     auto renewed = sign_proof(*open_wallet(options.common), payload, subject, pin);
     renewed.disclosures = old.disclosures;
-    if (renewed.content.block.id != old.content.block.id)
-        throw RefusedError{fmt::format(
-            "The proof is about another block {} than that of the node. It belongs to another "
-            "network, or to a chain that other blocks have replaced.",
-            old.content.block.header.height.value)};
     write_proof(options.common, renewed, options.out);
 }
 

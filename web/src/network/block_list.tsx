@@ -67,7 +67,7 @@ export function BlockList() {
         <Button disabled={from === undefined} onClick={() => move(BLOCKS_PER_PAGE)}>
           {t.network.newer}
         </Button>
-        <Button disabled={top < BLOCKS_PER_PAGE} onClick={() => move(-BLOCKS_PER_PAGE)}>
+        <Button disabled={top < blocks.length} onClick={() => move(-blocks.length)}>
           {t.network.older}
         </Button>
       </div>

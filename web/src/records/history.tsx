@@ -42,7 +42,8 @@ export const deletionDay = (time: number) =>
 
 type EntryProps = {version: Version<unknown>; older: unknown; privateNames: string[]};
 
-function Entry({version: {name, value, iat, height}, older, privateNames}: EntryProps) {
+function Entry({version, older, privateNames}: EntryProps) {
+  const {name, value, iat, height} = version;
   const author = name ?? t.records.theNetwork;
   const differences = findDifferences(older, value).filter(isContent);
   const hasOldSecret = differences.some(({name, before}) => privateNames.includes(name) &&
@@ -53,7 +54,8 @@ function Entry({version: {name, value, iat, height}, older, privateNames}: Entry
   return <li>
     <Avatar name={author}/>
     <div>
-      <p><b><bdi>{author}</bdi></b> {words}</p>
+      {version.from_snapshot ? <p>{t.records.fromSnapshot}</p>
+        : <p><b><bdi>{author}</bdi></b> {words}</p>}
       <p class="under">
         {formatTime(iat)}{" · "}
         <a href={linkTo("network", "block", height)}>{t.records.block(formatNumber(height))}</a>

@@ -310,6 +310,7 @@ const texts: typeof english = {
     history: "Verlauf",
     older: "Ältere Änderungen zeigen",
     somebody: "Jemand",
+    fromSnapshot: "Der Verlauf beginnt hier. Dieser Knoten prüft frühere Änderungen noch.",
     theNetwork: "Das Netzwerk",
     inSentence: (label) => label,
     added: "legte diesen Eintrag an",

@@ -294,6 +294,7 @@ const texts = {
     history: "History",
     older: "Show older changes",
     somebody: "Somebody",
+    fromSnapshot: "The history begins here. This node is still checking earlier changes.",
     theNetwork: "The network",
     inSentence: (label: string) => label.replace(/^.(?=[a-z])/, (first) => first.toLowerCase()),
     added: "added this record",

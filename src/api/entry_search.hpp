@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <functional>
+#include <optional>
+
+#include "api/endpoints.hpp"
+
+namespace api {
+
+/// The position is nullopt if the entry is pending or lost, or if no block of the chain has it.
+using EntryAnswer = std::function<Response(const engine::View&, const base::EntryId&,
+                                           std::optional<chain::EntryPosition>)>;
+
+/// Searches for the entry whose id is `transaction` in the path: in memory, in the block that the
+/// parameter `height` names, and in the read model.
+///
+/// If these do not cover the whole chain and do not have the entry, it responds with an error and
+/// does not call `answer`.  After 404, a client might sign the same actions a second time.
+Outcome search_entry(const NodeRequest& request, const EntryAnswer& answer);
+
+}  // namespace api
