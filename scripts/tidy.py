@@ -17,7 +17,7 @@ IMPURE = set(
     "pthread.h openssl/rand.h".split())
 EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
 # Pure code that starts no threads, but that several threads call.  It may include these headers.
-THREAD_SAFE = "chain_store"
+THREAD_SAFE = "chain_store ledger/checked_bytes"
 LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a foreign library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "sqlite3.h": "read_model/sqlite",

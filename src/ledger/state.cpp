@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/assert.hpp"
+#include "ledger/state_version.hpp"
 
 namespace ledger {
 
@@ -37,11 +38,22 @@ base::WalletId read_wallet_id(std::string_view key_record) {
     return *id;
 }
 
+std::size_t stored_name_size(const RecordKey& key) {
+    return key.collection.size() + 1 + key.key.size();
+}
+
+/// Writes the name of a record into a buffer that has room for it, and returns it.
+std::string_view write_stored_name(const RecordKey& key, char* buffer) {
+    char* separator = buffer + key.collection.copy(buffer, key.collection.size());
+    *separator = '\0';
+    key.key.copy(separator + 1, key.key.size());
+    return {buffer, stored_name_size(key)};
+}
+
 }  // namespace
 
 base::Hash RecordHasher::leaf(const base::Hash& key, const Record& record) {
-    return base::sha256_of(
-        {std::string_view{"\0", 1}, base::view(key), base::view(base::sha256(record.text))});
+    return StoredLeaf{key, base::sha256(record.text)}.hash();
 }
 
 base::Hash RecordHasher::node(const Hash& left, const Hash& right) {
@@ -52,55 +64,47 @@ base::Hash key_hash(const RecordKey& key) {
     return base::sha256_of({key.collection, std::string_view{"\0", 1}, key.key});
 }
 
-class StateVersion {
-  public:
-    using RecordTrie = Trie<Record, RecordHasher>;
-    [[nodiscard]] const RecordTrie& trie_of(std::string_view collection) const {
-        return contract::is_protocol_collection(collection) ? protocol : contracts;
-    }
-    RecordTrie protocol;
-    RecordTrie contracts;
-    RecordDiff protocol_changes = {};
-};
+State::State() : version_{std::make_shared<StateVersion>(std::make_shared<BaseFile>())} {}
 
-State::State() : version_{std::make_shared<StateVersion>()} {}
+base::Hash State::state_root() const { return version_->footer().trees[kContractTree].hash; }
 
-base::Hash State::state_root() const { return version_->contracts.root_hash(); }
-
-base::Hash State::ledger_root() const { return version_->protocol.root_hash(); }
+base::Hash State::ledger_root() const { return version_->footer().trees[kProtocolTree].hash; }
 
 std::optional<std::string_view> State::get(const RecordKey& key) const {
-    const Record* record = version_->trie_of(key.collection).find(key_hash(key));
-    if (record == nullptr) return std::nullopt;
-    return record->text;
+    std::array<char, kStoredNameBytesMax> buffer{};
+    if (stored_name_size(key) > buffer.size()) return std::nullopt;
+    return version_->find(write_stored_name(key, buffer.data()));
 }
 
 MerklePath State::path_to(const RecordKey& key) const {
-    auto [siblings, leaf] = version_->trie_of(key.collection).path_to(key_hash(key));
-    if (leaf == nullptr) return {std::move(siblings), std::nullopt};
-    return {std::move(siblings), {{leaf->first, base::sha256(leaf->second.text)}}};
+    const bool is_protocol = contract::is_protocol_collection(key.collection);
+    const auto& root = version_->footer().trees.at(is_protocol ? kProtocolTree : kContractTree);
+    return version_->tree().path_to(root, key_hash(key));
 }
 
 State State::with(const RecordDiff& diff) const {
-    StateVersion after{version_->protocol, version_->contracts};
+    std::size_t name_bytes = 0;
+    for (const auto& change : diff) name_bytes += stored_name_size(change.first);
+    std::string names(name_bytes, '\0');
+    char* next_name = names.data();
+    std::vector<StoredRecord> changes;
+    changes.reserve(diff.size());
     for (const auto& [key, text] : diff) {
-        const bool is_protocol = contract::is_protocol_collection(key.collection);
-        if (is_protocol && get(key) != text) after.protocol_changes[key] = text;
-        auto& trie = is_protocol ? after.protocol : after.contracts;
-        const auto hash = key_hash(key);
-        trie = text ? trie.put(hash, Record{key, *text}) : trie.erase(hash);
+        JOT_ASSERT(!text || (!key.collection.contains('\0') && !key.key.contains('\0')));
+        changes.push_back({write_stored_name(key, next_name), text});
+        next_name += stored_name_size(key);
     }
-    return State{std::make_shared<StateVersion>(std::move(after))};
+    return State{std::make_shared<StateVersion>(version_->with(changes))};
 }
 
 void State::for_each_from(const RecordKey& first, const Visitor& visit) const {
-    std::map<RecordKey, std::string_view> sorted;
-    for (const auto* trie : {&version_->protocol, &version_->contracts})
-        trie->for_each([&](const base::Hash&, const Record& record) {
-            if (record.key >= first) sorted.emplace(record.key, record.text);
-        });
-    for (const auto& [key, text] : sorted)
-        if (!visit(key.collection, key.key, text)) return;
+    // The collection "a\0…" cannot exist, and follows all records of the collection "a".
+    const auto zero = first.collection.find('\0');
+    RecordCursor cursor{*version_, zero == std::string::npos
+                                       ? first.collection + '\0' + first.key
+                                       : first.collection.substr(0, zero) + '\1'};
+    while (const auto record = cursor.next())
+        if (!visit(record->collection(), record->key(), *record->text)) return;
 }
 
 std::vector<Record> State::collection(std::string_view name) const {
@@ -113,11 +117,24 @@ std::vector<Record> State::collection(std::string_view name) const {
     return records;
 }
 
-RecordDiff State::protocol_changes() const { return version_->protocol_changes; }
+RecordDiff State::protocol_changes() const {
+    RecordDiff diff;
+    for (const auto& record : version_->last_changes()) {
+        if (record.tree() != kProtocolTree) continue;
+        RecordKey key{std::string{record.collection()}, std::string{record.key()}};
+        diff.emplace_hint(diff.end(), std::move(key), record.text);
+    }
+    return diff;
+}
 
-State State::moved_onto(const State&) const { return *this; }
+State State::moved_onto(const State& parent) const {
+    return State{std::make_shared<StateVersion>(version_->moved_onto(*parent.version_))};
+}
 
-bool State::check_files_again() const { return false; }
+bool State::check_files_again() const {
+    version_->log().file().forget_checks();
+    return version_->base_file().bytes().forget_checks();
+}
 
 std::optional<std::string_view> Overlay::get(const RecordKey& key) const {
     const auto changed = diff_.find(key);
