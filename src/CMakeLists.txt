@@ -27,6 +27,7 @@ jot_module(swarm              USES base wire                         LINKS PkgCo
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
 jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
+                              disk chain_store
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 
 set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")

@@ -53,7 +53,7 @@ struct StorageInfo {
     bool is_writing_base = false;
     std::int64_t base_needs_bytes = 0;  // of free space, if the next base file waits for it
     bool is_disk_low = false;           // the node does not mine, vote or accept transactions
-    bool is_disk_full = false;          // it does not accept blocks either
+    bool is_disk_full = false;          // a write has failed, and the node waits to repeat it
     std::int64_t resume_bytes = 0;      // the free space with which it resumes
     /// Set while the node executes the blocks on its disk again.
     std::optional<std::int64_t> rebuilt_percent;

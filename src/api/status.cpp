@@ -11,6 +11,7 @@
 #include "api/documents.hpp"
 #include "api/lost.hpp"
 #include "api/private_values.hpp"
+#include "api/storage_status.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
 #include "engine/clock_check.hpp"
@@ -25,7 +26,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::int64_t kDiskFreeMin = 256 << 20;  // bytes
 constexpr std::int64_t kPendingSecondsMax = 300;  // without a new block
 constexpr std::int64_t kRecentSeconds = 120;      // since the last refusal
 constexpr std::int64_t kCheckpointsMax = 3;       // above the last final block
@@ -291,14 +291,11 @@ Json finality_document(const engine::View& view) {
 }
 
 std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) {
-    std::vector<std::string> sentences;
+    auto sentences = storage_advice(info);
+    if (info.storage.rebuilt_percent) return sentences;  // all other advice needs the present state
     const auto add = [&sentences](std::string text) {
         if (!text.empty()) sentences.push_back(std::move(text));
     };
-    if (info.disk_free < kDiskFreeMin)
-        add("The disk is nearly full: " + std::to_string(info.disk_free >> 20) +
-            " MiB are free. Delete files that you do not need. The node stops when it cannot write "
-            "a block.");
     // Anyone may read the status, so only the log names the token and the files.
     if (info.hsm_fails)
         add("This node cannot sign, because its HSM fails. It serves reads, but does not mine or "
@@ -400,6 +397,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"started", info.started.seconds},
          {"ledger_root", base::hex(view.tip->state.ledger_root())},
          {"state_root", base::hex(view.tip->state.state_root())},
+         {"storage", storage_document(info.storage)},
          {"swarm_port", info.swarm_port},
          {"torrents", std::move(torrents)},
          {"version", info.version},

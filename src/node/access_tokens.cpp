@@ -18,6 +18,8 @@ using ledger::AccessClaims;
 namespace {
 
 constexpr std::size_t kAccessFileBytesMax = 8 << 20;
+/// A token ends if it was not used for more blocks, because other logins wait while they are read.
+constexpr std::int64_t kUncheckedBlocksMax = 10'000;
 
 /// Returns an empty text if the file cannot be read.
 std::string read_access_file(const std::string& path) {
@@ -28,17 +30,26 @@ std::string read_access_file(const std::string& path) {
     }
 }
 
+bool can_sign(const AccessClaims& claims, const contract::RecordView& state,
+              ledger::WalletCache& wallets) {
+    const auto owner = wallets.find_by_key(state, claims.key);
+    return owner != nullptr && !owner->revoked && owner->id == claims.wallet;
+}
+
 /// Returns whether the key could sign for the wallet in the tip and in all blocks above `checked`.
 /// The earlier blocks count, so that restoring a revoked wallet does not restore its tokens.
 bool has_stayed_active(const AccessClaims& claims, const chain::ValidBlock& tip,
                        base::Height checked) {
     ledger::WalletCache wallets;
-    const auto* block = &tip;
-    do {
-        const auto owner = wallets.find_by_key(block->state, claims.key);
-        if (owner == nullptr || owner->revoked || owner->id != claims.wallet) return false;
-        block = block->parent.get();
-    } while (block != nullptr && block->height() > checked);
+    if (!can_sign(claims, tip.state, wallets) || checked < tip.first_height()) return false;
+    if (tip.height().value - checked.value > kUncheckedBlocksMax) return false;
+    for (auto height = checked.next(); height < tip.height(); height = height.next()) {
+        // Without the state of the block, its changes show whether it has ended the token.
+        const auto state = tip.state_at(height);
+        ledger::Overlay records{state ? &*state : &tip.state};
+        if (!state) records.apply(tip.block_at(height).body->protocol_changes);
+        if (!can_sign(claims, records, wallets)) return false;
+    }
     return true;
 }
 
@@ -107,8 +118,8 @@ std::expected<AccessClaims, std::string> AccessTokens::verify(std::string_view t
     if (!has_stayed_active(claims, tip, entry->second.checked)) {
         entries_.erase(entry);
         save();
-        return Reason{
-            "The access token has ended, because its wallet was revoked or has a new key."};
+        return Reason{"The access token has ended, because its wallet was revoked or has a new "
+                      "key, or because the node has caught up with many blocks."};
     }
     entry->second.checked = tip.height();
     return claims;

@@ -21,16 +21,26 @@ void ApiServer::open(int swarm_port) {
             options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
                 log_.write("read_model", text, Json::object(), Level::warning);
             });
+    listen(swarm_port, false);
+}
+
+void ApiServer::open_for_status() {
+    if (!is_open()) listen(0, true);
+}
+
+void ApiServer::listen(int swarm_port, bool only_status) {
+    http_.reset();
     http_ = std::make_unique<HttpApi>(
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
-                       certificate_.identity(), lists_.get()},
+                       certificate_.identity(), lists_.get(), only_status},
         queue_, view_, info_, log_);
     port_ = http_->port();
+    if (std::exchange(url_, http_->local_url()) != http_->local_url())
+        dir_.write_file("api.url", url_ + '\n', 0644);
 }
 
 void ApiServer::announce(const InviteLinks& links) {
-    dir_.write_file("api.url", http_->local_url() + '\n', 0644);
     if (std::exchange(was_announced_, true)) return log_addresses("reopened", links);
     key_.write_file();
     log_addresses("ready", links);

@@ -23,6 +23,9 @@ class ApiServer {
 
     /// Requires: a view and information about the node were published.
     void open(int swarm_port);
+    /// Answers only `GET /v1/status` until `open` is called.  The old states of a rebuild must not
+    /// decide who may log in, or what a record contains.  Does nothing if the API is open.
+    void open_for_status();
     /// Tells the operator and programs on this machine that the node is ready.
     void announce(const InviteLinks& links);
     /// Waits for all threads that read views, and releases the last view.
@@ -39,6 +42,7 @@ class ApiServer {
     void refresh_certificate() { certificate_.refresh(); }
 
   private:
+    void listen(int swarm_port, bool only_status);
     void log_addresses(const char* event, const InviteLinks& links) const;
 
     const Options& options_;
@@ -47,6 +51,7 @@ class ApiServer {
     Logger& log_;
     const base::Time started_ = wall_clock();
     int port_;
+    std::string url_;  // that is in the file `api.url`
     bool was_announced_ = false;
     ApiKey key_;
     ApiCertificate certificate_;

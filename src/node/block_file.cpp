@@ -46,6 +46,12 @@ void read_in_pieces(const std::string& path,
         on_piece(piece);
 }
 
+std::int64_t text_bytes(const chain::Block& block) {
+    std::int64_t bytes = std::ssize(block.token.jws.token) + 1;
+    for (const auto& entry : block.entries) bytes += std::ssize(entry) + 1;
+    return bytes;
+}
+
 BlockFile::BlockFile(std::string path, std::optional<base::TorrentId> download)
     : path_{std::move(path)}, download_{download}, in_{open_file(path_)} {}
 

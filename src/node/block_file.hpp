@@ -17,6 +17,11 @@ namespace node {
 /// std::system_error if the file cannot be read.
 void read_in_pieces(const std::string& path, const std::function<void(std::string_view)>& on_piece);
 
+/// The engine gets small blocks of a file together, until their text has this size.
+inline constexpr std::int64_t kBatchBytes = 64 * 1024;
+/// The size of `chain::block_text`.
+std::int64_t text_bytes(const chain::Block& block);
+
 /// Reads a file of blocks for the engine, one block at a time.  The memory use does not depend on
 /// the length of the file, and the loop can handle other events between two blocks.  Only the loop
 /// thread may use this class.

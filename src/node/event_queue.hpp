@@ -12,6 +12,7 @@
 #include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "api/respond.hpp"
 #include "miner/miner.hpp"
@@ -24,8 +25,9 @@ struct ApiCommand {
     api::Command command;
     std::function<void(engine::Answer)> respond;
 };
-struct StopRequest {};
-using LoopEvent = std::variant<wire::SwarmEvent, miner::Solution, ApiCommand, StopRequest>;
+/// Makes the loop look for the results of other threads.
+struct WakeUp {};
+using LoopEvent = std::variant<wire::SwarmEvent, miner::Solution, ApiCommand, WakeUp>;
 
 inline constexpr std::size_t kCommandsMax = 20'000;
 
@@ -64,6 +66,18 @@ class EventQueue {
         const std::scoped_lock lock{mutex_};
         return events_.size();
     }
+    /// Removes the commands of the API, and leaves all other events in the queue.
+    std::vector<ApiCommand> take_commands() {
+        const std::scoped_lock lock{mutex_};
+        std::vector<ApiCommand> taken;
+        for (auto& event : events_)
+            if (auto* command = std::get_if<ApiCommand>(&event))
+                taken.push_back(std::move(*command));
+        std::erase_if(events_,
+                      [](const auto& event) { return std::holds_alternative<ApiCommand>(event); });
+        commands_ = 0;
+        return taken;
+    }
     /// Drops all events.  Requires: the threads that have pushed them have ended.
     void clear() {
         while (pop({})) continue;
@@ -71,7 +85,7 @@ class EventQueue {
     /// Tells the loop thread that the node must stop, and wakes it.
     void stop() {
         is_stopped_ = true;
-        push(StopRequest{});
+        push(WakeUp{});
     }
     [[nodiscard]] bool is_stopped() const { return is_stopped_; }
 

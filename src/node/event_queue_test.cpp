@@ -19,9 +19,9 @@ TEST(EventQueue, returns_events_in_order_and_nothing_after_the_timeout) {
     EventQueue queue;
     EXPECT_FALSE(queue.pop(milliseconds{1}).has_value());
     EXPECT_TRUE(queue.push(wire::SwarmEvent{wire::PeerUp{{1}, "a", "n", true, "a"}}));
-    EXPECT_TRUE(queue.push(StopRequest{}));
+    EXPECT_TRUE(queue.push(WakeUp{}));
     EXPECT_TRUE(std::holds_alternative<wire::SwarmEvent>(*queue.pop(milliseconds{1})));
-    EXPECT_TRUE(std::holds_alternative<StopRequest>(*queue.pop(milliseconds{1})));
+    EXPECT_TRUE(std::holds_alternative<WakeUp>(*queue.pop(milliseconds{1})));
 }
 
 TEST(EventQueue, rejects_only_commands_and_only_because_of_other_commands) {
@@ -31,7 +31,7 @@ TEST(EventQueue, rejects_only_commands_and_only_because_of_other_commands) {
         ASSERT_TRUE(queue.push(command) && queue.push(gossip(1)));
     EXPECT_FALSE(queue.push(command));
     EXPECT_TRUE(queue.push(wire::SwarmEvent{wire::PeerDown{{2}}}));
-    EXPECT_TRUE(queue.push(StopRequest{}));
+    EXPECT_TRUE(queue.push(WakeUp{}));
     ASSERT_TRUE(queue.pop(milliseconds{1}).has_value());
     EXPECT_TRUE(queue.push(command));
 }

@@ -85,8 +85,10 @@ struct HttpApi::Impl {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names))
             return respond(std::move(*refusal));
+        if (options.only_status && request.path != "/v1/status") return respond(rebuilding());
         const auto now = view.get();
-        auto invalid_credential = set_caller(request, *now->tip);
+        auto invalid_credential =
+            options.only_status ? std::nullopt : set_caller(request, *now->tip);
         if (auto refusal = charge(request)) return respond(std::move(*refusal));
         if (invalid_credential) return respond(std::move(*invalid_credential));
         const std::string target = request.path + '?' + request.query;
@@ -160,6 +162,14 @@ struct HttpApi::Impl {
             auto sent = responses.admit(std::move(response));
             respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
         });
+    }
+
+    static api::Response rebuilding() {
+        auto response = api::problem(
+            503, "Service Unavailable",
+            "The node rebuilds its state from its blocks. `jotchain status` shows the progress.");
+        response.headers.emplace_back("Retry-After", "2");
+        return response;
     }
 
     static api::Response busy() {

@@ -27,6 +27,7 @@ struct HttpApiOptions {
     std::vector<std::string> origins = {};          // see OwnOrigins
     const Latest<TlsIdentity>* identity = nullptr;  // null: no TLS
     read_model::ReadModel* lists = nullptr;         // null: the node has no read model
+    bool only_status = false;                       // the node rebuilds its state
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the

@@ -5,6 +5,7 @@
 
 #include "base/json.hpp"
 #include "node/addresses.hpp"
+#include "node/no_space.hpp"
 #include "wire/magnet.hpp"
 
 namespace node {
@@ -75,7 +76,7 @@ std::vector<std::string> KnownPeers::all() const {
 void KnownPeers::write() const {
     Json::Array list;
     for (const auto& known : all()) list.emplace_back(known);
-    dir_.write_file(kPeersFile, base::write_json(Json{std::move(list)}), 0644);
+    write_if_space([&] { dir_.write_file(kPeersFile, base::write_json(Json{list}), 0644); });
 }
 
 }  // namespace node

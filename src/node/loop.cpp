@@ -3,17 +3,25 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <thread>
 
-#include "node/log_repairs.hpp"
+#include "node/no_space.hpp"
 #include "node/pending_file.hpp"
 #include "node/pinned_block.hpp"
 
 namespace node {
 
 using base::Json;
+using engine::Pause;
 using std::chrono::milliseconds;
 
 namespace {
+
+/// The node ends if more events arrive while it waits for disk space.
+constexpr std::size_t kWaitingEventsMax = 200'000;
+
+/// Ends the effects of an event if the node is stopped while it waits for disk space.
+struct StoppedOnFullDisk {};
 
 engine::Event event_of(engine::Ticket ticket, api::SubmitToken& request) {
     return engine::TokenSubmitted{ticket, std::move(request.token), std::move(request.disclosures)};
@@ -24,12 +32,13 @@ engine::Event event_of(engine::Ticket ticket, const api::ExportBlocks& request) 
 
 }  // namespace
 
-Loop::Loop(LastingParts node, Network& network, const GenesisBlocks& first_blocks)
+Loop::Loop(LastingParts node, Network& network, Storage& storage, const GenesisBlocks& first_blocks)
     : node_{node},
       network_{network},
       files_{network.files()},
       first_blocks_{first_blocks},
-      block_log_{node.options.home + "/blocks.log"},
+      storage_{storage},
+      segment_repair_{node.options.home, network.torrents(), node.log},
       resources_{node.options.home},
       miner_{node.options.mining_threads,
              [this](miner::Solution solution) { node_.queue.push(std::move(solution)); }},
@@ -42,6 +51,8 @@ engine::Options Loop::engine_options() {
     const auto& network = first_blocks_.genesis->id();
     const auto key = node_.signers.key_id();
     engine::Options to;
+    to.saved = storage_.take_saved();
+    to.pauses.set(Pause::unvalidated_history, true);
     to.alone = options.alone;
     to.pinned = PinnedBlock{node_.dir, network}.read();
     if (key && options.data_keys != nullptr) {
@@ -56,58 +67,110 @@ engine::Options Loop::engine_options() {
 }
 
 void Loop::run() {
-    restore();
-    if (is_ending()) return;
-    load_pending(node_.dir,
-                 [this](engine::TransactionRestored event) { driver_.handle(std::move(event)); });
-    node_.signers.reset_link();
-    renew_link_token();
-    refresh_info();
-    node_.api.open(network_.torrents().port());
-    refresh_info();
-    node_.api.announce(network_.links());
-    handle_events();
-    save_pending(node_.dir, *node_.api.view());
+    try {
+        restore();
+        if (!is_ending()) serve();
+    } catch (const StoppedOnFullDisk&) {
+        // Nobody has learnt of what the node could not write.
+    }
 }
 
-/// Gives the engine the blocks that are on the disk.
+/// Gives the engine the blocks above the saved state.  It is paused meanwhile.
 void Loop::restore() {
+    driver_.handle(engine::PauseChanged{Pause::low_disk, storage_.is_disk_low()});
     for (const auto& block : first_blocks_.registrations)
         driver_.handle(engine::BlockRestored{block});
-    std::int64_t blocks = 0;
-    const auto opened = block_log_.open([&](std::string_view text) {
-        auto block = chain::read_next_block(text);
-        if (!block) return;
-        driver_.handle(engine::BlockRestored{std::move(*block)});
-        ++blocks;
-    });
-    report_repairs(opened, node_.log);
-    if (blocks > 0)
-        node_.log.write("restored", "read " + std::to_string(blocks) + " blocks from disk");
-    for (const auto& name : files_.saved_files()) {
-        BlockFile file{files_.path_of(name), std::nullopt};
-        for (bool more = true; more;) {
-            auto event = file.next();
-            more = std::holds_alternative<engine::FileBlock>(event);
-            driver_.handle(std::move(event));
-        }
+    while (!is_ending() && replay_.step()) {
+        use_store_results();
+        if (!replay_.report_progress()) continue;
+        refresh_info();
+        node_.api.open_for_status();
     }
+}
+
+void Loop::serve() {
+    load_pending(node_.dir,
+                 [this](engine::TransactionRestored event) { driver_.handle(std::move(event)); });
+    try {
+        set_pause(Pause::unvalidated_history, !has_whole_chain());
+        node_.signers.reset_link();
+        renew_link_token();
+        refresh_info();
+        node_.api.open(network_.torrents().port());
+        refresh_info();
+        node_.api.announce(network_.links());
+        handle_events();
+    } catch (...) {
+        keep_pending();
+        throw;
+    }
+    keep_pending();
+}
+
+void Loop::keep_pending() {
+    if (!write_if_space([this] { save_pending(node_.dir, *node_.api.view()); }))
+        node_.log.write("disk_full",
+                        "The disk is full, so the node cannot keep its pending transactions.",
+                        Json::object(), Level::warning);
 }
 
 void Loop::handle_events() {
     for (auto& event : network_.take_early_events()) handle(std::move(event));
     Ticks ticks{node_.options.alone, node_.random_bytes};
+    const auto can_read = [this] { return files_.is_reading() && !storage_.is_behind(); };
     while (!is_ending()) {
-        // While a download is read, one block at a time, other events are handled in between.
-        handle_queue(files_.is_reading() ? milliseconds{0} : ticks.wait(kEventWaitMax));
-        if (files_.is_reading()) driver_.handle(files_.read_download());
+        // While a download is read, a few blocks at a time, other events are handled in between.
+        handle_queue(can_read() ? milliseconds{0} : ticks.wait(kEventWaitMax));
+        use_store_results();
+        if (can_read()) driver_.handle_all(files_.read_download());
         draft_timer_.draft([this](std::int64_t gas) { driver_.handle(engine::DraftAllowed{gas}); });
         if (ticks.take()) tick();
     }
 }
 
+void Loop::use_store_results() {
+    auto results = storage_.take_results();
+    if (results.saved) {
+        auto old_blocks = node_.api.view();
+        driver_.handle(engine::BlockSaved{std::move(*results.saved)});
+        storage_.saver().release(std::move(old_blocks));
+    }
+    for (const auto& file : results.torrents) files_.seed(file);
+    if (!results.torrents.empty() && node_.api.is_open()) refresh_info();
+    if (!results.old_segments.empty())
+        driver_.handle(engine::SegmentsRestored{std::move(results.old_segments)});
+    set_pause(Pause::saving_behind, storage_.is_behind());
+    set_pause(Pause::low_disk, storage_.is_disk_low());
+}
+
+void Loop::set_pause(Pause reason, bool applies) {
+    if (node_.api.view()->pauses.has(reason) != applies)
+        driver_.handle(engine::PauseChanged{reason, applies});
+}
+
+/// The following effects rely on this write, so the loop repeats it until the disk has space.
+/// Meanwhile the API serves reads from the last view.
+void Loop::write_when_possible(const std::function<void()>& write) {
+    while (!write_if_space(write)) {
+        if (node_.queue.is_stopped()) throw StoppedOnFullDisk{};
+        if (node_.queue.size() > kWaitingEventsMax) throw disk::NoSpace{node_.options.home};
+        if (!std::exchange(is_disk_full_, true))
+            node_.log.write("disk_full",
+                            "The disk is full. The node only serves reads until you free space.",
+                            Json::object(), Level::warning);
+        for (const auto& command : node_.queue.take_commands())
+            command.respond(base::Refusal{base::Fault::low_disk_space});
+        refresh_info();
+        std::this_thread::sleep_for(kEventWaitMax);
+    }
+    is_disk_full_ = false;
+}
+
 void Loop::tick() {
     node_.api.refresh_certificate();
+    set_pause(Pause::unvalidated_history, !has_whole_chain());
+    storage_.log_repairs();
+    if (!storage_.is_disk_low()) segment_repair_.update(storage_.store().damage());
     if (const auto progress = files_.log_progress()) driver_.handle(*progress);
     for (auto& vote : node_.signers.take_late_votes())
         driver_.handle(engine::VoteSigned{std::move(vote)});
@@ -127,6 +190,10 @@ void Loop::refresh_info() {
     info.alone = node_.options.alone;
     info.has_locked_values =
         private_file_ == nullptr && std::filesystem::exists(node_.options.home + "/private.log");
+    info.storage = storage_.info();
+    info.storage.is_disk_full = is_disk_full_;
+    replay_.describe(info.storage);
+    info.storage.repairs = node_.repairs.total();
     node_.signers.describe(info);
     network_.describe(info, node_.api.view().get(), node_.api.addresses());
     resources_.measure(info, static_cast<std::int64_t>(miner_.hashes_done()));
@@ -178,6 +245,8 @@ void Loop::handle(const miner::Solution& solution) {
 }
 
 void Loop::handle(wire::SwarmEvent event) {
+    if (auto fetched = segment_repair_.observe(event))
+        return storage_.saver().replace(std::move(*fetched));
     network_.observe(event);
     if (std::holds_alternative<wire::FileFetched>(event)) refresh_info();
     driver_.receive(std::move(event));
@@ -190,6 +259,8 @@ std::int64_t Loop::steady_ms() const {
 }
 
 void Loop::perform(engine::Reply reply) {
+    if (std::holds_alternative<engine::ExportResult>(reply.answer) && has_export_failed_)
+        reply.answer = base::Refusal{base::Fault::low_disk_space};
     auto ticket = tickets_.extract(reply.ticket);
     if (ticket) ticket.mapped()(std::move(reply.answer));
 }
@@ -199,7 +270,8 @@ void Loop::perform(engine::SendMessage message) {
 }
 
 void Loop::perform(const engine::ShareFile& file) {
-    files_.share(file);
+    if (chain::segment_number(file.file.name)) return;  // its torrents are among the StoreResults
+    has_export_failed_ = !write_if_space([&] { files_.share(file); });
     if (node_.api.is_open()) refresh_info();  // the API offers the torrent at once
 }
 
@@ -211,19 +283,22 @@ void Loop::perform(const engine::StopMining&) {
 }
 
 void Loop::perform(const engine::StoreBlock& block) {
-    const auto bytes = std::to_string(block.lines.size());
-    const auto trace = [&](const char* event, const char* text) {
-        if (node_.log.is_enabled(Level::trace))
-            node_.log.write(event, bytes + text, Json::object(), Level::trace);
-    };
-    block_log_.append(block.lines, [&] { trace("written", " bytes of a block are written"); });
-    trace("synced", " bytes of a block are on the disk");
+    write_when_possible([&] { storage_.append(block); });
 }
 
-void Loop::perform(engine::StorePrivate what) { private_file_->write(std::move(what.writes)); }
+void Loop::perform(engine::StorePrivate what) {
+    write_when_possible([&] { private_file_->write(what.writes); });
+}
 
-void Loop::perform(engine::PublishView what) { node_.api.publish(std::move(what.view)); }
+void Loop::perform(engine::PublishView what) {
+    storage_.set_final(what.view->final);
+    node_.api.publish(std::move(what.view));
+}
 
-std::string Loop::sign(const engine::SignVote& vote) { return node_.signers.sign_vote(vote); }
+std::string Loop::sign(const engine::SignVote& vote) {
+    std::string token;
+    write_when_possible([&] { token = node_.signers.sign_vote(vote); });
+    return token;
+}
 
 }  // namespace node

@@ -13,9 +13,12 @@
 #include "node/miner_jobs.hpp"
 #include "node/network.hpp"
 #include "node/private_file.hpp"
+#include "node/repair_limit.hpp"
+#include "node/replay.hpp"
 #include "node/resource_monitor.hpp"
+#include "node/segment_repair.hpp"
 #include "node/signers.hpp"
-#include "store/block_log.hpp"
+#include "node/storage.hpp"
 
 namespace node {
 
@@ -34,14 +37,15 @@ class Loop final : engine::Host {
         EventQueue& queue;
         Signers& signers;
         ApiServer& api;
+        const RepairLimit& repairs;
     };
 
-    Loop(LastingParts node, Network& network, const GenesisBlocks& first_blocks);
+    Loop(LastingParts node, Network& network, Storage& storage, const GenesisBlocks& first_blocks);
     /// Closes the API.
     ~Loop() override;
 
     /// Restores the chain, opens the API and handles events.  Returns when the node was stopped or
-    /// must reopen.
+    /// must reopen.  Throws ledger::DamagedFile if the state must be rebuilt.
     void run();
 
   private:
@@ -64,7 +68,7 @@ class Loop final : engine::Host {
     std::string sign(const engine::SignVote& vote) override;
 
     void handle(ApiCommand command);
-    void handle(const StopRequest&) {}  // it only wakes the loop
+    void handle(const WakeUp&) {}  // it only wakes the loop
     void handle(const miner::Solution& solution);
     void handle(wire::SwarmEvent event);
     void handle_queue(std::chrono::milliseconds timeout);
@@ -72,17 +76,24 @@ class Loop final : engine::Host {
 
     engine::Options engine_options();
     void restore();
+    void serve();
+    void keep_pending();
+    void use_store_results();
+    void set_pause(engine::Pause reason, bool applies);
+    void write_when_possible(const std::function<void()>& write);
     void handle_events();
     void tick();
     void renew_link_token();
     void refresh_info();
+    [[nodiscard]] bool has_whole_chain() const { return !replay_.lacks_blocks(); }
     [[nodiscard]] bool is_ending() const { return reopen_ || node_.queue.is_stopped(); }
 
     LastingParts node_;
     Network& network_;
     TorrentFiles& files_;
     const GenesisBlocks& first_blocks_;
-    store::BlockLog block_log_;
+    Storage& storage_;
+    SegmentRepair segment_repair_;
     std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
     ResourceMonitor resources_;
     miner::Miner miner_;
@@ -90,8 +101,11 @@ class Loop final : engine::Host {
     DraftTimer draft_timer_;
     engine::Ticket next_ticket_ = 1;
     std::map<engine::Ticket, std::function<void(engine::Answer)>> tickets_;  // open API commands
+    bool is_disk_full_ = false;
+    bool has_export_failed_ = false;  // the next ExportResult is not true
     bool reopen_ = false;
     engine::Driver driver_;
+    Replay replay_{node_.options.home, storage_, driver_, node_.log};
 };
 
 }  // namespace node

@@ -2,24 +2,33 @@
 // The start of a node, and the parts that stay when it reopens.  loop.hpp handles its events.
 #include "node/node.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
 #include "node/loop.hpp"
 #include "node/pinned_block.hpp"
+#include "store/system_disk.hpp"
 
 namespace node {
 
 namespace fs = std::filesystem;
 
 struct Node::Impl {
+    struct LoopDamage {
+        std::string message;
+        bool needs_rebuild = true;  // false if only segments are damaged
+    };
+
     Options options;
     jose::RandomBytes random_bytes;
     Logger log{options.log, options.level};
     Signers signers;
-    EventQueue queue;
     store::DataDir dir{options.home};
+    store::SystemDisk disk{options.home};
+    EventQueue queue;
+    RepairLimit repairs;
     ApiServer api{options, dir, queue, log};
     std::optional<Network> network;
 
@@ -41,18 +50,48 @@ struct Node::Impl {
         while (!queue.is_stopped()) {
             if (!network) open_network(torrent);
             network->join(*first_blocks.genesis, text, link);
-            run_loop(first_blocks);
+            const auto damage = run_loop(first_blocks);
             network.reset();
             queue.clear();
+            if (damage) prepare_repair(*damage);
         }
     }
 
-    void run_loop(const GenesisBlocks& first_blocks) {
-        Loop loop{{options, random_bytes, log, dir, queue, signers, api}, *network, first_blocks};
-        loop.run();
-        if (!queue.is_stopped()) return;
-        log.write("stopped", "stopped");
-        api.remove_key_file();
+    /// Returns the damage that has ended the loop, if any.
+    std::optional<LoopDamage> run_loop(const GenesisBlocks& first_blocks) {
+        const auto& genesis = first_blocks.genesis;
+        chain_store::ChainStore store{
+            disk, "", genesis, {PinnedBlock{dir, genesis->id()}.read(), options.base_changes}};
+        try {
+            Storage storage{options, disk, store, [this] { queue.push(WakeUp{}); }, log};
+            Loop loop{{options, random_bytes, log, dir, queue, signers, api, repairs},
+                      *network,
+                      storage,
+                      first_blocks};
+            loop.run();
+            if (queue.is_stopped()) {
+                log.write("stopped", "stopped");
+                api.remove_key_file();
+            }
+        } catch (const ledger::DamagedFile& error) {
+            const auto files = store.damage();
+            const auto is_derived = [](const auto& file) { return !file.segment; };
+            return LoopDamage{error.what(),
+                              files.empty() || std::ranges::any_of(files, is_derived)};
+        }
+        return std::nullopt;
+    }
+
+    void prepare_repair(const LoopDamage& damage) {
+        if (damage.needs_rebuild) chain_store::ChainStore::delete_derived(disk, "");
+        if (!repairs.allow(std::chrono::steady_clock::now()))
+            throw std::runtime_error{
+                damage.message + " The node stops, because it has already repaired its files " +
+                std::to_string(RepairLimit::kPerWeekMax) +
+                " times within a week. Check the disk and the memory of this machine."};
+        const char* remedy = damage.needs_rebuild ? " The node rebuilds its state from the blocks."
+                                                  : " The node opens its files again.";
+        log.write("damaged", damage.message + remedy, base::Json::object(), Level::warning);
     }
 
     void open_network(const base::TorrentId& genesis) {

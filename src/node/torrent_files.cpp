@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/torrent.hpp"
 #include "chain/segment.hpp"
+#include "node/no_space.hpp"
 #include "node/progress.hpp"
 
 namespace node {
@@ -18,16 +18,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kDownloadsMax = 16;
-constexpr const char* kSegmentsFolder = "segments";
-
-/// Returns the path of a file, relative to the data directory.
-std::string relative_path(const std::string& name) {
-    return chain::segment_number(name) ? std::string{kSegmentsFolder} + '/' + name : name;
-}
-
-std::string torrent_name(const std::string& file, const char* ending) {
-    return std::filesystem::path{file}.stem().string() + ending;
-}
 
 /// Deletes a directory.  Ignores errors, because libtorrent may still write to it.
 void delete_folder(const std::string& folder) {
@@ -36,10 +26,6 @@ void delete_folder(const std::string& folder) {
 }
 
 }  // namespace
-
-std::string seeded_file_path(const std::string& home, const std::string& name) {
-    return home + '/' + relative_path(name);
-}
 
 api::TorrentInfo torrent_info(const swarm::TorrentStats& t) {
     return {t.name, t.id,         t.version,  t.done,  t.total,  t.down,
@@ -60,12 +46,11 @@ TorrentFiles::TorrentFiles(std::string home, const store::DataDir& dir,
 
 void TorrentFiles::share(const engine::ShareFile& file) {
     const auto& name = file.file.name;
-    fs::create_directories(fs::path{path_of(name)}.parent_path());
     switch (file.source) {
         case engine::ShareFile::Source::chain: {
             auto next = file.file.first;
             dir_.write_file(
-                relative_path(name),
+                name,
                 [&] { return next > file.file.last ? "" : file.last->text_at({next.value++}); },
                 0644);
             break;
@@ -80,40 +65,25 @@ void TorrentFiles::share(const engine::ShareFile& file) {
 }
 
 void TorrentFiles::seed(const std::string& name) {
-    base::TorrentBuilder torrent{fs::file_size(path_of(name))};
-    read_in_pieces(path_of(name), [&](std::string_view piece) { torrent.add(piece); });
-    const auto v2 = torrent.v2(name);
-    const auto v1 = torrent.v1(name);
-    const auto v2_name = torrent_name(name, ".torrent");
-    const auto v1_name = torrent_name(name, ".v1.torrent");
-    const auto folder = fs::path{path_of(name)}.parent_path().string();
-    const auto v2_path = fs::path{relative_path(name)}.replace_filename(v2_name).string();
-    dir_.write_file(v2_path, v2.text, 0644);
-    dir_.write_file(fs::path{relative_path(name)}.replace_filename(v1_name).string(), v1.text,
-                    0644);
-    auto texts = std::make_shared<api::TorrentTexts>(*torrent_files_);
-    (*texts)[v2_name] = std::make_shared<std::string>(v2.text);
-    (*texts)[v1_name] = std::make_shared<std::string>(v1.text);
-    torrent_files_ = std::move(texts);
-    torrents_.share({name, folder, v2.text});
-    torrents_.share({name, folder, v1.text});
-    log_.write("shared", "Torrent file created at " + folder + '/' + v2_name,
-               Json::object({{"id", v2.id.hex()}, {"name", v2_name}}));
+    const auto file = make_torrents(home_, name);
+    if (!file) return;
+    write_torrents(home_, *file);
+    seed(*file);
 }
 
-std::vector<std::string> TorrentFiles::saved_files() const {
-    std::map<std::int64_t, std::string> segments;
-    const fs::path folder = home_ + '/' + kSegmentsFolder;
-    if (fs::is_directory(folder))
-        for (const auto& file : fs::directory_iterator{folder}) {
-            const auto name = file.path().filename().string();
-            if (const auto number = chain::segment_number(name)) segments[*number] = name;
-        }
-    std::vector<std::string> names;
-    for (auto& [number, name] : segments) names.push_back(std::move(name));
-    const std::string exported{base::kExportName};
-    if (fs::exists(path_of(exported))) names.push_back(exported);
-    return names;
+void TorrentFiles::seed(const FileTorrents& file) {
+    const auto v2_name = with_ending(file.name, ".torrent");
+    const auto folder = fs::path{path_of(file.name)}.parent_path().string();
+    auto texts = std::make_shared<api::TorrentTexts>(*torrent_files_);
+    (*texts)[v2_name] = std::make_shared<std::string>(file.v2);
+    (*texts)[with_ending(file.name, ".v1.torrent")] = std::make_shared<std::string>(file.v1);
+    torrent_files_ = std::move(texts);
+    // The swarm may still have a download of the same segment in another folder.
+    if (chain::segment_number(file.name)) torrents_.forget(file.id);
+    torrents_.share({file.name, folder, file.v2});
+    torrents_.share({file.name, folder, file.v1});
+    log_.write("shared", "Torrent file created at " + folder + '/' + v2_name,
+               Json::object({{"id", file.id.hex()}, {"name", v2_name}}));
 }
 
 std::string TorrentFiles::path_of(const std::string& name) const {
@@ -123,7 +93,7 @@ std::string TorrentFiles::path_of(const std::string& name) const {
 void TorrentFiles::download(const engine::DownloadFile& file) {
     end_download();
     download_ = Download{file.offer, incoming() + '/' + std::to_string(++download_count_), nullptr};
-    fs::create_directories(download_->folder);
+    write_if_space([this] { fs::create_directories(download_->folder); });  // else the fetch fails
     begin_fetch({file.offer.id, file.offer.name, download_->folder, "",
                  static_cast<std::size_t>(file.bytes_max), file.from});
 }
@@ -135,10 +105,16 @@ void TorrentFiles::open_download(const wire::FileFetched& fetched) {
     download_->blocks = std::make_unique<BlockFile>(path, fetched.id);
 }
 
-engine::Event TorrentFiles::read_download() {
-    auto event = download_->blocks->next();
-    if (std::holds_alternative<engine::FileEnd>(event)) download_->blocks.reset();
-    return event;
+std::vector<engine::Event> TorrentFiles::read_download() {
+    std::vector<engine::Event> events;
+    for (std::int64_t bytes = 0; is_reading() && bytes < kBatchBytes;) {
+        events.push_back(download_->blocks->next());
+        if (const auto* next = std::get_if<engine::FileBlock>(&events.back()))
+            bytes += text_bytes(next->block);
+        else
+            download_->blocks.reset();
+    }
+    return events;
 }
 
 void TorrentFiles::end_download() {

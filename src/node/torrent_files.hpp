@@ -11,14 +11,13 @@
 #include "api/node_info.hpp"
 #include "engine/event.hpp"
 #include "node/block_file.hpp"
+#include "node/file_torrents.hpp"
 #include "node/logger.hpp"
 #include "store/data_dir.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {
 
-/// Returns the path of a file of blocks in the data directory `home`.
-std::string seeded_file_path(const std::string& home, const std::string& name);
 api::TorrentInfo torrent_info(const swarm::TorrentStats& stats);
 /// Adds the peers and torrents of the swarm to `info`.
 void describe_swarm(api::NodeInfo& info, const swarm::SwarmStats& stats);
@@ -35,13 +34,13 @@ class TorrentFiles {
     TorrentFiles(std::string home, const store::DataDir& dir, swarm::TorrentSwarm& torrents,
                  const Logger& log);
 
-    /// Writes or moves the file to its place in the data directory and seeds it.
+    /// Writes or moves the file to its place in the data directory and seeds it.  Requires: it is
+    /// not a segment.
     void share(const engine::ShareFile& file);
     /// Writes the v2 and the v1 torrent of a complete file in the data directory and seeds both.
     void seed(const std::string& name);
-    /// Returns the names of the files of blocks in the data directory: the segments in order, then
-    /// the exported file.
-    [[nodiscard]] std::vector<std::string> saved_files() const;
+    /// Seeds a file without reading it.
+    void seed(const FileTorrents& file);
     /// Returns the path of the file with this name.
     [[nodiscard]] std::string path_of(const std::string& name) const;
 
@@ -50,8 +49,8 @@ class TorrentFiles {
     /// Opens the download, if `fetched` belongs to it, so that its blocks can be read.
     void open_download(const wire::FileFetched& fetched);
     [[nodiscard]] bool is_reading() const { return download_ && download_->blocks; }
-    /// Returns the next block of the download, or its end, for the engine.  Requires: is_reading().
-    engine::Event read_download();
+    /// Returns the next few blocks of the download, or its end, for the engine.
+    std::vector<engine::Event> read_download();
     /// Stops seeding a file, which stays on the disk, or cancels the download and deletes it.
     void remove(const base::TorrentId& id);
 

@@ -59,17 +59,22 @@ void ErasableLog::compact() {
 void ErasableLog::write(std::span<const Change> changes) {
     std::string added;
     std::vector<Line> obsolete;
+    std::map<base::Hash, Line> new_lines;
     for (const auto& [key, text] : changes) {
-        if (const auto old = lines_.extract(key)) obsolete.push_back(old.mapped());
+        if (const auto old = lines_.find(key); old != lines_.end()) obsolete.push_back(old->second);
+        if (const auto old = new_lines.extract(key)) obsolete.push_back(old.mapped());
         if (!text) continue;
-        lines_[key] = {size_ + added.size(), kKeyDigits + 1 + text->size()};
+        new_lines[key] = {size_ + added.size(), kKeyDigits + 1 + text->size()};
         added += base::hex(key) + ' ' + *text + '\n';
     }
     // A new text must be on the disk before the old one is overwritten.
-    write_at(std::exchange(size_, size_ + added.size()), added);
+    write_at(size_, added);
     if (!added.empty()) sync();
     for (const auto& line : obsolete) write_at(line.offset, std::string(line.length, ' '));
     if (!obsolete.empty()) sync();
+    size_ += added.size();
+    for (const auto& change : changes) lines_.erase(change.first);
+    lines_.merge(new_lines);
 }
 
 void ErasableLog::write_at(std::size_t offset, std::string_view text) const {

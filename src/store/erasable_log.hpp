@@ -37,7 +37,7 @@ class ErasableLog {
 
     /// A new text without a newline, or nullopt to delete the key.
     using Change = std::pair<base::Hash, std::optional<std::string>>;
-    /// Returns when the changes are on the disk.
+    /// Returns when the changes are on the disk.  If the disk was full, the call can be repeated.
     void write(std::span<const Change> changes);
 
   private:

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <optional>
 
@@ -17,10 +19,22 @@ struct ChainPinOptions {
     CommonOptions common;
 };
 
+/// Returns the paths of the files of blocks.  The newest are first, because a pinned block is
+/// usually recent.
+std::vector<std::string> list_block_files(const std::string& home) {
+    std::vector<std::string> paths;
+    std::error_code is_missing;
+    for (const auto& file : std::filesystem::directory_iterator{home + "/segments", is_missing})
+        if (file.path().extension() == ".txt") paths.push_back(file.path().string());
+    std::ranges::sort(paths, std::greater{});
+    paths.insert(paths.begin(), {home + "/registration_blocks.txt", home + "/blocks.log"});
+    return paths;
+}
+
 /// Returns the height of the block with this id, if the data directory contains the block.
 std::optional<std::int64_t> find_height(const std::string& home, const base::BlockId& id) {
-    for (const char* file : {"/registration_blocks.txt", "/blocks.log"}) {
-        std::ifstream in{home + file};
+    for (const auto& path : list_block_files(home)) {
+        std::ifstream in{path};
         for (std::string line; std::getline(in, line);) {
             if (base::BlockId{base::sha256(line)} != id) continue;
             const auto token = chain::parse_block_token(line);

@@ -181,6 +181,20 @@ std::vector<std::string> describe_private_values(const Json& status) {
     return lines;
 }
 
+std::string describe_storage(const Json& storage) {
+    auto text = fmt::format("saved up to block {}, base file at block {}",
+                            number_of(storage, "saved"), number_of(storage, "base"));
+    if (flag_of(storage, "writing_base")) text += "; writing a new base file";
+    if (storage.find("rebuilt_percent") != nullptr)
+        text += fmt::format("; rebuilding, about {} % done", number_of(storage, "rebuilt_percent"));
+    if (const auto repairs = number_of(storage, "repairs"); repairs > 0)
+        text += "; rebuilt " + count(repairs, "time") + " after damage";
+    if (const auto damaged = std::ssize(list_of(storage, "damaged")); damaged > 0)
+        text += "; " + count(damaged, "damaged file");
+    if (flag_of(storage, "low_disk")) text += "; paused until the disk has space";
+    return text;
+}
+
 void print_status(const Json& status) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
     print_row("head", describe_head(status));
@@ -207,6 +221,8 @@ void print_status(const Json& status) {
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);
+    if (const Json* storage = status.find("storage"))
+        print_row("state", describe_storage(*storage));
     print_row("disk", fmt::format("{} MiB free", number_of(status, "disk_free") >> 20));
     print_row("clock", describe_clock(status));
     print_row("refused", describe_refusal(status));

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/storage.hpp"
+
+#include "node/block_file.hpp"
+
+namespace node {
+
+using base::Json;
+
+namespace {
+
+/// In memory, blocks and their states need up to 20 times as many bytes as their text.
+constexpr std::int64_t kUnsavedBytesMax = 4 << 20;
+/// This many checkpoints may always wait, so that full blocks alone do not pause a miner.
+constexpr std::size_t kUnsavedCheckpoints = 2;
+
+}  // namespace
+
+Storage::Storage(const Options& options, disk::Disk& disk, chain_store::ChainStore& store,
+                 std::function<void()> on_change, const Logger& log)
+    : home_{options.home},
+      store_{store},
+      log_{log},
+      start_{store.take_saved()},
+      final_{start_ == nullptr ? base::Height{} : start_->height()},
+      saver_{StoreTasks{options, disk, store, start_.get(), log}, std::move(on_change)} {}
+
+void Storage::append(const engine::StoreBlock& block) {
+    const auto trace = [&](const char* event, const char* text) {
+        if (log_.is_enabled(Level::trace))
+            log_.write(event, std::to_string(block.lines.size()) + text, Json::object(),
+                       Level::trace);
+    };
+    std::string_view lines{block.lines};
+    const auto parsed = chain::read_next_block(lines).value();
+    if (!block.must_sync) return store_.append_unsynced(parsed);
+    store_.append(parsed, [&] { trace("written", " bytes of a block are written"); });
+    trace("synced", " bytes of a block are on the disk");
+}
+
+void Storage::set_final(const chain::ValidBlockPtr& final) {
+    if (final->height() <= final_) return;
+    std::int64_t bytes = 0;
+    for (const auto* block = final.get(); block != nullptr && block->height() > final_;
+         block = block->parent.get())
+        bytes += text_bytes(block->content);
+    final_ = final->height();
+    unsaved_[final_] = bytes;
+    unsaved_bytes_ += bytes;
+    saver_.save(final);
+}
+
+StoreResults Storage::take_results() {
+    const auto saved = saver_.info().saved;
+    while (!unsaved_.empty() && unsaved_.begin()->first <= saved)
+        unsaved_bytes_ -= unsaved_.extract(unsaved_.begin()).mapped();
+    return saver_.take_results();
+}
+
+bool Storage::is_behind() const {
+    return unsaved_.size() > kUnsavedCheckpoints && unsaved_bytes_ > kUnsavedBytesMax;
+}
+
+bool Storage::log_repairs() {
+    bool has_damage = false;
+    for (const auto& repair : store_.take_repairs()) {
+        auto values = Json::object();
+        if (!repair.damaged_copy.empty())
+            values = Json::object(
+                {{"bytes", repair.bytes}, {"file", home_ + '/' + repair.damaged_copy}});
+        log_.write(repair.is_damage ? "damaged" : "repaired", repair.message, std::move(values),
+                   repair.is_damage ? Level::warning : Level::info);
+        has_damage = has_damage || repair.is_damage;
+    }
+    return has_damage;
+}
+
+api::StorageInfo Storage::info() const {
+    auto info = saver_.info();
+    for (auto& damage : store_.damage()) info.damaged_files.push_back(std::move(damage.path));
+    return info;
+}
+
+}  // namespace node

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/event.hpp"
+#include "node/saver.hpp"
+
+namespace node {
+
+/// The chain on the disk as the loop sees it: a store, and the thread that saves to it.  Only the
+/// loop thread may use this class.
+class Storage {
+  public:
+    /// The root of `disk` is the data directory.  See Saver for `on_change`.  Requires: the store
+    /// was just opened, and outlives this object.
+    Storage(const Options& options, disk::Disk& disk, chain_store::ChainStore& store,
+            std::function<void()> on_change, const Logger& log);
+
+    /// Returns the block at which the engine starts.  Returns null if none is saved, and from the
+    /// second call on.
+    chain::ValidBlockPtr take_saved() { return std::move(start_); }
+    void append(const engine::StoreBlock& block);
+    /// Lets the thread save this block if it is new.  Requires: the block is in `blocks.log`.
+    void set_final(const chain::ValidBlockPtr& final);
+    /// Throws ledger::DamagedFile if the state must be rebuilt.
+    StoreResults take_results();
+    /// Returns true if the final blocks that are not saved yet need too much memory.
+    [[nodiscard]] bool is_behind() const;
+    [[nodiscard]] bool is_disk_low() const { return saver_.info().is_disk_low; }
+    /// Logs what the store has repaired by itself.  Returns true if a file was damaged.
+    bool log_repairs();
+    [[nodiscard]] api::StorageInfo info() const;
+
+    chain_store::ChainStore& store() { return store_; }
+    Saver& saver() { return saver_; }
+
+  private:
+    std::string home_;
+    chain_store::ChainStore& store_;
+    const Logger& log_;
+    chain::ValidBlockPtr start_;
+    base::Height final_;
+    /// For each call of `set_final` whose block is not saved: the bytes of the blocks that it
+    /// added.
+    std::map<base::Height, std::int64_t> unsaved_;
+    std::int64_t unsaved_bytes_ = 0;
+    Saver saver_;
+};
+
+}  // namespace node
