@@ -9,6 +9,9 @@
 #include <type_traits>
 #include <utility>
 
+#include "contract/contract.hpp"
+#include "jose/jws.hpp"
+
 namespace chain_store {
 
 namespace {

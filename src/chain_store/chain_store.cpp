@@ -127,6 +127,7 @@ ChainStore::ChainStore(disk::Disk& disk, std::string folder, chain::ValidBlockPt
     try {
         parts_->saved->blocks().publish_segments();
     } catch (const disk::NoSpace&) {  // The node can serve reads, and the next save tries again.
+    } catch (const ledger::DamagedFile&) {  // The caller finds it in `damage`.
     }
 }
 

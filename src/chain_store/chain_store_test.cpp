@@ -183,6 +183,19 @@ TEST_F(StoredChain, finds_and_repairs_a_damaged_byte_in_each_file) {
     }
 }
 
+TEST_F(StoredChain, does_not_complete_a_segment_that_was_damaged_while_it_grew) {
+    example.grow_to(29);
+    {
+        StoringNode node{disk, example};
+        node.catch_up();
+        disk.damage("state/blocks-000003.txt", 100);
+        example.grow_to(33);
+        EXPECT_THROW(node.catch_up(), ledger::DamagedFile);
+        EXPECT_FALSE(disk.exists("segments/blocks-000003.txt"));
+    }
+    expect_rebuild(disk);
+}
+
 TEST_F(StoredChain, reports_a_missing_segment_to_its_reader_and_keeps_the_state) {
     fill();
     disk.remove("segments/blocks-000001.txt");
@@ -252,7 +265,7 @@ TEST_F(StoredChain, follows_the_chain_from_a_snapshot) {
     summary.segments = {};
     summary.segments.is_known = false;
     SnapshotStart start{offered.path, {summary, example.at(first).body}, {}};
-    for (auto height = first - 8; height < first; ++height)
+    for (auto height = first - 4; height < first; ++height)
         start.earlier.push_back(example.at(height));
     ChainStore::create_from_snapshot(disk, "snapshot", start);
     StoringNode{disk, example, {}, "snapshot"}.catch_up();

@@ -84,7 +84,10 @@ void FinalBlocks::drop_uncommitted() {
                           last.next_segment == last.segment ? last.text.end() : 0);
 }
 
-void FinalBlocks::publish_segments() { segments_.publish_below(last_row().next_segment); }
+void FinalBlocks::publish_segments() {
+    while (const auto segment = complete_segment(segments_.first_unpublished()))
+        segments_.publish_next(segment->id);
+}
 
 bool FinalBlocks::replace_segment(const chain::Segment& segment,
                                   const std::string& downloaded_path) {

@@ -39,18 +39,19 @@ void SegmentFiles::sync() {
     if (growing_) growing_->sync();
 }
 
-void SegmentFiles::publish_below(std::int64_t number) {
-    for (; first_unpublished_ < number; ++first_unpublished_)
-        if (folder_.disk.exists(growing_path(first_unpublished_))) publish(first_unpublished_);
+void SegmentFiles::publish_next(const base::TorrentId& id) {
+    if (folder_.disk.exists(growing_path(first_unpublished_))) publish(first_unpublished_, id);
+    ++first_unpublished_;
 }
 
-void SegmentFiles::publish(std::int64_t number) {
+void SegmentFiles::publish(std::int64_t number, const base::TorrentId& id) {
     auto& disk = folder_.disk;
     const auto from = growing_path(number);
     const auto to = folder_.segment(number);
+    if (torrent_of(from, number) != id) folder_.findings->throw_damage({from});
     disk.create_folder(folder_.segments());
     const auto existing = torrent_of(to, number);
-    if (!existing || existing != torrent_of(from, number)) {
+    if (existing != id) {
         if (existing) {  // It can have the only copy of a branch that the operator has left.
             disk.remove(to + ".replaced");
             static_cast<void>(disk.link(to, to + ".replaced"));

@@ -22,8 +22,10 @@ class SegmentFiles {
     [[nodiscard]] std::int64_t growing_number() const { return number_; }
     FileRange append(std::string_view text, bool is_last);
     void sync();
-    /// Moves the segments below this number to `segments/`.
-    void publish_below(std::int64_t number);
+    [[nodiscard]] std::int64_t first_unpublished() const { return first_unpublished_; }
+    /// Moves the segment `first_unpublished` to `segments/`.  It checks the whole file first,
+    /// because `blocks.log` will drop the other copy of these blocks.
+    void publish_next(const base::TorrentId& id);
     /// See ChainStore::replace_segment.
     bool replace(const chain::Segment& segment, const std::string& downloaded_path);
 
@@ -35,7 +37,7 @@ class SegmentFiles {
     }
 
   private:
-    void publish(std::int64_t number);
+    void publish(std::int64_t number, const base::TorrentId& id);
     [[nodiscard]] std::optional<base::TorrentId> torrent_of(const std::string& path,
                                                             std::int64_t number) const;
 
