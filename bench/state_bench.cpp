@@ -31,12 +31,11 @@ void rate(benchmark::State& bench) {
 
 void state_change(benchmark::State& bench) {
     const auto records = bench.range(0);
-    auto state = state_of(records);
+    const auto& state = state_of(records);
     std::int64_t n = 0;
     for (auto _ : bench) {
         n = (n + 7'919) % records;
-        state = state.with({{key(n), std::to_string(n)}});
-        benchmark::DoNotOptimize(state.state_root());
+        benchmark::DoNotOptimize(state.with({{key(n), std::to_string(n)}}).state_root());
     }
     rate(bench);
 }

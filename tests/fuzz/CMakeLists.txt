@@ -13,6 +13,7 @@ endfunction()
 
 jot_fuzz(assembler USES lang)
 jot_fuzz(base64url USES base)
+jot_fuzz(base_file USES ledger)
 jot_fuzz(block     USES chain)
 jot_fuzz(compiler  USES workbench)
 # Uses single files and not their modules, because `node` depends on libtorrent and most other modules.

@@ -2,6 +2,7 @@
 import json
 import sys
 
+from base_file import write_base
 from blocks import Lines, open_block_token, read_block
 from chain import Chain
 from disclosures import split_sd_jwt
@@ -109,7 +110,8 @@ def check_tree(vector, folder):
     state = State()
     for record in vector["records"]:
         state.set(record["collection"], record["key"], record["value"])
-    return dict(zip(("state_root", "ledger_root"), state.roots()))
+    base = write_base(state, vector["height"], bytes.fromhex(vector["block"]))
+    return dict(zip(("state_root", "ledger_root"), state.roots()), base=base.hex())
 
 
 def read_chain(vector, folder, branches=False):

@@ -4,7 +4,7 @@
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
 #include "chain/merkle.hpp"
-#include "ledger/state.hpp"
+#include "ledger/base_writer.hpp"
 #include "vectors.hpp"
 
 namespace vectors {
@@ -221,6 +221,11 @@ void add_records(VectorFiles& out) {
                {"roles", "k", 6},
                {"seqs", "k", 7},
                {"wallets", "k", 8}}},
+             {"records that fill a page of a base file exactly, and that span pages",
+              {{"a", "1", std::string(4'087, 'x')},
+               {"a", "2", 2},
+               {"a", "3", std::string(8'200, 'x')},
+               {"a", "4", 4}}},
              {"forty records", many}}) {
         ledger::RecordDiff diff;
         Json::Array items;
@@ -230,8 +235,13 @@ void add_records(VectorFiles& out) {
                 {{"collection", record.collection}, {"key", record.key}, {"value", record.value}}));
         }
         const auto state = ledger::State{}.with(diff);
+        const base::Height height{1'000};
+        const base::BlockId block{base::sha256("block")};
         out.add("trees.json", name, kValid,
-                Json::object({{"ledger_root", base::hex(state.ledger_root())},
+                Json::object({{"base", base::hex(ledger::write_base(state, height, block))},
+                              {"block", block.hex()},
+                              {"height", height.value},
+                              {"ledger_root", base::hex(state.ledger_root())},
                               {"records", Json(std::move(items))},
                               {"state_root", base::hex(state.state_root())}}));
     }
