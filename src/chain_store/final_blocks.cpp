@@ -223,7 +223,8 @@ ledger::DigestIndex FinalBlocks::read_digests() const {
         return digests_.read_with_sum(std::exchange(offset, offset + size + sizeof(ShortSum)),
                                       size);
     };
-    for (const auto end = last_row().digests.end(); offset < end;)
+    const auto end = last_row().digests.end();
+    while (offset < end)
         index.restore(next(from_raw_bytes<std::uint64_t>(next(sizeof(std::uint64_t)))));
     return index;
 }
