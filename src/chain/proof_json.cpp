@@ -5,7 +5,7 @@
 
 #include "base/assert.hpp"
 #include "base/base64url.hpp"
-#include "chain/proof_token.hpp"
+#include "chain/unsigned_proof.hpp"
 
 namespace chain {
 
@@ -212,6 +212,39 @@ bool has_valid_members(const Json& payload) {
            (has("steps") || !has("final"));
 }
 
+Proof read_content(const Json& payload, Reader& reader) {
+    Proof proof;
+    proof.network = {reader.hash(payload, "network")};
+    const bool has_steps = payload.find("steps") != nullptr;
+    const Json& start = has_steps ? reader.object(payload.find("start"),
+                                                  {"block", "finality", "path"}, {}, "start")
+                                  : reader.object(payload.find("start"), {"block"}, {}, "start");
+    proof.start = reader.string(start, "block");
+    if (has_steps) {
+        const Json* record = start.find("finality");
+        proof.finality = RecordProof{ledger::kFinalityKey,
+                                     record == nullptr ? "" : base::write_json(*record),
+                                     {},
+                                     reader.path(start, "path")};
+        for (const Json& step : reader.array(payload, "steps"))
+            proof.steps.push_back(reader.step(step));
+        if (proof.steps.empty()) reader.fail("steps");
+        proof.keys = reader.keys(payload);
+    }
+    if (payload.find("final") != nullptr) proof.final = reader.string(payload, "final");
+    if (payload.find("history") != nullptr) {
+        const Json& history =
+            reader.object(payload.find("history"), {"block", "path"}, {}, "history");
+        proof.history =
+            Proof::Earlier{reader.string(history, "block"), reader.path(history, "path")};
+    }
+    if (payload.find("records") != nullptr)
+        proof.facts = reader.records(payload);
+    else
+        proof.facts = reader.receipt(payload);
+    return proof;
+}
+
 }  // namespace
 
 Json to_json(const Proof& proof) {
@@ -257,38 +290,19 @@ base::RuleResult<SignedProof> read_proof(const jose::Jws& jws) {
     if (!iss || *iss != jws.kid) reader.fail("iss");
     read.iss = jws.kid;
     read.iat = {reader.integer(*payload, "iat")};
-    Proof& proof = read.proof;
-    proof.network = {reader.hash(*payload, "network")};
-    const bool has_steps = payload->find("steps") != nullptr;
-    const Json& start = has_steps ? reader.object(payload->find("start"),
-                                                  {"block", "finality", "path"}, {}, "start")
-                                  : reader.object(payload->find("start"), {"block"}, {}, "start");
-    proof.start = reader.string(start, "block");
-    if (has_steps) {
-        const Json* record = start.find("finality");
-        proof.finality = RecordProof{ledger::kFinalityKey,
-                                     record == nullptr ? "" : base::write_json(*record),
-                                     {},
-                                     reader.path(start, "path")};
-        for (const Json& step : reader.array(*payload, "steps"))
-            proof.steps.push_back(reader.step(step));
-        if (proof.steps.empty()) reader.fail("steps");
-        proof.keys = reader.keys(*payload);
-    }
-    if (payload->find("final") != nullptr) proof.final = reader.string(*payload, "final");
-    if (payload->find("history") != nullptr) {
-        const Json& history =
-            reader.object(payload->find("history"), {"block", "path"}, {}, "history");
-        proof.history =
-            Proof::Earlier{reader.string(history, "block"), reader.path(history, "path")};
-    }
-    if (payload->find("records") != nullptr)
-        proof.facts = reader.records(*payload);
-    else
-        proof.facts = reader.receipt(*payload);
+    read.proof = read_content(*payload, reader);
     if (!reader.invalid_member().empty())
         return Refusal{Fault::payload_value, reader.invalid_member()};
     return read;
+}
+
+base::RuleResult<Proof> read_unsigned_proof(const Json& json) {
+    Reader reader;
+    auto proof = read_content(json, reader);
+    if (!reader.invalid_member().empty())
+        return Refusal{Fault::payload_value, reader.invalid_member()};
+    if (to_json(proof) != json) return Fault::payload_members;
+    return proof;
 }
 
 }  // namespace chain

@@ -4,6 +4,8 @@
 
 #include <utility>
 
+#include "chain/unsigned_proof.hpp"
+
 namespace chain {
 
 using base::Fault;
@@ -92,8 +94,15 @@ base::RuleResult<CheckedProof> check_proof(std::string_view token, jose::Verifie
     if (!jws) return jws.fault();
     auto read = read_proof(*jws);
     if (!read) return read.error();
-    const auto& proof = read->proof;
     if (const auto valid = check_signature(*jws, verifier); !valid) return valid.error();
+    auto checked = check_unsigned_proof(std::move(read->proof), verifier);
+    if (!checked) return checked;
+    checked->iss = read->iss;
+    checked->iat = read->iat;
+    return checked;
+}
+
+base::RuleResult<CheckedProof> check_unsigned_proof(Proof proof, jose::Verifier& verifier) {
     const auto start = read_block(proof.start, "start");
     if (!start) return start.error();
     if (start->header.height.value == 0 && start->id != proof.network)
@@ -104,7 +113,7 @@ base::RuleResult<CheckedProof> check_proof(std::string_view token, jose::Verifie
     if (!block) return block.error();
     if (const auto valid = check_facts(proof, block->header); !valid) return valid.error();
     return CheckedProof{
-        std::move(*read), {start->header.height, start->id}, std::move(*block), std::move(*final)};
+        {std::move(proof), {}, {}}, {start->header.height, start->id}, std::move(*block), std::move(*final)};
 }
 
 bool is_trusted(const CheckedProof& proof, const NetworkTrust& trust) {

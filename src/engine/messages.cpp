@@ -85,6 +85,7 @@ void Engine::on(PeerMessage event) {
     // `hello` must come first.  It may have been lost, but the peer sends it again.
     if (peers_.hello(event.peer) == nullptr &&
         !std::holds_alternative<wire::Hello>(event.message) &&
+        !std::holds_alternative<wire::GetSnapshot>(event.message) &&
         !std::holds_alternative<wire::Identity>(event.message))
         return;
     std::visit([&](auto&& what) { on_message(event.peer, std::forward<decltype(what)>(what)); },
@@ -113,10 +114,12 @@ void Engine::on_message(wire::PeerId from, const wire::Identity& message) {
     update_wallet(from);
 }
 
-void Engine::on(SnapshotsShared) {}
+void Engine::on(SnapshotsShared event) { snapshot_offers_.set_files(std::move(event.files)); }
 
-void Engine::on_message(wire::PeerId from, const wire::GetSnapshot&) {
-    send(from, wire::SnapshotPart{});
+void Engine::on_message(wire::PeerId from, const wire::GetSnapshot& message) {
+    auto answer = snapshot_offers_.answer(message, *chain_.tip());
+    if (answer.was_computed) ++work_.snapshot_offers;
+    send(from, std::move(answer.part));
 }
 
 /// A newcomer asks before its engine starts, so this answer has come too late.

@@ -60,6 +60,8 @@ struct SharedState {
     std::map<lt::tcp::endpoint, std::string> attempts;
     std::atomic<bool> has_new_peer = false;  // the poll thread sets it to false
     std::atomic<bool> has_snapshot = false;  // for the handshake
+    /// The limit of the newest download.  Only a snapshot can be longer than any segment.
+    std::atomic<std::int64_t> last_fetch_bytes = 0;
 
     void count_bytes(wire::PeerId peer, std::int64_t in, std::int64_t out) {
         const std::scoped_lock lock{mutex};

@@ -25,17 +25,17 @@ constexpr std::ptrdiff_t kMetadataBytesMax = 1'024;  // that of one v2 file has 
 constexpr std::int64_t kStatedBytesMax = std::int64_t{5} << 30;  // more than any segment
 
 /// Adds up the lengths in a `file tree` (BEP 52).  A length that is not valid counts as too large.
-std::int64_t stated_bytes(const lt::bdecode_node& node) {
+std::int64_t stated_bytes(const lt::bdecode_node& node, std::int64_t limit) {
     if (node.type() == lt::bdecode_node::int_t)
-        return node.int_value() < 0 ? kStatedBytesMax : std::min(node.int_value(), kStatedBytesMax);
+        return node.int_value() < 0 ? limit : std::min(node.int_value(), limit);
     std::int64_t sum = 0;
     if (node.type() == lt::bdecode_node::dict_t)
-        for (int i = 0; i < node.dict_size(); ++i) sum += stated_bytes(node.dict_at(i).second);
+        for (int i = 0; i < node.dict_size(); ++i) sum += stated_bytes(node.dict_at(i).second, limit);
     return sum;
 }
 
 /// Returns true if libtorrent may read this message of BEP 9.
-bool is_safe_metadata(lt::span<char const> body) {
+bool is_safe_metadata(lt::span<char const> body, std::int64_t bytes_limit) {
     lt::error_code error;
     if (body.size() > kMetadataBytesMax) return false;
     const auto header = lt::bdecode(body, error);
@@ -45,7 +45,7 @@ bool is_safe_metadata(lt::span<char const> body) {
     const auto info = lt::bdecode(data, error);
     return header.dict_find_int_value("total_size") == data.size() &&
            info.type() == lt::bdecode_node::dict_t &&
-           stated_bytes(info.dict_find("file tree")) < kStatedBytesMax;
+           stated_bytes(info.dict_find("file tree"), bytes_limit) < bytes_limit;
 }
 
 }  // namespace
@@ -106,7 +106,8 @@ bool GuardedPeer::on_handshake(lt::span<char const>) {
 }
 
 bool GuardedPeer::on_extended(int length, int id, lt::span<char const> body) {
-    if (id != kMetadataId || body.size() < length || is_safe_metadata(body)) return false;
+    if (id != kMetadataId || body.size() < length) return false;
+    if (is_safe_metadata(body, std::max(kStatedBytesMax, state_->last_fetch_bytes + 1))) return false;
     connection_.disconnect(lt::errors::invalid_metadata_message, lt::operation_t::bittorrent,
                            lt::peer_connection_interface::peer_error);
     return true;

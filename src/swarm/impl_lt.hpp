@@ -97,6 +97,7 @@ struct TorrentSwarm::Impl {
     }
     void share(wire::SharedFile file);
     void fetch(wire::FetchRequest request);
+    FetchedEnd fetch_from_end(const base::TorrentId& id, std::int64_t known_bytes);
     void forget(const base::TorrentId& id);
     void cancel(const base::TorrentId& id);
     /// Cancels downloads that libtorrent cannot distinguish from this torrent.  Requires: the

@@ -27,6 +27,17 @@ std::shared_ptr<lt::torrent_info> parse(const std::string& torrent, lt::error_co
         lt::from_span);
 }
 
+/// libtorrent chooses at random among pieces of the same priority, so the priority falls in steps.
+void prefer_pieces_before(const lt::torrent_handle& handle, int end) {
+    constexpr int kPreferredPieces = 256;
+    std::vector<std::pair<lt::piece_index_t, lt::download_priority_t>> priorities;
+    for (int distance = 1; distance <= std::min(end, kPreferredPieces); ++distance) {
+        const std::uint8_t priority = distance <= 4 ? 7 : distance <= 32 ? 6 : 5;
+        priorities.emplace_back(lt::piece_index_t{end - distance}, lt::download_priority_t{priority});
+    }
+    handle.prioritize_pieces(priorities);
+}
+
 }  // namespace
 
 std::string hex_id(const lt::info_hash_t& hashes) {
@@ -174,6 +185,7 @@ void TorrentSwarm::Impl::fetch(wire::FetchRequest request) {
     }
     for (const auto& endpoint : peer_endpoints(request.from)) params.peers.push_back(endpoint);
 
+    state->last_fetch_bytes = static_cast<std::int64_t>(request.bytes_max);
     const auto key = request.id.hex();
     const std::scoped_lock lock{mutex};
     for (const auto& [other, torrent] : torrents) {
@@ -230,6 +242,24 @@ void TorrentSwarm::Impl::forget(const base::TorrentId& id) {
     });
 }
 
+FetchedEnd TorrentSwarm::Impl::fetch_from_end(const base::TorrentId& id, std::int64_t known_bytes) {
+    constexpr int kPiecesPerCall = 16;
+    const std::scoped_lock lock{mutex};
+    const auto at = torrents.find(id.hex());
+    const auto info = at == torrents.end() ? nullptr : at->second.handle.torrent_file();
+    if (info == nullptr) return {};
+    const auto& torrent = at->second;
+    if (refusal_reason(*info, torrent.name, torrent.bytes_max)) return {};
+    const auto bytes = info->files().file_size(lt::file_index_t{0});
+    const std::int64_t piece = info->piece_length();
+    auto first = static_cast<int>((bytes - known_bytes + piece - 1) / piece);
+    const auto lowest = std::max(first - kPiecesPerCall, 0);
+    while (first > lowest && torrent.handle.have_piece(lt::piece_index_t{first - 1})) --first;
+    if (torrent.fetching) prefer_pieces_before(torrent.handle, first);
+    return {(torrent.fetching ? torrent.download_folder : torrent.folder) + '/' + torrent.name,
+            bytes, std::max<std::int64_t>(bytes - first * piece, 0)};
+}
+
 SwarmStats TorrentSwarm::Impl::stats() const {
     SwarmStats all;
     {
@@ -277,6 +307,10 @@ void TorrentSwarm::share(wire::SharedFile file) { impl_->share(std::move(file));
 void TorrentSwarm::fetch(wire::FetchRequest request) { impl_->fetch(std::move(request)); }
 void TorrentSwarm::forget(base::TorrentId id) { impl_->forget(id); }
 void TorrentSwarm::cancel(base::TorrentId id) { impl_->cancel(id); }
+FetchedEnd TorrentSwarm::fetch_from_end(base::TorrentId id, std::int64_t known_bytes) {
+    return impl_->fetch_from_end(id, known_bytes);
+}
+void TorrentSwarm::announce_snapshot(bool has_snapshot) { impl_->state->has_snapshot = has_snapshot; }
 void TorrentSwarm::connect(const std::string& host_port) {
     impl_->addresses.add(host_port);
     impl_->dial();

@@ -66,6 +66,13 @@ struct SwarmStats {
     std::vector<TorrentStats> torrents;
 };
 
+/// The progress of a download that begins with the end of the file.
+struct FetchedEnd {
+    std::string path;             // of the file; it changes when the file is complete
+    std::int64_t file_bytes = 0;  // 0 until a peer has sent the metadata
+    std::int64_t bytes = 0;       // at the end of the file that can be read
+};
+
 /// The swarm of a node, with libtorrent.  Gossip messages are a BEP 10 extension (`jc_gossip`) on
 /// the connections of the genesis torrent.  They are encrypted with TLS 1.3.  Uses TCP only.
 ///
@@ -99,6 +106,12 @@ class TorrentSwarm final : public wire::Swarm {
     void forget(base::TorrentId id) override;
     /// Stops a download.  Does nothing if the file is complete.
     void cancel(base::TorrentId id);
+    /// Makes a download prefer the last pieces that it lacks.  Call it again and again, with the
+    /// `bytes` of the previous result.  They grow by at most 16 pieces in one call.  Blocks like
+    /// `stats`.
+    FetchedEnd fetch_from_end(base::TorrentId id, std::int64_t known_bytes);
+    /// Sets what peers that connect from now on see in wire::PeerUp::has_snapshot.
+    void announce_snapshot(bool has_snapshot);
 
     /// Connects to HOST:PORT, and again whenever the connection is lost.  The genesis torrent can
     /// be added later.
