@@ -216,9 +216,9 @@ Proof read_content(const Json& payload, Reader& reader) {
     Proof proof;
     proof.network = {reader.hash(payload, "network")};
     const bool has_steps = payload.find("steps") != nullptr;
-    const Json& start = has_steps ? reader.object(payload.find("start"),
-                                                  {"block", "finality", "path"}, {}, "start")
-                                  : reader.object(payload.find("start"), {"block"}, {}, "start");
+    const Json& start =
+        has_steps ? reader.object(payload.find("start"), {"block", "finality", "path"}, {}, "start")
+                  : reader.object(payload.find("start"), {"block"}, {}, "start");
     proof.start = reader.string(start, "block");
     if (has_steps) {
         const Json* record = start.find("finality");

@@ -112,8 +112,10 @@ base::RuleResult<CheckedProof> check_unsigned_proof(Proof proof, jose::Verifier&
     auto block = check_history(proof, *final);
     if (!block) return block.error();
     if (const auto valid = check_facts(proof, block->header); !valid) return valid.error();
-    return CheckedProof{
-        {std::move(proof), {}, {}}, {start->header.height, start->id}, std::move(*block), std::move(*final)};
+    return CheckedProof{{std::move(proof), {}, {}},
+                        {start->header.height, start->id},
+                        std::move(*block),
+                        std::move(*final)};
 }
 
 bool is_trusted(const CheckedProof& proof, const NetworkTrust& trust) {

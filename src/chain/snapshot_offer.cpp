@@ -107,7 +107,8 @@ base::RuleResult<void> check_earlier_blocks(const SnapshotOffer& offer) {
 base::WalletId owner_of_key(const ledger::State& state, const base::KeyId& key) {
     const auto record = state.get({"keys", base::text(key)});
     JOT_ASSERT(record.has_value());
-    return *base::id_from_text<base::WalletId>(*base::parse_json(*record)->find("wallet")->string());
+    return *base::id_from_text<base::WalletId>(
+        *base::parse_json(*record)->find("wallet")->string());
 }
 
 }  // namespace

@@ -12,8 +12,9 @@ namespace chain {
 
 /// The longest encoded offer: a block of the largest size, and 8 MiB for the rest.
 inline constexpr std::size_t kSnapshotOfferBytesMax = 24 << 20;
-/// The longest base file.  libtorrent needs 4 MiB of memory for each GiB that a torrent states.
-inline constexpr std::int64_t kSnapshotBytesMax = std::int64_t{64} << 30;
+/// The longest base file.  libtorrent needs 4 MiB of memory for each GiB that a torrent states,
+/// and base::read_torrent takes the hashes of almost 32 GiB.
+inline constexpr std::int64_t kSnapshotBytesMax = std::int64_t{30} << 30;
 
 /// The name of a base file in its torrent.
 std::string snapshot_name(base::Height height);
@@ -36,7 +37,8 @@ struct SnapshotOffer {
 };
 
 /// Returns nullopt if the chain of `tip` cannot prove the file to someone who trusts the block at
-/// `start`.  Throws like the archive.  Requires: the file belongs to this chain, and not to block 0.
+/// `start`.  Throws like the archive.  Requires: the file belongs to this chain, and not to block
+/// 0.
 std::optional<SnapshotOffer> make_snapshot_offer(const ValidBlock& tip, base::Height start,
                                                  const SnapshotFile& file);
 

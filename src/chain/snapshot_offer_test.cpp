@@ -3,24 +3,13 @@
 
 #include <gtest/gtest.h>
 
-#include "chain/test_network.hpp"
+#include "chain/votes_fixture.hpp"
 
 namespace chain {
 
 namespace {
 
 constexpr base::Height kSnapshot{76};
-
-/// Mines up to this height.  Each checkpoint contains the founder's vote for the one before.
-void mine_with_votes(TestNetwork& net, std::int64_t end) {
-    while (net.chain->tip()->height().value < end) {
-        const auto target = net.chain->tip()->height().value - 3;
-        std::vector<std::string> entries;
-        if (target > 0 && target % 4 == 0)
-            entries.push_back(net.vote("founder", *net.chain->tip()->ancestor({target})));
-        ASSERT_TRUE(net.mine(entries).has_value());
-    }
-}
 
 struct SnapshotOfferTest : testing::Test {
     static TestNetwork& net() {

@@ -89,6 +89,7 @@ void Loop::restore() {
 }
 
 void Loop::serve() {
+    share_bases();
     load_pending(node_.dir,
                  [this](engine::TransactionRestored event) { driver_.handle(std::move(event)); });
     try {
@@ -170,6 +171,7 @@ void Loop::tick() {
     node_.api.refresh_certificate();
     set_pause(Pause::unvalidated_history, !has_whole_chain());
     storage_.log_repairs();
+    share_bases();
     if (!storage_.is_disk_low()) segment_repair_.update(storage_.store().damage());
     if (const auto progress = files_.log_progress()) driver_.handle(*progress);
     for (auto& vote : node_.signers.take_late_votes())
@@ -177,6 +179,13 @@ void Loop::tick() {
     renew_link_token();
     driver_.handle(engine::Tick{});
     refresh_info();
+}
+
+void Loop::share_bases() {
+    // A node that has started from a snapshot lacks the blocks that would prove its bases.
+    if (driver_.engine().chain().tip()->first_height().value > 0) return;
+    if (auto files = base_seeds_.update(storage_.store().bases()))
+        driver_.handle(engine::SnapshotsShared{std::move(*files)});
 }
 
 void Loop::renew_link_token() {

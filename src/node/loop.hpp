@@ -8,6 +8,7 @@
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
 #include "node/api_server.hpp"
+#include "node/base_seeds.hpp"
 #include "node/draft_budget.hpp"
 #include "node/genesis_file.hpp"
 #include "node/miner_jobs.hpp"
@@ -83,6 +84,7 @@ class Loop final : engine::Host {
     void write_when_possible(const std::function<void()>& write);
     void handle_events();
     void tick();
+    void share_bases();
     void renew_link_token();
     void refresh_info();
     [[nodiscard]] bool has_whole_chain() const { return !replay_.lacks_blocks(); }
@@ -94,6 +96,7 @@ class Loop final : engine::Host {
     const GenesisBlocks& first_blocks_;
     Storage& storage_;
     SegmentRepair segment_repair_;
+    BaseSeeds base_seeds_{node_.options.home, network_.torrents(), node_.log};
     std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
     ResourceMonitor resources_;
     miner::Miner miner_;

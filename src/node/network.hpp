@@ -28,6 +28,9 @@ class Network {
               const wire::Magnet* link);
     /// Returns the events that were taken from the queue before there was an engine.
     std::vector<wire::SwarmEvent> take_early_events() { return std::exchange(early_events_, {}); }
+    void set_early_events(std::vector<wire::SwarmEvent> events) {
+        early_events_ = std::move(events);
+    }
 
     /// Must be called for each event before the engine gets it.
     void observe(const wire::SwarmEvent& event);

@@ -9,6 +9,7 @@
 #include "chain/genesis.hpp"
 #include "node/loop.hpp"
 #include "node/pinned_block.hpp"
+#include "node/snapshot_start.hpp"
 #include "store/system_disk.hpp"
 
 namespace node {
@@ -39,6 +40,7 @@ struct Node::Impl {
           signers{options, std::move(key), std::move(previous_key), log} {}
 
     void run(const wire::Magnet* link) {
+        if (options.full) dir.write_file(kFullSyncFile, "", 0600);
         const bool is_missing = !dir.read_file(kGenesisFile, kGenesisBytesMax);
         if (is_missing) download_genesis(link);
         if (queue.is_stopped()) return;
@@ -50,6 +52,10 @@ struct Node::Impl {
         while (!queue.is_stopped()) {
             if (!network) open_network(torrent);
             network->join(*first_blocks.genesis, text, link);
+            fetch_snapshot_if_new(
+                {options, dir, queue, log, *network, first_blocks.genesis->id(), link != nullptr});
+            // A store that is opened now would make the next start validate all blocks.
+            if (queue.is_stopped()) return;
             const auto damage = run_loop(first_blocks);
             network.reset();
             queue.clear();
@@ -60,8 +66,9 @@ struct Node::Impl {
     /// Returns the damage that has ended the loop, if any.
     std::optional<LoopDamage> run_loop(const GenesisBlocks& first_blocks) {
         const auto& genesis = first_blocks.genesis;
+        const std::string folder = disk.exists(kSnapshotFolder) ? kSnapshotFolder : "";
         chain_store::ChainStore store{
-            disk, "", genesis, {PinnedBlock{dir, genesis->id()}.read(), options.base_changes}};
+            disk, folder, genesis, {PinnedBlock{dir, genesis->id()}.read(), options.base_changes}};
         try {
             Storage storage{options, disk, store, [this] { queue.push(WakeUp{}); }, log};
             Loop loop{{options, random_bytes, log, dir, queue, signers, api, repairs},

@@ -30,7 +30,8 @@ std::int64_t stated_bytes(const lt::bdecode_node& node, std::int64_t limit) {
         return node.int_value() < 0 ? limit : std::min(node.int_value(), limit);
     std::int64_t sum = 0;
     if (node.type() == lt::bdecode_node::dict_t)
-        for (int i = 0; i < node.dict_size(); ++i) sum += stated_bytes(node.dict_at(i).second, limit);
+        for (int i = 0; i < node.dict_size(); ++i)
+            sum += stated_bytes(node.dict_at(i).second, limit);
     return sum;
 }
 
@@ -107,7 +108,8 @@ bool GuardedPeer::on_handshake(lt::span<char const>) {
 
 bool GuardedPeer::on_extended(int length, int id, lt::span<char const> body) {
     if (id != kMetadataId || body.size() < length) return false;
-    if (is_safe_metadata(body, std::max(kStatedBytesMax, state_->last_fetch_bytes + 1))) return false;
+    if (is_safe_metadata(body, std::max(kStatedBytesMax, state_->last_fetch_bytes + 1)))
+        return false;
     connection_.disconnect(lt::errors::invalid_metadata_message, lt::operation_t::bittorrent,
                            lt::peer_connection_interface::peer_error);
     return true;

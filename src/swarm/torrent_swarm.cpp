@@ -33,7 +33,8 @@ void prefer_pieces_before(const lt::torrent_handle& handle, int end) {
     std::vector<std::pair<lt::piece_index_t, lt::download_priority_t>> priorities;
     for (int distance = 1; distance <= std::min(end, kPreferredPieces); ++distance) {
         const std::uint8_t priority = distance <= 4 ? 7 : distance <= 32 ? 6 : 5;
-        priorities.emplace_back(lt::piece_index_t{end - distance}, lt::download_priority_t{priority});
+        priorities.emplace_back(lt::piece_index_t{end - distance},
+                                lt::download_priority_t{priority});
     }
     handle.prioritize_pieces(priorities);
 }
@@ -310,7 +311,9 @@ void TorrentSwarm::cancel(base::TorrentId id) { impl_->cancel(id); }
 FetchedEnd TorrentSwarm::fetch_from_end(base::TorrentId id, std::int64_t known_bytes) {
     return impl_->fetch_from_end(id, known_bytes);
 }
-void TorrentSwarm::announce_snapshot(bool has_snapshot) { impl_->state->has_snapshot = has_snapshot; }
+void TorrentSwarm::announce_snapshot(bool has_snapshot) {
+    impl_->state->has_snapshot = has_snapshot;
+}
 void TorrentSwarm::connect(const std::string& host_port) {
     impl_->addresses.add(host_port);
     impl_->dial();

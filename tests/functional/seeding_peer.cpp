@@ -6,6 +6,11 @@
 //
 // The peer claims that the file contains a billion blocks of a chain with much work.  It prints
 // `connected` and `disconnected`, and runs until its input ends.
+//
+//   jotchain_seeding_peer GENESIS_FILE --snapshot FILE OFFER_FILE
+//
+// The peer prints its port and waits for newcomers.  It answers them with the offer, in which it
+// puts the torrent of FILE.  If the offer is empty, it does not answer.
 #include <condition_variable>
 #include <filesystem>
 #include <fstream>
@@ -46,6 +51,28 @@ base::TorrentId seed(swarm::TorrentSwarm& torrents, const std::string& path) {
     return torrent.id;
 }
 
+void wait_for_end_of_input() {
+    while (std::cin.get() != std::char_traits<char>::eof()) {
+    }
+}
+
+void offer_snapshot(const swarm::SwarmOptions& options, const std::vector<std::string>& words) {
+    auto offer = read_text(words.at(3));
+    swarm::TorrentSwarm torrents{
+        options, [&](const wire::SwarmEvent& event) {
+            const auto* received = std::get_if<wire::MessageReceived>(&event);
+            if (received != nullptr && received->bytes.contains("get_snapshot") && !offer.empty())
+                torrents.send(received->peer, wire::encode(wire::SnapshotPart{offer, false}));
+        }};
+    const auto offered = seed(torrents, words.at(2));
+    // `torrent` is the last member of the dictionary at the end of the offer.
+    if (!offer.empty()) offer.replace(offer.size() - 33, 32, base::view(offered.hash));
+    torrents.announce_snapshot(true);
+    seed(torrents, words.at(0));
+    std::cout << torrents.port() << std::endl;
+    wait_for_end_of_input();
+}
+
 }  // namespace
 
 int main(int count, char** arguments) {
@@ -58,6 +85,7 @@ int main(int count, char** arguments) {
     options.port = -1;
     options.genesis = base::torrent_v2(kGenesisFile, genesis).id;
     options.node_id = random_bytes(16);
+    if (words.at(1) == "--snapshot") return offer_snapshot(options, words), 0;
 
     std::mutex mutex;
     std::condition_variable changed;
@@ -87,7 +115,6 @@ int main(int count, char** arguments) {
                                                           {},
                                                           {},
                                                           {{name, offered, {0}, last}}}));
-    while (std::cin.get() != std::char_traits<char>::eof()) {
-    }
+    wait_for_end_of_input();
     return 0;
 }

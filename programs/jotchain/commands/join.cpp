@@ -56,12 +56,14 @@ void join_network(JoinOptions options) {
 }  // namespace
 
 void add_join(CommandLine& line) {
-    auto& command = line.add(
-        {.name = "join",
-         .summary = "Join a network with its magnet link, and run the node.",
-         .details = "The node downloads and verifies the blocks of the network. With --detach, the "
-                    "command returns when the node has all blocks of its peers.",
-         .example = "jotchain join 'magnet:?xt=urn:btmh:1220…'"});
+    auto& command =
+        line.add({.name = "join",
+                  .summary = "Join a network with its magnet link, and run the node.",
+                  .details = "The node downloads and verifies the blocks of the network. In a "
+                             "large network, it starts from a snapshot of the records and verifies "
+                             "older blocks in the background. With --detach, the "
+                             "command returns when the node has all blocks of its peers.",
+                  .example = "jotchain join 'magnet:?xt=urn:btmh:1220…'"});
     auto& options = command.make_options<JoinOptions>();
     command
         .add_text("link", options.link,
@@ -70,6 +72,9 @@ void add_join(CommandLine& line) {
     command.add_flag("--only", options.node.node.only_join,
                      "end after blocks 0 to 2, which define the network, have been downloaded and "
                      "verified. `jotchain node` downloads the others.");
+    command.add_flag("--full", options.node.node.full,
+                     "validate all blocks in order, and do not start from a snapshot. The data "
+                     "directory remembers this.");
     add_node_options(command, options.node);
     command.set_action([&options] { join_network(options); });
 }
