@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "api/documents.hpp"
+#include "api/history_status.hpp"
 #include "api/lost.hpp"
 #include "api/private_values.hpp"
 #include "api/storage_status.hpp"
@@ -315,6 +316,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
             ". The node uses the previous certificate, but cannot start again with these files.");
     if (!info.tls.fingerprint.empty() && info.tls.expires.seconds < view.now.seconds)
         add("The certificate of the API has expired. Renew it. The node needs no restart.");
+    if (info.history && info.history->failure) add(invalid_block_advice(*info.history->failure));
     if (view.has_conflict)
         add("Two thirds of the witnesses have voted for a chain that does not contain the last "
             "final block of this node. The node keeps its own chain. Agree with the other "
@@ -407,6 +409,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},
                                           {"fingerprint", info.tls.fingerprint},
                                           {"web_seeds", info.tls.web_seeds}}));
+    if (info.history) document.set("history", history_status(info));
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.private_values) document.set("private", private_status(view));
     if (info.read_model.is_on)

@@ -101,6 +101,10 @@ void Engine::on(const TokenSubmitted& event) {
         return replies_.push_back(Reply{event.ticket, Refusal{Fault::low_disk_space}});
     const auto check_disclosures = [&](const auto& tx,
                                        const auto& written) -> base::RuleResult<void> {
+        if (!event.disclosures.empty() && chain_.tip()->first_height().value > 0)
+            return Refusal{Fault::no_private_store,
+                           "it has started from a snapshot; wait until it has validated the "
+                           "history, or use another node"};
         if (!event.disclosures.empty() && exchange_ == nullptr)
             return Refusal{Fault::no_private_store, "start it with a wallet and --member"};
         return private_data::check_submission(tx, event.disclosures, written, chain_.tip()->state,

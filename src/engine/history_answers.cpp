@@ -12,34 +12,35 @@ bool has_history(const chain::ValidBlock& tip, base::Height end) {
 }  // namespace
 
 wire::OldIds answer(const wire::GetOldIds& question, const chain::ValidBlock& tip,
-                    const std::vector<wire::FileOffer>& offers, Work& work) {
+                    const std::vector<wire::FileOffer>& offers, Work& work) try {
     wire::OldIds result{question.first};
     if (!has_history(tip, question.end)) return result;
     auto height = question.first;
     for (; height < question.end && result.ids.size() < wire::kIdsMax; height = height.next())
         result.ids.push_back(tip.id_at(height));
     result.path = chain::history_path(tip, question.end, {height.value - 1});
-    // A hash of the path may need a summary for each level below it.  Reading one costs about as
-    // much as a signature, and so does reading 16 ids.
+    // A hash of the path may need a summary for each level below it.  Consecutive ids are cheaper.
     const auto levels = std::ssize(result.path);
-    work.signatures += levels * levels / 2 + std::ssize(result.ids) / 16;
+    work.archive_reads += levels * levels / 2 + std::ssize(result.ids) / 4;
     for (const auto& file : offers)
         if (chain::segment_number(file.name) && file.first <= question.first &&
             question.first <= file.last)
             result.files = {file};
     return result;
+} catch (const ledger::DamagedFile&) {
+    return {question.first};
 }
 
 wire::OldBlocks answer(const wire::GetOldBlocks& question, const chain::ValidBlock& tip,
-                       Work& work) {
+                       Work& work) try {
     wire::OldBlocks result{question.first, question.from};
     if (!has_history(tip, question.end)) return result;
     std::size_t bytes = 0;
     auto skip = question.from;
     for (auto height = question.first; height < question.end; height = height.next()) {
         const auto text = tip.text_at(height);
-        // The whole block is read, even for one line.  That is cheaper than sending it.
-        work.sent_bytes += std::ssize(text) / 4;
+        ++work.archive_reads;
+        work.archive_bytes += std::ssize(text);
         for (std::string_view rest = text; !rest.empty();) {
             const auto line = rest.substr(0, rest.find('\n'));
             rest.remove_prefix(line.size() + 1);
@@ -50,6 +51,8 @@ wire::OldBlocks answer(const wire::GetOldBlocks& question, const chain::ValidBlo
         if (result.lines.empty()) break;  // the first block has no line `from`
     }
     return result;
+} catch (const ledger::DamagedFile&) {
+    return {question.first, question.from};
 }
 
 }  // namespace engine

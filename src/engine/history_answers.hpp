@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Answers to a peer that validates the history behind its snapshot.  They are empty if the chain
-// that ends with `tip` lacks the blocks.  The functions add to `work` what the length of the answer
-// does not show.
+// that ends with `tip` lacks the blocks or cannot read them.  The functions add to `work` what the
+// length of the answer does not show.
 #pragma once
 #include <vector>
 

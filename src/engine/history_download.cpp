@@ -30,7 +30,8 @@ void HistoryDownload::remove_peer(wire::PeerId peer) {
 }
 
 bool HistoryDownload::begin_turn(base::Time now) {
-    const auto ready = std::ranges::find_if(peers_, [&](const Peer& peer) { return peer.retry_at <= now; });
+    const auto ready =
+        std::ranges::find_if(peers_, [&](const Peer& peer) { return peer.retry_at <= now; });
     if (ready == peers_.end()) return has_source_ = false;
     std::rotate(peers_.begin(), ready, ready + 1);
     turn_ = Turn{};
@@ -54,7 +55,8 @@ bool HistoryDownload::is_late(base::Time now) const {
     if (!turn_ || !turn_->asked_at) return false;
     const auto seconds = now.seconds - turn_->asked_at->seconds;
     if (!is_fetching()) return seconds > kLateSeconds + turn_->arrived_bytes / kLateBytes;
-    return turn_->file->is_stuck(now) || seconds > kFileWaitSeconds + turn_->arrived_bytes / kFileBytesPerSecond;
+    return turn_->file->is_stuck(now) ||
+           seconds > kFileWaitSeconds + turn_->arrived_bytes / kFileBytesPerSecond;
 }
 
 void HistoryDownload::stop_waiting(base::Time now) {
@@ -78,7 +80,8 @@ HistoryDownload::Batch HistoryDownload::take_batch() {
     auto& ids = turn_->ids;
     batch_size_ = std::ssize(turn_->blocks);
     if (turn_->file)
-        batch_size_ = std::min<std::int64_t>(std::ssize(ids), turn_->file->offer().last.value - next().value + 1);
+        batch_size_ = std::min<std::int64_t>(std::ssize(ids),
+                                             turn_->file->offer().last.value - next().value + 1);
     Batch batch{{ids.begin(), ids.begin() + batch_size_}, std::exchange(turn_->blocks, {})};
     ids.erase(ids.begin(), ids.begin() + batch_size_);
     return batch;

@@ -24,9 +24,9 @@ namespace engine {
 /// - No peer is disconnected.  An honest peer on another branch cannot prove the ids either.
 class HistoryDownload {
   public:
-    static constexpr std::int64_t kQuickSeconds = 3;   // for an answer, to keep the turn
-    static constexpr std::int64_t kLateSeconds = 10;   // after which the node stops waiting
-    static constexpr std::int64_t kRetrySeconds = 5;   // before a peer that failed is asked again
+    static constexpr std::int64_t kQuickSeconds = 3;  // for an answer, to keep the turn
+    static constexpr std::int64_t kLateSeconds = 10;  // after which the node stops waiting
+    static constexpr std::int64_t kRetrySeconds = 5;  // before a peer that failed is asked again
     /// The node waits one more second for each of these that have arrived of an answer.
     static constexpr std::int64_t kLateBytes = 8 * 1024;
     /// A quick download may take one more second for each of these.
@@ -51,7 +51,9 @@ class HistoryDownload {
     /// The blocks up to `last` are valid.  If that is not the whole batch, the turn ends.
     void end_batch(const chain::BlockSummary& last, base::Time now);
     /// The file that the node should fetch or keep now, or null.
-    [[nodiscard]] const FileDownload* file() const { return turn_ && turn_->file ? &*turn_->file : nullptr; }
+    [[nodiscard]] const FileDownload* file() const {
+        return turn_ && turn_->file ? &*turn_->file : nullptr;
+    }
     /// Returns true if the last peer that was asked has delivered.
     [[nodiscard]] bool has_source() const { return has_source_; }
 
@@ -76,7 +78,7 @@ class HistoryDownload {
     /// What the node has from the first peer of the queue.
     struct Turn {
         std::optional<base::Time> asked_at = {};  // of the question or download that is open
-        std::int64_t arrived_bytes = 0;      // of that answer or file
+        std::int64_t arrived_bytes = 0;           // of that answer or file
         bool is_slow = false;
         std::vector<base::BlockId> ids = {};  // proven, from `next` on
         std::optional<FileDownload> file = {};
@@ -84,8 +86,12 @@ class HistoryDownload {
         std::vector<chain::Block> blocks = {};  // complete, for the next batch
     };
 
-    [[nodiscard]] base::Height next() const { return {static_cast<std::int64_t>(validated_.size())}; }
-    [[nodiscard]] bool has_turn(wire::PeerId peer) const { return turn_ && peers_.front().id == peer; }
+    [[nodiscard]] base::Height next() const {
+        return {static_cast<std::int64_t>(validated_.size())};
+    }
+    [[nodiscard]] bool has_turn(wire::PeerId peer) const {
+        return turn_ && peers_.front().id == peer;
+    }
     [[nodiscard]] bool is_fetching() const { return file() != nullptr && !file()->is_being_read(); }
     [[nodiscard]] bool is_late(base::Time now) const;
     bool begin_turn(base::Time now);

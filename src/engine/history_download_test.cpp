@@ -26,7 +26,9 @@ class History : public testing::Test {
     }
     const chain::ValidBlock& tip() { return *net.chain->tip(); }
     bool waits() { return std::holds_alternative<std::monostate>(download->next_step(now)); }
-    HistoryDownload::Batch batch() { return std::get<HistoryDownload::Batch>(download->next_step(now)); }
+    HistoryDownload::Batch batch() {
+        return std::get<HistoryDownload::Batch>(download->next_step(now));
+    }
     template <class Message>
     Message question_to(wire::PeerId peer) {
         const auto question = std::get<HistoryDownload::Question>(download->next_step(now));
@@ -73,6 +75,7 @@ TEST_F(History, comes_as_a_segment_and_then_as_lines) {
     EXPECT_TRUE(waits());
 }
 
+// Threat: false-history
 TEST_F(History, proof_covers_every_id) {
     for (std::int64_t end = 2; end <= 11; ++end) {
         const MissingHistory history{{end}, tip().summary_at({end}).header().history_root};
@@ -91,10 +94,12 @@ TEST_F(History, proof_covers_every_id) {
     }
 }
 
+// Threat: false-history
 TEST_F(History, of_a_valid_side_branch_is_not_accepted) {
     auto side = net.chain->find(tip().id_at({4}));
     while (side->height().value < 11)
-        side = *chain::validate_block(side, net.block_on(side, {}, "founder", 2), net.now, net.cache);
+        side =
+            *chain::validate_block(side, net.block_on(side, {}, "founder", 2), net.now, net.cache);
     download->receive(kFirst, answer(question_to<wire::GetOldIds>(kFirst), *side, {}, work), now);
     prove_ids(kSecond);
     download->receive(kSecond, answer(question_to<wire::GetOldBlocks>(kSecond), *side, work), now);
@@ -104,6 +109,7 @@ TEST_F(History, of_a_valid_side_branch_is_not_accepted) {
     EXPECT_EQ(question_to<wire::GetOldIds>(kFirst).first.value, 1);
 }
 
+// Threat: false-history
 TEST_F(History, with_forged_entries_is_the_fault_of_the_peer) {
     prove_ids(kFirst);
     auto lines = honest_lines(kFirst);
@@ -115,6 +121,7 @@ TEST_F(History, with_forged_entries_is_the_fault_of_the_peer) {
     prove_ids(kSecond);
 }
 
+// Threat: false-history
 TEST_F(History, comes_from_the_next_peer_after_an_empty_short_or_missing_answer) {
     const auto question = question_to<wire::GetOldIds>(kFirst);
     download->receive(kFirst, answer(question, *net.chain->genesis(), {}, work), now);

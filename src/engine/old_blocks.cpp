@@ -9,10 +9,11 @@ namespace engine {
 
 MissingHistory missing_history(const chain::ValidBlock& tip) {
     const auto end = tip.first_height();
-    return {end, end > tip.height() ? tip.history.root() : tip.summary_at(end).header().history_root};
+    return {end, tip.summary_at(end).header().history_root};
 }
 
-bool proves_ids(const wire::OldIds& answer, chain::MerkleList known, const MissingHistory& history) {
+bool proves_ids(const wire::OldIds& answer, chain::MerkleList known,
+                const MissingHistory& history) {
     for (const auto& id : std::span{answer.ids}.first(answer.ids.size() - 1))
         known.append(base::view(id.hash));
     auto size = static_cast<std::uint64_t>(history.end.value);
@@ -30,7 +31,8 @@ bool proves_ids(const wire::OldIds& answer, chain::MerkleList known, const Missi
 }
 
 bool matches_id(const chain::Block& block, const base::BlockId& id) {
-    return block.token.id == id && block.token.header.entries_root == chain::merkle_root(block.entries);
+    return block.token.id == id &&
+           block.token.header.entries_root == chain::merkle_root(block.entries);
 }
 
 std::optional<std::vector<chain::Block>> BlockAssembler::add(std::vector<std::string> lines,

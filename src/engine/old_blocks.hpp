@@ -35,7 +35,9 @@ class BlockAssembler {
     std::optional<std::vector<chain::Block>> add(std::vector<std::string> lines,
                                                  std::span<const base::BlockId> ids);
     /// The number of lines of the incomplete block.
-    [[nodiscard]] std::int64_t lines() const { return block_ ? 1 + std::ssize(block_->entries) : 0; }
+    [[nodiscard]] std::int64_t lines() const {
+        return block_ ? 1 + std::ssize(block_->entries) : 0;
+    }
 
   private:
     std::optional<chain::Block> block_;

@@ -23,8 +23,8 @@ inline constexpr std::int64_t kBatchBytes = 64 * 1024;
 std::int64_t text_bytes(const chain::Block& block);
 
 /// Reads a file of blocks for the engine, one block at a time.  The memory use does not depend on
-/// the length of the file, and the loop can handle other events between two blocks.  Only the loop
-/// thread may use this class.
+/// the length of the file, and the loop can handle other events between two blocks.  One thread at
+/// a time may use this class.
 class BlockFile {
   public:
     /// `download` is the member of the same name of the events that `next` returns.  Throws

@@ -55,6 +55,10 @@ engine::Options Loop::engine_options() {
     to.pauses.set(Pause::unvalidated_history, true);
     to.alone = options.alone;
     to.pinned = PinnedBlock{node_.dir, network}.read();
+    if (to.saved != nullptr && to.saved->first_height().value > 0) {
+        begin_history(to);
+        return to;  // without keys for mining, voting and private values
+    }
     if (key && options.data_keys != nullptr) {
         to.exchange = std::make_shared<private_data::Exchange>(*key, options.data_keys,
                                                                node_.random_bytes, options.alone);
@@ -64,6 +68,16 @@ engine::Options Loop::engine_options() {
     if (options.mine) to.miner = key;
     to.witnesses = node_.signers.read_witnesses(node_.dir, network);
     return to;
+}
+
+void Loop::begin_history(const engine::Options& start) {
+    const auto& options = node_.options;
+    const HistoryWorker::Options worker{first_blocks_.genesis,
+                                        {start.pinned, options.base_changes},
+                                        options.disk_reserve << 20,
+                                        [&queue = node_.queue] { queue.push(WakeUp{}); }};
+    history_.emplace(options.home, node_.disk, network_.torrents(), node_.log, *start.saved,
+                     worker);
 }
 
 void Loop::run() {
@@ -126,6 +140,7 @@ void Loop::handle_events() {
         if (can_read()) driver_.handle_all(files_.read_download());
         draft_timer_.draft([this](std::int64_t gas) { driver_.handle(engine::DraftAllowed{gas}); });
         if (ticks.take()) tick();
+        if (history_ && history_->advance(driver_.engine().chain())) reopen_ = true;
     }
 }
 
@@ -172,6 +187,7 @@ void Loop::tick() {
     set_pause(Pause::unvalidated_history, !has_whole_chain());
     storage_.log_repairs();
     share_bases();
+    if (history_) history_->tick(storage_.is_disk_low());
     if (!storage_.is_disk_low()) segment_repair_.update(storage_.store().damage());
     if (const auto progress = files_.log_progress()) driver_.handle(*progress);
     for (auto& vote : node_.signers.take_late_votes())
@@ -197,8 +213,9 @@ void Loop::renew_link_token() {
 void Loop::refresh_info() {
     api::NodeInfo info;
     info.alone = node_.options.alone;
-    info.has_locked_values =
-        private_file_ == nullptr && std::filesystem::exists(node_.options.home + "/private.log");
+    info.has_locked_values = !history_ && private_file_ == nullptr &&
+                             std::filesystem::exists(node_.options.home + "/private.log");
+    if (history_) info.history = history_->info();
     info.storage = storage_.info();
     info.storage.is_disk_full = is_disk_full_;
     replay_.describe(info.storage);
@@ -254,6 +271,7 @@ void Loop::handle(const miner::Solution& solution) {
 }
 
 void Loop::handle(wire::SwarmEvent event) {
+    if (history_ && history_->observe(event)) return;
     if (auto fetched = segment_repair_.observe(event))
         return storage_.saver().replace(std::move(*fetched));
     network_.observe(event);
@@ -297,6 +315,10 @@ void Loop::perform(const engine::StoreBlock& block) {
 
 void Loop::perform(engine::StorePrivate what) {
     write_when_possible([&] { private_file_->write(what.writes); });
+}
+
+void Loop::perform(engine::ForwardHistory answer) {
+    if (history_) history_->receive(std::move(answer));
 }
 
 void Loop::perform(engine::PublishView what) {

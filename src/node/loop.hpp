@@ -11,6 +11,7 @@
 #include "node/base_seeds.hpp"
 #include "node/draft_budget.hpp"
 #include "node/genesis_file.hpp"
+#include "node/history_validation.hpp"
 #include "node/miner_jobs.hpp"
 #include "node/network.hpp"
 #include "node/private_file.hpp"
@@ -35,6 +36,7 @@ class Loop final : engine::Host {
         const jose::RandomBytes& random_bytes;
         Logger& log;
         const store::DataDir& dir;
+        disk::Disk& disk;
         EventQueue& queue;
         Signers& signers;
         ApiServer& api;
@@ -64,6 +66,7 @@ class Loop final : engine::Host {
     void perform(const engine::StopMining& what) override;
     void perform(const engine::StoreBlock& block) override;
     void perform(engine::StorePrivate what) override;
+    void perform(engine::ForwardHistory answer) override;
     void perform(engine::PublishView what) override;
     void perform(const engine::LogLine& line) override { node_.log.write("log", line.text); }
     std::string sign(const engine::SignVote& vote) override;
@@ -76,6 +79,7 @@ class Loop final : engine::Host {
     void handle_message(engine::Scheduler::From from);
 
     engine::Options engine_options();
+    void begin_history(const engine::Options& start);
     void restore();
     void serve();
     void keep_pending();
@@ -87,7 +91,7 @@ class Loop final : engine::Host {
     void share_bases();
     void renew_link_token();
     void refresh_info();
-    [[nodiscard]] bool has_whole_chain() const { return !replay_.lacks_blocks(); }
+    [[nodiscard]] bool has_whole_chain() const { return !history_ && !replay_.lacks_blocks(); }
     [[nodiscard]] bool is_ending() const { return reopen_ || node_.queue.is_stopped(); }
 
     LastingParts node_;
@@ -97,6 +101,7 @@ class Loop final : engine::Host {
     Storage& storage_;
     SegmentRepair segment_repair_;
     BaseSeeds base_seeds_{node_.options.home, network_.torrents(), node_.log};
+    std::optional<HistoryValidation> history_;   // set if the store is provisional
     std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
     ResourceMonitor resources_;
     miner::Miner miner_;

@@ -9,6 +9,7 @@
 #include "chain/genesis.hpp"
 #include "node/loop.hpp"
 #include "node/pinned_block.hpp"
+#include "node/provisional_store.hpp"
 #include "node/snapshot_start.hpp"
 #include "store/system_disk.hpp"
 
@@ -50,6 +51,7 @@ struct Node::Impl {
         if (link != nullptr) accept_link(*link, torrent, *first_blocks.genesis);
         if (options.only_join) return;
         while (!queue.is_stopped()) {
+            delete_obsolete_store(disk);
             if (!network) open_network(torrent);
             network->join(*first_blocks.genesis, text, link);
             fetch_snapshot_if_new(
@@ -69,9 +71,11 @@ struct Node::Impl {
         const std::string folder = disk.exists(kSnapshotFolder) ? kSnapshotFolder : "";
         chain_store::ChainStore store{
             disk, folder, genesis, {PinnedBlock{dir, genesis->id()}.read(), options.base_changes}};
+        if (!folder.empty() && !store.saved_height())
+            return LoopDamage{"The snapshot is damaged, or does not contain the pinned block."};
         try {
             Storage storage{options, disk, store, [this] { queue.push(WakeUp{}); }, log};
-            Loop loop{{options, random_bytes, log, dir, queue, signers, api, repairs},
+            Loop loop{{options, random_bytes, log, dir, disk, queue, signers, api, repairs},
                       *network,
                       storage,
                       first_blocks};
@@ -90,14 +94,19 @@ struct Node::Impl {
     }
 
     void prepare_repair(const LoopDamage& damage) {
-        if (damage.needs_rebuild) chain_store::ChainStore::delete_derived(disk, "");
+        const char* remedy = " The node opens its files again.";
+        if (disk.exists(kSnapshotFolder)) {
+            discard_damaged_snapshot(disk);
+            remedy = " The node gets its state from the peers again.";
+        } else if (damage.needs_rebuild) {
+            chain_store::ChainStore::delete_derived(disk, "");
+            remedy = " The node rebuilds its state from the blocks.";
+        }
         if (!repairs.allow(std::chrono::steady_clock::now()))
             throw std::runtime_error{
                 damage.message + " The node stops, because it has already repaired its files " +
                 std::to_string(RepairLimit::kPerWeekMax) +
                 " times within a week. Check the disk and the memory of this machine."};
-        const char* remedy = damage.needs_rebuild ? " The node rebuilds its state from the blocks."
-                                                  : " The node opens its files again.";
         log.write("damaged", damage.message + remedy, base::Json::object(), Level::warning);
     }
 

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "node/network.hpp"
+#include "node/provisional_store.hpp"
 
 namespace node {
 
-/// The provisional store in the data directory.  It gets this name when it is complete.
-inline constexpr const char* kSnapshotFolder = "snapshot";
-/// While this file exists, a node looks for a snapshot although it has blocks.
-inline constexpr const char* kSnapshotWantedFile = "snapshot.wanted";
 /// If this file exists, the node never looks for a snapshot.
 inline constexpr const char* kFullSyncFile = "full_sync";
 

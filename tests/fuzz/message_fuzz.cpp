@@ -91,8 +91,21 @@ PrivateMessage make_private_message(InputReader& reader) {
     }
 }
 
+HistoryMessage make_history_message(InputReader& reader) {
+    const base::Height first{reader.non_negative() / 2};
+    const base::Height end{first.value + 1 + reader.non_negative() / 2};
+    switch (reader.number(3)) {
+        case 0: return GetOldIds{first, end};
+        case 1:
+            return OldIds{
+                first, reader.ids<base::BlockId>(0, kIdsMax), {reader.id<base::BlockId>().hash}};
+        case 2: return GetOldBlocks{first, end, reader.non_negative()};
+        default: return OldBlocks{first, reader.non_negative(), reader.lines()};
+    }
+}
+
 Message make_message(InputReader& reader) {
-    switch (reader.number(12)) {
+    switch (reader.number(13)) {
         case 0: {
             Hello hello;
             hello.network = reader.id<base::NetworkId>();
@@ -115,6 +128,7 @@ Message make_message(InputReader& reader) {
         case 9: return make_private_message(reader);
         case 10: return GetSnapshot{{reader.non_negative()}, reader.non_negative()};
         case 11: return SnapshotPart{reader.line(), reader.number(1) == 1};
+        case 12: return make_history_message(reader);
         default: return Blocks{reader.id<base::BlockId>(), reader.non_negative(), reader.lines()};
     }
 }
@@ -184,6 +198,17 @@ struct IsValid {
         return items(m.items) && static_cast<int>(m.route) <= 2;
     }
     bool operator()(const PrivateMessage& m) const { return std::visit(*this, m); }
+
+    bool operator()(const GetOldIds& m) const { return m.first.value >= 0 && m.first < m.end; }
+    bool operator()(const OldIds& m) const {
+        return m.ids.size() <= 4'096 && distinct(m.ids) && m.path.size() <= 64 &&
+               m.files.size() <= 16;
+    }
+    bool operator()(const GetOldBlocks& m) const {
+        return m.first.value >= 0 && m.first < m.end && m.from >= 0;
+    }
+    bool operator()(const OldBlocks& m) const { return m.from >= 0 && lines(m.lines); }
+    bool operator()(const HistoryMessage& m) const { return std::visit(*this, m); }
 };
 
 }  // namespace

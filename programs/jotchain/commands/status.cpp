@@ -67,6 +67,29 @@ std::string describe_sync(const Json& status) {
     return behind > 0 ? count(behind, "block") + " behind the best peer" : "up to date";
 }
 
+/// Lines for a node that has started from a snapshot and has not validated all blocks yet.
+std::vector<std::string> describe_history_validation(const Json& status) {
+    const Json* history = status.find("history");
+    if (history == nullptr) return {};
+    std::vector<std::string> lines{
+        fmt::format("validated up to block {} of {}; this node started from a snapshot of block {}",
+                    number_of(*history, "validated"), number_of(status, "height"),
+                    number_of(*history, "snapshot"))};
+    const auto state = text_of(*history, "state");
+    if (state == "waits_for_peer")
+        lines.emplace_back("waiting for a peer that has the older blocks");
+    if (state == "paused") lines.emplace_back("paused; the log of the node says why");
+    if (const Json* block = history->find("invalid_block"))
+        lines.push_back(fmt::format("stopped, because block {} breaks rule {}",
+                                    number_of(*block, "height"), text_of(*block, "rule")));
+    std::string tasks;
+    for (const auto& task : texts_of(*history, "postponed"))
+        tasks += (tasks.empty() ? "" : ", ") + task;
+    std::ranges::replace(tasks, '_', ' ');
+    lines.push_back("not available until all blocks are validated: " + tasks);
+    return lines;
+}
+
 std::string describe_peers(const Json& status) {
     const auto& peers = list_of(status, "peers");
     const auto silent = std::ssize(peers) - number_of(status, "ready_peers");
@@ -102,6 +125,7 @@ std::vector<std::string> list_peers(const Json& status) {
 
 std::string describe_mining(const Json& status) {
     const bool pending = number_of(status, "pending") > 0;
+    if (status.find("history") != nullptr) return "off: the history is not validated";
     if (!flag_of(status, "mine_option")) return "off";
     if (!flag_of(status, "may_mine")) return "off: the wallet may not mine the next block";
     if (flag_of(status, "mining"))
@@ -200,6 +224,8 @@ void print_status(const Json& status) {
     print_row("head", describe_head(status));
     print_row("final", describe_finality(status));
     print_row("sync", describe_sync(status));
+    for (const char* name = "history"; const auto& line : describe_history_validation(status))
+        print_row(std::exchange(name, ""), line);
     print_row("this node",
               status.find("member") != nullptr
                   ? "is the member " + text_of(status, "member")
