@@ -16,10 +16,10 @@ jot_module(workbench PURE     USES contract lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire
                          TESTS_USE testnet lang)
 jot_module(engine    PURE     USES base contract ledger chain wire private_data
-                         TESTS_USE testnet)
+                         TESTS_USE testnet disk chain_store)
 jot_module(api       PURE     USES base contract ledger chain private_data engine lang
                          TESTS_USE testnet)
-jot_module(sim       PURE     USES base jose ledger chain testnet wire engine)
+jot_module(sim       PURE     USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk)
 jot_module(read_model         USES base contract ledger chain private_data engine api
                          TESTS_USE testnet lang LINKS PkgConfig::sqlite Threads::Threads)

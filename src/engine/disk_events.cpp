@@ -165,9 +165,10 @@ void Engine::on(const FileEnd& event) {
     const bool has_failed = chain_.tip()->height() < download->offer().last;
     sync_.end_file(has_failed);
     if (check.is_complete() && files_.wants_download(*file))
-        seed({*file, ShareFile::Source::download, {}}, event.bytes);
-    else
-        effects_.push_back(RemoveFile{*event.download});
+        return seed({*file, ShareFile::Source::download, {}}, event.bytes);
+    effects_.push_back(RemoveFile{*event.download});
+    // Peers offer the next segments when they learn the new height.
+    for (const auto peer : peers_.all()) send_hello(peer);
 }
 
 void Engine::cancel_file() {

@@ -2,52 +2,15 @@
 // The files of blocks that nodes write, seed and download from each other.
 #include <gtest/gtest.h>
 
-#include "engine/engine_fixture.hpp"
+#include "engine/files_fixture.hpp"
 
 namespace engine {
 
 namespace {
 
-ledger::Params segments_of(std::int64_t blocks) {
-    ledger::Params params;
-    params.segment_blocks_max = blocks;
-    return params;
-}
-
-/// Mines blocks up to this height.  The founder votes for each checkpoint.
-void grow_to(TestNetwork& net, std::int64_t height) {
-    while (net.chain->tip()->height().value < height) {
-        const auto& tip = net.chain->tip();
-        std::vector<std::string> votes;
-        if (tip->height().value % tip->params().checkpoint_interval == 0)
-            votes.push_back(net.vote("founder", *tip));
-        ASSERT_TRUE(net.mine(votes).has_value());
-    }
-}
-
-std::string text_of_blocks(TestNetwork& net, std::int64_t first, std::int64_t last) {
-    std::string text;
-    for (auto height = first; height <= last; ++height)
-        text += chain::block_text(net.chain->tip()->ancestor({height})->content);
-    return text;
-}
-
 std::string segment_text(TestNetwork& net, std::int64_t number) {
     const auto& tip = *net.chain->tip();
     return chain::segment_text(tip, *chain::find_segment(tip, number));
-}
-
-void tick(EngineNetwork& nodes, std::size_t node, int times) {
-    for (int i = 0; i < times; ++i) nodes.handle(node, Tick{});
-}
-
-/// A peer offers a file, and the node downloads it.  Returns the effects of its content.
-Effects download(EngineNetwork& nodes, std::size_t node, TestNetwork& net,
-                 const wire::FileOffer& file, const std::string& text) {
-    auto hello = hello_of(net);
-    hello.files = {file};
-    EXPECT_TRUE(has_effect<DownloadFile>(nodes.connect_peer(node, {99}, hello)));
-    return nodes.read_file(node, file.name, text, file.id);
 }
 
 }  // namespace
@@ -73,9 +36,9 @@ TEST(EngineFiles, all_nodes_write_equal_segments_even_if_blocks_arrived_in_anoth
     nodes.restore_blocks(second, 3, 4);
     for (const auto& block : branch) nodes.handle(second, BlockRestored{block});
     nodes.restore_blocks(second, 5);
-    EXPECT_TRUE(nodes.observed.written_files.empty()) << "before the whole disk is read";
-    tick(nodes, first, 5);
-    tick(nodes, second, 5);
+    EXPECT_TRUE(nodes.observed.shared_files.empty()) << "before the blocks are saved";
+    nodes.node(first).save();
+    nodes.node(second).save();
     ASSERT_EQ(nodes.view(first).final->height().value, 16);
     for (std::int64_t number = 0; number < 3; ++number) {
         const auto name = chain::segment_name(number);
@@ -85,7 +48,7 @@ TEST(EngineFiles, all_nodes_write_equal_segments_even_if_blocks_arrived_in_anoth
         EXPECT_EQ(nodes.view(first).files.at(static_cast<std::size_t>(number)).id,
                   base::torrent_v2(name, text).id);
     }
-    EXPECT_EQ(nodes.observed.written_files.size(), 6U) << "the fourth segment is not final";
+    EXPECT_EQ(nodes.observed.shared_files.size(), 6U) << "the fourth segment is not final";
     EXPECT_EQ(nodes.view(first).files, nodes.view(second).files);
 }
 
@@ -96,9 +59,9 @@ TEST(EngineFiles, a_new_node_downloads_all_segments_although_one_hello_cannot_li
     const auto old_node = nodes.add_node();
     nodes.now = net.chain->tip()->header().iat;
     nodes.restore_blocks(old_node, 3);
-    tick(nodes, old_node, 40);
+    nodes.node(old_node).save();
     ASSERT_EQ(nodes.view(old_node).final->height().value, 52);
-    ASSERT_EQ(nodes.observed.written_files.size(), 26U);
+    ASSERT_EQ(nodes.observed.shared_files.size(), 26U);
     ASSERT_EQ(nodes.view(old_node).files.size(), wire::kFilesMax);
     const auto new_node = nodes.add_node();
     nodes.connect(old_node, new_node);
@@ -109,8 +72,8 @@ TEST(EngineFiles, a_new_node_downloads_all_segments_although_one_hello_cannot_li
     for (std::int64_t number = 1; number < 26; ++number)
         EXPECT_EQ(nodes.observed.fetched_files.at(static_cast<std::size_t>(number - 1)),
                   chain::segment_name(number));
+    nodes.node(new_node).save();
     EXPECT_EQ(nodes.view(new_node).files, nodes.view(old_node).files);
-    tick(nodes, new_node, 40);
     EXPECT_EQ(nodes.file(new_node, chain::segment_name(0)), segment_text(net, 0));
     EXPECT_TRUE(nodes.observed.disconnect_reasons.empty());
 }
@@ -149,12 +112,11 @@ TEST(EngineFiles, removes_a_downloaded_file_that_is_not_the_segment_of_its_name)
         const auto effects =
             download(nodes, node, net, {name, base::torrent_v2(name, text).id, {0}, {last}}, text);
         const bool is_segment = last == 4;
-        EXPECT_EQ(has_effect<ShareFile>(effects), is_segment) << last;
-        EXPECT_EQ(has_effect<RemoveFile>(effects), !is_segment) << last;
+        EXPECT_FALSE(has_effect<ShareFile>(effects)) << "only the store writes segments";
+        EXPECT_TRUE(has_effect<RemoveFile>(effects)) << last;
         EXPECT_EQ(nodes.observed.disconnect_reasons,
                   is_segment ? std::vector<Fault>{} : std::vector{Fault::wrong_segment});
         EXPECT_EQ(nodes.view(node).tip->height().value, last) << "its blocks are valid";
-        EXPECT_EQ(nodes.view(node).files.size(), is_segment ? 1U : 0U);
     }
 }
 
@@ -168,10 +130,9 @@ TEST(EngineFiles, replaces_a_segment_of_another_branch_when_its_own_segment_is_f
     EngineNetwork nodes{net};
     const auto node = nodes.add_node();
     nodes.now = net.chain->tip()->header().iat;
-    EXPECT_TRUE(
-        has_effect<ShareFile>(download(nodes, node, net, {name, other_id, {0}, {3}}, other_text)));
+    EXPECT_TRUE(has_effect<ShareFile>(nodes.read_file(node, name, other_text)));
     nodes.restore_blocks(node, 3);
-    const auto effects = nodes.handle(node, Tick{});
+    const auto effects = nodes.node(node).save();
     ASSERT_TRUE(has_effect<RemoveFile>(effects));
     ASSERT_TRUE(has_effect<ShareFile>(effects));
     EXPECT_LT(position_of<RemoveFile>(effects), position_of<ShareFile>(effects));
@@ -186,27 +147,6 @@ TEST(EngineFiles, replaces_a_segment_of_another_branch_when_its_own_segment_is_f
     ASSERT_TRUE(has_effect<DownloadFile>(nodes.connect_peer(node, {98}, hello)));
     for (auto& event : file_events(name, other_text, other_id))
         EXPECT_FALSE(has_effect<ShareFile>(nodes.handle(node, std::move(event))));
-}
-
-TEST(EngineFiles, keeps_valid_segments_on_the_disk_and_writes_damaged_ones_again) {
-    TestNetwork net{segments_of(5)};
-    grow_to(net, 21);
-    auto damaged = segment_text(net, 1);
-    damaged[damaged.size() / 2] = damaged[damaged.size() / 2] == 'A' ? 'B' : 'A';
-    EngineNetwork nodes{net};
-    const auto node = nodes.add_node();
-    nodes.now = net.chain->tip()->header().iat;
-    nodes.restore_blocks(node, 3);
-    const auto valid = nodes.read_file(node, chain::segment_name(0), segment_text(net, 0));
-    ASSERT_TRUE(has_effect<ShareFile>(valid));
-    EXPECT_EQ(find_effect<ShareFile>(valid)->source, ShareFile::Source::disk);
-    const auto invalid = nodes.read_file(node, chain::segment_name(1), damaged);
-    EXPECT_FALSE(has_effect<ShareFile>(invalid));
-    EXPECT_TRUE(has_effect<LogLine>(invalid));
-    nodes.read_file(node, chain::segment_name(2), segment_text(net, 2));
-    tick(nodes, node, 5);
-    EXPECT_EQ(nodes.observed.written_files, std::vector{chain::segment_name(1)});
-    EXPECT_EQ(nodes.file(node, chain::segment_name(1)), segment_text(net, 1));
 }
 
 TEST(EngineFiles, restores_blocks_from_segments_if_the_block_log_was_lost) {

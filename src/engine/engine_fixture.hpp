@@ -15,6 +15,8 @@
 
 #include "base/torrent.hpp"
 #include "chain/test_network.hpp"
+#include "chain_store/chain_store.hpp"
+#include "disk/memory_disk.hpp"
 #include "engine/driver.hpp"
 #include "engine/file_events.hpp"
 #include "wire/memory_swarm.hpp"
@@ -27,7 +29,7 @@ using chain::TestNetwork;
 /// What happened in a network, for tests to check.
 struct Observations {
     std::vector<Fault> disconnect_reasons;
-    std::vector<std::string> written_files;
+    std::vector<std::string> shared_files;
     std::vector<std::string> fetched_files;
     int votes_signed = 0;
 };
@@ -40,6 +42,7 @@ class TestNode final : public Host {
         bool is_witness = false;
         std::optional<VoteMemory> last_vote = std::nullopt;
         bool alone = false;
+        chain::ValidBlockPtr saved = nullptr;
     };
     /// The test may change `now` and `mines_empty_blocks` at any time.
     TestNode(TestNetwork& net, wire::MemoryNetwork& swarm, const std::string& name,
@@ -60,6 +63,23 @@ class TestNode final : public Host {
         effects_.clear();
         driver_.handle(std::move(event));
         return effects_;
+    }
+    Effects handle_all(std::vector<Event> events) {
+        effects_.clear();
+        driver_.handle_all(std::move(events));
+        return effects_;
+    }
+    /// Saves the final blocks in a real store, so that the engine removes them from its memory.
+    Effects save() {
+        const auto final = view_->final;
+        if (final->parent == nullptr) return {};
+        if (store_ == nullptr) {
+            store_ = std::make_unique<chain_store::ChainStore>(disk, "", view_->genesis);
+            EXPECT_FALSE(store_->next_to_replay().has_value());
+        }
+        auto height = store_->saved_height().value_or(base::Height{0});
+        while (height < final->height()) store_->append(final->ancestor({++height.value})->content);
+        return handle(BlockSaved{store_->save(final)});
     }
     /// Gives a file of blocks to the engine: the download with this id, or a file from the disk.
     Effects read_file(const std::string& name, const std::string& text,
@@ -88,6 +108,7 @@ class TestNode final : public Host {
     [[nodiscard]] const Work& last_work() const { return driver_.engine().last_work(); }
     [[nodiscard]] wire::MemorySwarm& swarm() { return swarm_; }
 
+    disk::MemoryDisk disk;
     std::optional<chain::Draft> draft;  // for which the miner searches a nonce
     std::int64_t received_bytes = 0;    // of messages from the swarm
 
@@ -115,7 +136,9 @@ class TestNode final : public Host {
     }
     void perform(const ShareFile& effect) override {
         const auto& name = effect.file.name;
-        if (effect.source != ShareFile::Source::disk) observed_.written_files.push_back(name);
+        observed_.shared_files.push_back(name);
+        if (const auto text = ::disk::read_file(disk, "segments/" + name, 1 << 24))
+            files_.write(folder_, name, *text);
         if (effect.source == ShareFile::Source::chain) files_.write(folder_, name, text_of(effect));
         const auto torrent = base::torrent_v2(name, file(name));
         EXPECT_EQ(torrent.id, effect.file.id);
@@ -156,6 +179,7 @@ class TestNode final : public Host {
     static Options options(TestNetwork& net, const Setup& setup) {
         Options options;
         options.alone = setup.alone;
+        options.saved = setup.saved;
         if (setup.miner.empty()) return options;
         options.miner = net.key(setup.miner).id();
         if (setup.last_vote || setup.is_witness)
@@ -182,6 +206,7 @@ class TestNode final : public Host {
     Observations& observed_;
     std::string folder_;
     std::string miner_;
+    std::unique_ptr<chain_store::ChainStore> store_;
     std::shared_ptr<const View> view_;
     Effects effects_;
     bool draft_requested_ = false;
@@ -209,7 +234,7 @@ class EngineNetwork {
         const auto index = nodes_.size();
         nodes_.push_back(std::make_unique<TestNode>(
             net_, swarm_, std::to_string(index),
-            TestNode::Setup{miner.value_or(""), is_witness, last_vote, alone}, now,
+            TestNode::Setup{miner.value_or(""), is_witness, last_vote, alone, saved}, now,
             mines_empty_blocks, observed));
         restore_blocks(index, 1, 2);
         return index;
@@ -245,10 +270,11 @@ class EngineNetwork {
         node(index).mine_block();
         deliver();
     }
-    /// In each second, every node gets a tick, and one of those that mine finds a block.
+    /// In each second, every node saves and gets a tick, and one of those that mine finds a block.
     void run_seconds(int seconds) {
         for (int i = 0; i < seconds; ++i) {
             now.seconds += 1;
+            for (const auto& node : nodes_) node->save();
             for (const auto& node : nodes_) node->handle(Tick{});
             deliver();
             if (const auto miner =
@@ -273,6 +299,7 @@ class EngineNetwork {
     Observations observed;
     base::Time now{chain::kStart + 100};
     bool alone = false;               // nodes that are added from now on mine without peers too
+    chain::ValidBlockPtr saved;       // nodes that are added from now on begin at this block
     bool mines_empty_blocks = false;  // otherwise drafts without entries are ignored
 
   private:

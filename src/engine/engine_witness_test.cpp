@@ -121,7 +121,7 @@ TEST(EngineWitness, an_idle_network_adds_a_witness_whose_first_vote_was_for_anot
     const Height checkpoint{tip->height().value / 4 * 4};
     const auto bob = nodes.add_node("bob", kNeverVoted);
     for (Height height{3}; height < checkpoint; height = height.next())
-        nodes.handle(bob, BlockRestored{tip->ancestor(height)->content});
+        nodes.handle(bob, BlockRestored{tip->block_at(height).content});
     nodes.handle(bob, BlockRestored{network.net.block_on(nodes.view(bob).tip, {}, "alice", 3)});
     const auto votes = nodes.observed.votes_signed;
     nodes.run_seconds(30);

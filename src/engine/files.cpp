@@ -71,7 +71,7 @@ std::vector<wire::FileOffer> Files::list(const chain::ValidBlock& tip) const {
 }
 
 void FileCheck::add(const chain::BlockSummary& block) {
-    if (first_ && !fault_ && block.header().prev != last_.id)
+    if (first_ && is_complete_ && !fault_ && block.header().prev != last_.id)
         fail({Fault::unknown_parent, "block " + std::to_string(block.height().value)});
     if (!first_) first_ = block.height();
     last_ = {block.height(), block.id()};

@@ -41,17 +41,12 @@ TEST(Files, does_not_offer_an_export_that_other_nodes_would_refuse) {
     EXPECT_EQ(files.list(tip).size(), 1U) << "`status` shows it";
 }
 
-TEST(Files, a_download_does_not_replace_an_export_or_an_equal_segment) {
+TEST(Files, a_download_replaces_neither_an_export_nor_a_segment) {
     Files files;
-    EXPECT_FALSE(files.has_better_than({"blocks.txt", {}, {0}, {9}}));
+    EXPECT_TRUE(files.wants_download({"blocks.txt", {}, {0}, {9}}));
+    EXPECT_FALSE(files.wants_download(segment(1)));
     files.add({"blocks.txt", {}, {0}, {3}}, 1'000);
-    EXPECT_TRUE(files.has_better_than({"blocks.txt", {}, {0}, {9}}));
-    EXPECT_FALSE(files.has_better_than(segment(1)));
-    files.add(segment(1), 1'000);
-    EXPECT_TRUE(files.has_better_than(segment(1)));
-    auto other = segment(1);
-    other.id = {base::sha256("another branch")};
-    EXPECT_FALSE(files.has_better_than(other));
+    EXPECT_FALSE(files.wants_download({"blocks.txt", {}, {0}, {9}}));
 }
 
 // Otherwise the node would offer peers a file whose last block is below its first one.
@@ -61,7 +56,7 @@ TEST(FileCheck, refuses_blocks_that_do_not_follow_each_other) {
     for (const auto& blocks : {std::vector{tip->parent, tip}, std::vector{tip, tip->parent},
                                std::vector{net.chain->genesis(), tip}}) {
         FileCheck check;
-        for (const auto& block : blocks) check.add(block);
+        for (const auto& block : blocks) check.add(*block);
         const auto file = check.finish({{}, "blocks.txt", {}, 1'000, {}});
         EXPECT_EQ(file.has_value(), blocks[1]->parent == blocks[0]);
         if (!file) {
@@ -74,7 +69,7 @@ TEST(FileCheck, refuses_an_empty_file_and_a_wrong_segment) {
     chain::TestNetwork net;
     EXPECT_EQ(FileCheck{}.finish({}).fault(), Fault::block_shape);
     FileCheck check;
-    check.add(net.chain->genesis());
+    check.add(*net.chain->genesis());
     EXPECT_EQ(check.finish({{}, chain::segment_name(0), {}, 1'000, {}}).fault(),
               Fault::wrong_segment);
     const auto file = check.finish({{}, "blocks.txt", {}, 1'000, {}});

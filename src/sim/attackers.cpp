@@ -93,7 +93,7 @@ CheckpointForker::CheckpointForker(Node& node) : node_{node} {
 const chain::ValidBlock* CheckpointForker::target() const {
     const auto& view = node_.view();
     const auto& checkpoint = *view.checkpoint;
-    const bool is_new = checkpoint.height() > last_target_ && checkpoint.height() > base::Height{0};
+    const bool is_new = checkpoint.height() > last_target_ && checkpoint.parent != nullptr;
     const bool in_time = view.tip->height().value < checkpoint.height().value + 2;
     const bool is_own = checkpoint.miner() == node_.signer().key().id();
     return is_new && in_time && !is_own && view.votes > 0 ? &checkpoint : nullptr;
@@ -129,8 +129,7 @@ SecretMiner::SecretMiner(Node& node, Moment moment) : node_{node}, moment_{momen
 /// which the branch starts.
 bool SecretMiner::has_failed() const {
     const auto& view = node_.view();
-    return base_ == nullptr || view.justified->id() != base_->id() ||
-           view.tip->ancestor(base_->height())->id() != base_->id();
+    return base_ == nullptr || view.justified->id() != base_->id() || !view.tip->contains(*base_);
 }
 
 bool SecretMiner::moment_has_come() const {

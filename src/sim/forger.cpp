@@ -58,7 +58,7 @@ void Forger::create_entries(const Participants& participants) {
     }
     wire::Inv invented;
     while (invented.ids.size() < 256) invented.ids.push_back({random_hash()});
-    const wire::Entries replayed{tip.ancestor({2})->content.entries};
+    const wire::Entries replayed{tip.block_at({2}).content.entries};
     entries_ = {wire::encode(wrong_seq), wire::encode(unknown), wire::encode(invented),
                 wire::encode(replayed)};
     forged_.tokens = {wrong_seq.tokens.front()};
@@ -81,10 +81,12 @@ void Forger::create_votes(jose::Signer& witness) {
 void Forger::create_questions() {
     wire::GetBlocks blocks;
     wire::Get entries;
-    for (auto block = miner_.view().tip; block != nullptr; block = block->parent) {
-        if (block->height().value >= std::int64_t{wire::kBlocksMax}) continue;
-        blocks.ids.push_back(block->id());
-        for (const auto& receipt : block->receipts) entries.ids.push_back(receipt.id);
+    const auto& tip = *miner_.view().tip;
+    const auto last = std::min(tip.height().value, std::int64_t{wire::kBlocksMax} - 1);
+    for (auto height = last; height >= 0; --height) {
+        const auto block = tip.block_at({height});
+        blocks.ids.push_back(block.id());
+        for (const auto& receipt : block.receipts) entries.ids.push_back(receipt.id);
     }
     questions_ = {wire::encode(blocks), wire::encode(entries), wire::encode(true_hello()),
                   wire::encode(wire::GetHeaders{{miner_.view().genesis->id()}})};

@@ -36,7 +36,8 @@ Genesis create_network(const Participants& participants, std::int64_t now,
                        const GenesisOptions& options) {
     jose::Signer& founder = *participants.keys.front();
     auto params = options.params;
-    params.difficulty_min = 54;  // from a lower one it could not rise, because it is rounded
+    params.difficulty_min = 54;      // from a lower one it could not rise, because it is rounded
+    params.segment_blocks_max = 50;  // so that every simulation writes and downloads segments
     std::vector<Json> functions;
     for (const auto& payload : participants.functions) {
         auto function = base::parse_json(payload);

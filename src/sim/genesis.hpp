@@ -20,7 +20,7 @@ struct GenesisOptions {
     bool witnesses_vote = false;            // true: add blocks until all of them are voters
     std::int64_t difficulty = kDifficulty;  // of the first blocks
     std::size_t admins = 1;                 // the same for the role `admin`
-    ledger::Params params = {};             // `difficulty_min` is replaced
+    ledger::Params params = {};             // create_network replaces two of them
 };
 
 /// The blocks that all nodes of a simulation have at its start.  Every wallet may mine.

@@ -12,10 +12,10 @@ namespace {
 
 constexpr std::size_t kFaultsMax = 8;  // of one simulation: later ones are mostly consequences
 
-std::string short_id(const chain::ValidBlock& block) { return block.id().hex().substr(0, 12); }
+std::string short_id(const chain::BlockSummary& block) { return block.id().hex().substr(0, 12); }
 
 /// "Block 7 (0f3a…): "
-std::string in_block(const chain::ValidBlock& block) {
+std::string in_block(const chain::BlockSummary& block) {
     return "Block " + std::to_string(block.height().value) + " (" + short_id(block) + "): ";
 }
 
@@ -38,20 +38,23 @@ void InvariantChecker::check(const engine::View& view) {
     const auto [known, is_new] = roots_.emplace(tip.id(), roots);
     if (!is_new && known->second != roots)
         add_fault(in_block(tip) + "two nodes have different states after it.");
-    check_final(view.final);
+    check_final(*view.final);
     if (tip.ancestor(view.final->height()) != view.final.get())
         add_fault(in_block(tip) + "it is the tip of a node, but not on its last final block.");
     check_new_blocks(tip);
 }
 
-void InvariantChecker::check_final(const chain::ValidBlockPtr& final) {
-    if (final_ == nullptr || final->height() > final_->height()) {
-        if (final_ != nullptr && final->ancestor(final_->height())->id() != final_->id())
-            add_fault(in_block(*final_) + "it was final, but was replaced.");
-        final_ = final;
-    } else if (final_->ancestor(final->height())->id() != final->id()) {
-        add_fault(in_block(*final) + "it is final, but so is another block of this height.");
+void InvariantChecker::check_final(const chain::ValidBlock& final) {
+    if (final_ && final.height() <= final_->height()) {
+        if (final_ids_[static_cast<std::size_t>(final.height().value)] != final.id())
+            add_fault(in_block(final) + "it is final, but so is another block of this height.");
+        return;
     }
+    if (final_ && !final.contains(*final_))
+        add_fault(in_block(*final_) + "it was final, but was replaced.");
+    final_ = final;
+    while (std::ssize(final_ids_) <= final.height().value)
+        final_ids_.push_back(final.id_at({std::ssize(final_ids_)}));
 }
 
 void InvariantChecker::check_new_blocks(const chain::ValidBlock& tip) {
@@ -85,9 +88,9 @@ void InvariantChecker::read_entries(const chain::ValidBlock& block, History& his
             add_fault(in_block(block) + "an entry is neither a transaction nor a vote.");
             continue;
         }
-        const auto* target = block.ancestor(vote->target.height);
-        if (target == nullptr || target->id() != vote->target.id ||
-            target->height() <= block.parent->finality.final)
+        const auto target = vote->target.height;
+        if (target > block.height() || block.id_at(target) != vote->target.id ||
+            target <= block.parent->finality.final)
             add_fault(in_block(block) + "it contains a vote for another chain or a final block.");
         if (!history.votes[vote->target.height.value].insert(base::text(vote->jws.kid)).second)
             add_fault(in_block(block) + "it contains a second vote of a witness for a checkpoint.");
@@ -99,7 +102,7 @@ void InvariantChecker::check_finality(const chain::ValidBlock& block, const Hist
     const auto& before = block.parent->finality;
     std::set<std::int64_t> justified;
     for (const auto& [height, votes] : history.votes) {
-        const auto voters = key_texts(chain::voters_of(*block.ancestor({height})));
+        const auto voters = key_texts(block.summary_at({height}).finality.voters);
         const auto counted =
             std::ranges::count_if(votes, [&](const KeyText& key) { return voters.contains(key); });
         if (3 * static_cast<std::size_t>(counted) >= 2 * voters.size()) justified.insert(height);
@@ -121,9 +124,9 @@ void InvariantChecker::check_finality(const chain::ValidBlock& block, const Hist
                   " as justified, but the highest one with enough votes is " +
                   std::to_string(highest) + '.');
     if (now.final == before.final) return;
-    const auto* next = block.ancestor({now.final.value + block.params().checkpoint_interval});
-    if (next == nullptr || !justified.contains(next->height().value) ||
-        !justified.contains(now.final.value) || next->finality.justified != now.final)
+    const base::Height next{now.final.value + block.params().checkpoint_interval};
+    if (!justified.contains(next.value) || !justified.contains(now.final.value) ||
+        block.summary_at(next).finality.justified != now.final)
         add_fault(in_block(block) + "it names checkpoint " + std::to_string(now.final.value) +
                   " as final without enough votes.");
 }

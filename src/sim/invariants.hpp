@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -27,8 +28,8 @@ class InvariantChecker {
     void check_vote(const std::string& token);
     void add_fault(std::string text);
 
-    /// The highest block that is final at any node.  Null before the first call of `check`.
-    [[nodiscard]] const chain::ValidBlockPtr& final() const { return final_; }
+    /// The highest block that is final at any node.  Empty before the first call of `check`.
+    [[nodiscard]] const std::optional<chain::BlockSummary>& final() const { return final_; }
     [[nodiscard]] const std::vector<std::string>& faults() const { return faults_; }
 
   private:
@@ -39,7 +40,7 @@ class InvariantChecker {
         std::map<std::int64_t, std::set<KeyText>> votes;  // by the target's height
     };
 
-    void check_final(const chain::ValidBlockPtr& final);
+    void check_final(const chain::ValidBlock& final);
     void check_new_blocks(const chain::ValidBlock& tip);
     void read_entries(const chain::ValidBlock& block, History& history);
     void check_finality(const chain::ValidBlock& block, const History& history);
@@ -47,7 +48,9 @@ class InvariantChecker {
     std::map<base::BlockId, std::pair<base::Hash, base::Hash>> roots_;
     std::map<base::BlockId, History> histories_;
     std::map<KeyText, std::vector<ledger::Vote>> honest_votes_;
-    chain::ValidBlockPtr final_;
+    // A ValidBlock would read the files of a node that may have crashed since.
+    std::optional<chain::BlockSummary> final_;
+    std::vector<base::BlockId> final_ids_;  // by height
     std::vector<std::string> faults_;
 };
 

@@ -51,9 +51,10 @@ bool SimNetwork::run_until(std::int64_t end, const std::function<bool()>& done) 
 
 SimNetwork::NodeIndex SimNetwork::add_node(std::size_t wallet) {
     const NodeIndex index = nodes_.size();
-    nodes_.push_back(
-        std::make_unique<Node>(net_, genesis_, *participants_.keys[wallet], std::to_string(index)));
+    nodes_.push_back(std::make_unique<Node>(net_, genesis_, *participants_.keys[wallet],
+                                            std::to_string(index), ~Random{random_}.next()));
     Node& node = *nodes_.back();
+    node.storage.on_fault = [this](std::string text) { checker_.add_fault(std::move(text)); };
     node.on_job = [this, index](std::uint64_t job, std::int64_t difficulty) {
         start_mining(index, job, difficulty);
     };

@@ -14,16 +14,24 @@
 
 namespace sim {
 
-Node::Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signer, std::string name)
-    : net_{net}, genesis_{genesis}, signer_{signer}, name_{std::move(name)} {
+Node::Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signer, std::string name,
+           std::uint64_t seed)
+    : storage{genesis.genesis, seed},
+      net_{net},
+      genesis_{genesis},
+      signer_{signer},
+      name_{std::move(name)} {
     const auto votes = genesis.votes.find(signer.key().id());
-    disk.votes = votes == genesis.votes.end() ? engine::VoteMemory{} : votes->second;
+    last_vote = votes == genesis.votes.end() ? engine::VoteMemory{} : votes->second;
 }
 
 void Node::start() {
+    auto content = storage.open();
     engine::Options options;
+    options.saved = content.saved;
+    options.pauses.set(engine::Pause::unvalidated_history, true);
     options.miner = signer_.key().id();
-    options.witnesses = {{signer_.key().id(), disk.votes}};
+    options.witnesses = {{signer_.key().id(), last_vote}};
     options.alone = alone;
     driver_ = std::make_unique<engine::Driver>(options, genesis_.genesis, *this);
     swarm_ = std::make_unique<wire::MemorySwarm>(
@@ -31,12 +39,9 @@ void Node::start() {
     view_.reset();
     const std::pair statistics{reorganisations_, deepest_};
     for (const auto& block : genesis_.blocks) handle(engine::BlockRestored{block});
-    const auto blocks = disk.blocks;
-    for (std::string_view text = blocks; !text.empty();) {
-        auto block = chain::read_next_block(text);
-        JOT_ASSERT(block.has_value());
-        handle(engine::BlockRestored{std::move(*block)});
-    }
+    for (auto& block : content.blocks) handle(engine::BlockRestored{std::move(block)});
+    if (content.saved != nullptr) restore_segments(*content.saved);
+    set_paused(engine::Pause::unvalidated_history, false);
     std::tie(reorganisations_, deepest_) = statistics;  // reading the disk does not count
     engine::LinkSigner link{signer_, genesis_.genesis->id(), swarm_->tls_key()};
     handle(engine::LinkSigned{*link.renew(now())});
@@ -56,8 +61,14 @@ void Node::crash() {
 }
 
 void Node::tick() {
-    if (up()) handle(engine::Tick{});
+    handle(engine::Tick{});
     allow_draft();
+    if (!up()) return;
+    try {
+        if (auto saved = storage.work(view_->final)) handle(engine::BlockSaved{std::move(*saved)});
+    } catch (const disk::PowerCut&) {
+        lose_power();
+    }
 }
 
 void Node::allow_draft() {
@@ -112,9 +123,7 @@ void Node::on_swarm_event(wire::SwarmEvent event) {
     if (const auto* message = std::get_if<wire::MessageReceived>(&event))
         ++peers_.at(message->peer).received;
     if (const auto* file = std::get_if<wire::FileFetched>(&event)) {
-        const auto* text = net_.read(file->folder, file->name);
-        if (text == nullptr) return;
-        for (auto& read : engine::file_events(file->name, *text, file->id)) handle(std::move(read));
+        read_download(*file);
     } else {
         driver_->receive(std::move(event));
         handle_messages();
@@ -168,10 +177,13 @@ void Node::wake_up() {
 }
 
 bool Node::may_continue() {
-    if (!effects_left_ || (*effects_left_)-- != 0) return true;
+    if (!crashed_ && effects_left_ && (*effects_left_)-- == 0) lose_power();
+    return !crashed_;
+}
+
+void Node::lose_power() {
     crashed_ = true;
     on_crash();
-    return false;
 }
 
 void Node::after_step() {
@@ -195,16 +207,45 @@ void Node::perform(const engine::SetPeerWallet& effect) {
 }
 
 void Node::perform(const engine::DownloadFile& effect) {
-    swarm_->fetch({effect.offer.id, effect.offer.name, '/' + name_, "",
+    swarm_->fetch({effect.offer.id, effect.offer.name, '/' + name_ + "/download", "",
                    static_cast<std::size_t>(effect.bytes_max), effect.from});
 }
 
 void Node::perform(const engine::ShareFile& effect) {
+    JOT_ASSERT(effect.source == engine::ShareFile::Source::disk);  // simulations export no blocks
+    seed_segment(effect.file);
+}
+
+void Node::seed_segment(const wire::FileOffer& file) {
     const std::string folder = '/' + name_;
-    const auto& name = effect.file.name;
-    if (effect.source == engine::ShareFile::Source::chain)
-        net_.write(folder, name, engine::text_of(effect));
-    swarm_->share({name, folder, base::torrent_v2(name, *net_.read(folder, name)).text});
+    const auto text = storage.read_segment(file.name);
+    const auto torrent = base::torrent_v2(file.name, text);
+    if (torrent.id != file.id) storage.on_fault(file.name + " does not match its info-hash.");
+    net_.write(folder, file.name, text);
+    swarm_->share({file.name, folder, torrent.text});
+}
+
+void Node::restore_segments(const chain::ValidBlock& saved) {
+    std::vector<chain::Segment> segments;
+    while (const auto segment = chain::find_segment(saved, std::ssize(segments))) {
+        seed_segment(engine::offer_of(*segment));
+        segments.push_back(*segment);
+    }
+    handle(engine::SegmentsRestored{std::move(segments)});
+}
+
+void Node::read_download(const wire::FileFetched& file) {
+    if (const auto* text = net_.read(file.folder, file.name))
+        driver_->handle_all(engine::file_events(file.name, *text, file.id));
+}
+
+void Node::perform(const engine::StoreBlock& effect) {
+    std::string_view lines = effect.lines;
+    try {
+        storage.append(*chain::read_next_block(lines), effect.must_sync);
+    } catch (const disk::PowerCut&) {
+        lose_power();
+    }
 }
 
 void Node::perform(engine::StartMining effect) {
@@ -214,15 +255,14 @@ void Node::perform(engine::StartMining effect) {
 }
 
 std::string Node::sign(const engine::SignVote& vote) {
-    disk.votes = {vote.source, vote.target};
+    last_vote = {vote.source, vote.target};
     return jose::sign_token(signer_, jose::Typ::vote, vote.payload);
 }
 
 void Node::set_view(std::shared_ptr<const engine::View> view) {
-    if (view_ != nullptr && view->tip != view_->tip) {
-        const chain::ValidBlock* common = view_->tip.get();
-        while (view->tip->ancestor(common->height()) != common) common = common->parent.get();
-        const auto depth = view_->tip->height().value - common->height().value;
+    if (view_ != nullptr && view->tip->id() != view_->tip->id()) {
+        const auto& common = chain::common_ancestor(*view_->tip, *view->tip);
+        const auto depth = view_->tip->height().value - common.height().value;
         if (depth > 0) ++reorganisations_;
         deepest_ = std::max(deepest_, depth);
     }

@@ -10,6 +10,7 @@
 
 #include "engine/driver.hpp"
 #include "sim/genesis.hpp"
+#include "sim/storage.hpp"
 #include "wire/memory_swarm.hpp"
 #include "wire/slots.hpp"
 
@@ -27,13 +28,7 @@ struct Clock {
     }
 };
 
-/// The data of a node that survives a crash.
-struct Disk {
-    std::string blocks;                       // all accepted blocks, in the order of arrival
-    std::optional<engine::VoteMemory> votes;  // none: `votes.json` is missing
-};
-
-/// A node with a real engine, scheduler and slots.  Its clock, disk, network and miner are
+/// A node with a real engine, store, scheduler and slots.  Its clock, disk, network and miner are
 /// simulated. After each message, it handles no other one for the time that `engine::Work`
 /// estimates.
 class Node final : public engine::Host {
@@ -45,7 +40,8 @@ class Node final : public engine::Host {
         std::int64_t handled = 0;
     };
 
-    Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signer, std::string name);
+    Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signer, std::string name,
+         std::uint64_t seed = 0);
 
     /// Starts the node with the data on its disk.
     void start();
@@ -57,6 +53,9 @@ class Node final : public engine::Host {
     [[nodiscard]] bool up() const { return driver_ != nullptr && !crashed_; }
 
     void tick();
+    void set_paused(engine::Pause reason, bool applies) {
+        handle(engine::PauseChanged{reason, applies});
+    }
     /// Handles waiting messages.  Call this at the time that `on_sleep` has named.
     void wake_up();
     /// Signs a transaction and submits it to this node.  Returns its id, or nothing if it was
@@ -78,7 +77,7 @@ class Node final : public engine::Host {
     /// Called when the node starts to mine another block.
     std::function<void(std::uint64_t job, std::int64_t difficulty)> on_job;
     std::function<void()> on_step;                          // after every event
-    std::function<void()> on_crash;                         // caused by crash_at_effect
+    std::function<void()> on_crash;                         // when it has lost power
     std::function<void(const std::string& token)> on_vote;  // before the node sends it
     /// Called when the nonce for a draft was found.  If empty, the node signs the draft and adds
     /// the block.
@@ -91,7 +90,9 @@ class Node final : public engine::Host {
     std::function<void(const Connection& peer, const std::string& why)> on_close;
 
     Clock clock;
-    Disk disk;
+    // These two survive a crash.
+    Storage storage;
+    std::optional<engine::VoteMemory> last_vote;  // none: `votes.json` is missing
     bool alone = false;  // mine without peers too; takes effect at the next start
     /// The processor is slower than a real one by this factor.  Budgets fill more slowly by the
     /// same factor, so they remain the same share of the processor.
@@ -118,7 +119,13 @@ class Node final : public engine::Host {
     void close(wire::PeerId peer, const std::string& why);
     void handle_messages();
     void sleep_until(std::int64_t time);
-    void handle(engine::Event event) { driver_->handle(std::move(event)); }
+    void handle(engine::Event event) {
+        if (up()) driver_->handle(std::move(event));
+    }
+    void lose_power();
+    void restore_segments(const chain::ValidBlock& saved);
+    void seed_segment(const wire::FileOffer& file);
+    void read_download(const wire::FileFetched& file);
 
     void perform(engine::Reply effect) override { answer_ = std::move(effect.answer); }
     void perform(engine::SendMessage effect) override;
@@ -130,7 +137,7 @@ class Node final : public engine::Host {
     void perform(const engine::RequestDraft& effect) override { draft_request_ = effect; }
     void perform(engine::StartMining effect) override;
     void perform(const engine::StopMining&) override { draft_.reset(); }
-    void perform(const engine::StoreBlock& effect) override { disk.blocks += effect.lines; }
+    void perform(const engine::StoreBlock& effect) override;
     void perform(engine::StorePrivate) override {}  // simulated nodes keep no private values
     void perform(engine::PublishView effect) override { set_view(std::move(effect.view)); }
     void perform(const engine::LogLine&) override {}

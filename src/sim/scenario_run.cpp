@@ -80,8 +80,8 @@ void ScenarioRun::on_step(NodeIndex index) {
         pending.in_block = true;
         measurements_.to_block.push_back(network_.now() - pending.since);
     }
-    if (final_[index] == view.final.get()) return;
-    final_[index] = view.final.get();
+    if (final_[index] == view.final->id()) return;
+    final_[index] = view.final->id();
     std::erase_if(equivocators_, [&](const auto& equivocator) {
         const auto& [key, since] = equivocator;
         if (ledger::find_wallet_by_key(view.final->state, key)->has_role("witness")) return false;

@@ -90,7 +90,7 @@ class ScenarioRun {
     std::map<NodeIndex, std::function<void()>> after_step_;
     std::map<NodeIndex, std::int64_t> submitted_;  // the number of transactions
     std::map<NodeIndex, std::vector<PendingTransaction>> pending_;
-    std::map<NodeIndex, const chain::ValidBlock*> final_;
+    std::map<NodeIndex, base::BlockId> final_;
     std::set<std::pair<NodeIndex, std::string>> noticed_;  // by which node, and the first vote
     /// Witnesses that voted for two chains and still have their role, and since when this is known.
     std::map<base::KeyId, std::int64_t> equivocators_;

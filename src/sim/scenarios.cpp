@@ -107,7 +107,9 @@ void from_backup(ScenarioRun& run) {
     constexpr NodeIndex kRestored = 3;
     run.start();
     run.run_for(kNormal);
-    auto backup = run.network().node(kRestored).disk;
+    auto& node = run.network().node(kRestored);
+    const auto backup = node.storage.make_backup();
+    auto old_vote = node.last_vote;
     run.remove_users(kRestored);  // after the restart, its wallet would use old `seq`s again
     run.split({0, 0, 0, 1, 1});
     run.run_for(2 * kMinutes);
@@ -115,11 +117,12 @@ void from_backup(ScenarioRun& run) {
     // Without the file, the witness waits until the next checkpoint of the others is final.  That
     // does not protect it if it has voted for a higher one (SPEC, "When a witness votes").
     const auto& tip = *run.network().node(0).view().tip;
-    const bool has_voted_higher = run.network().node(kRestored).disk.votes->target.value >
-                                  tip.height().value + tip.params().checkpoint_interval;
-    if (run.seed() % 2 == 1) backup.votes.reset();
-    if (backup.votes || has_voted_higher) run.network().allow_equivocation(kRestored);
-    run.network().node(kRestored).disk = backup;
+    const bool has_voted_higher =
+        node.last_vote->target.value > tip.height().value + tip.params().checkpoint_interval;
+    if (run.seed() % 2 == 1) old_vote.reset();
+    if (old_vote || has_voted_higher) run.network().allow_equivocation(kRestored);
+    node.storage.restore(backup);
+    node.last_vote = old_vote;
     run.network().split({0, 0, 0, 0, 1});
     run.restart(kRestored);
     run.run_for(2 * kMinutes);

@@ -58,6 +58,8 @@ TEST(Simulation, contains_failures_and_transactions) {
     EXPECT_GT(result.duplicated, 0);
     EXPECT_GT(result.reorganisations, 0);
     EXPECT_GT(result.crashes, 0);
+    EXPECT_GT(result.write_crashes, 0);
+    EXPECT_GT(result.switches, 0);
     EXPECT_GT(result.clock_jumps, 0);
     EXPECT_GT(result.replayed, 0);
     EXPECT_GT(result.applied, 5);
@@ -129,7 +131,7 @@ TEST(Genesis, can_make_all_witnesses_voters) {
     EXPECT_EQ(node.view().tip->finality.voters.size(), 3U);
     EXPECT_EQ(node.view().equivocations.size(), 0U);
     EXPECT_EQ(node.view().tip->height().value, static_cast<std::int64_t>(genesis.blocks.size()));
-    EXPECT_EQ(node.disk.votes, genesis.votes.at(participants.keys.front()->key().id()));
+    EXPECT_EQ(node.last_vote, genesis.votes.at(participants.keys.front()->key().id()));
 }
 
 TEST(Node, restarts_with_its_disk_but_without_pending_transactions) {

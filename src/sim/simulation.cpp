@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The nodes run the real engine.  Only what surrounds an engine is simulated: clock, connections,
-// disk and the search for nonces.  The disk never fails.
+// The nodes run the real engine and store.  Only what surrounds them is simulated: clock,
+// connections, disk and the search for nonces.  A crash loses or tears any of the writes that are
+// not synced.
 //
 // All random numbers come from one generator, and events have a fixed order, so a seed always gives
 // the same chain.  Each message has its own delay, so messages of one connection can overtake each
@@ -24,6 +25,8 @@ constexpr std::int64_t kSettleMax = 30 * kMinutes;  // after the last submission
 constexpr std::int64_t kSubmitSeconds = 600;  // at one node
 constexpr std::int64_t kDisconnectMinutes = 10;
 constexpr std::int64_t kCrashMinutes = 20;
+constexpr std::int64_t kWriteCrashMinutes = 10;
+constexpr std::int64_t kPauseMinutes = 30;
 constexpr std::int64_t kClockJumpMinutes = 20;
 constexpr std::int64_t kReplayMinutes = 3;
 constexpr std::int64_t kClockOffsetMax = 2 * kSeconds;
@@ -45,6 +48,8 @@ class Simulation {
         for (int i = 0; i < options_.partitions; ++i) schedule_split(i);
         repeat(kDisconnectMinutes, [this] { break_connection(); });
         repeat(kCrashMinutes, [this] { crash(); });
+        repeat(kWriteCrashMinutes, [this] { crash_between_writes(); });
+        repeat(kPauseMinutes, [this] { pause(); });
         repeat(kClockJumpMinutes, [this] { change_clock(); });
         repeat(kReplayMinutes, [this] { replay(); });
         network_.run_until(end_);
@@ -116,11 +121,14 @@ class Simulation {
         const auto skip = random_.between(0, 5);
         if (!network_.node(index).up()) return;
         std::vector<std::string> newest;
-        const auto* block = network_.node(index).view().tip.get();
-        for (; block != nullptr && std::ssize(newest) <= skip; block = block->parent.get())
-            for (std::size_t i = 0; i < block->receipts.size(); ++i)
-                if (ledger::is_transaction(block->receipts[i]))
-                    newest.push_back(block->content.entries[i]);
+        const auto tip = network_.node(index).view().tip;
+        for (auto height = tip->last_transaction; height.value > 0 && std::ssize(newest) <= skip;) {
+            const auto block = tip->block_at(height);
+            for (std::size_t i = 0; i < block.receipts.size(); ++i)
+                if (ledger::is_transaction(block.receipts[i]))
+                    newest.push_back(block.content.entries[i]);
+            height = tip->summary_at({height.value - 1}).last_transaction;
+        }
         ++result_.replayed;
         network_.node(index).submit_token(newest.back());
     }
@@ -142,6 +150,21 @@ class Simulation {
         if (!network_.node(index).up()) return;
         ++result_.crashes;
         network_.node(index).crash_at_effect(random_.between(0, 40));
+    }
+
+    void crash_between_writes() {
+        auto& node = network_.node(draw_node());
+        if (node.up()) node.storage.cut_power_after(random_.between(0, 300));
+    }
+
+    void pause() {
+        auto& node = network_.node(draw_node());
+        const auto reason =
+            random_.one_in(2) ? engine::Pause::low_disk : engine::Pause::saving_behind;
+        ++result_.pauses;
+        node.set_paused(reason, true);
+        network_.schedule(random_.between(5, 180) * kSeconds,
+                          [&node, reason] { node.set_paused(reason, false); });
     }
 
     void restart_later(NodeIndex index) {
@@ -207,10 +230,10 @@ class Simulation {
             checker.add_fault(std::move(text));
         }
         const auto& tip = *network_.node(0).view().tip;
-        for (const auto& id : accepted_)
-            ++(tip.find_entry(id) != nullptr ? result_.applied : result_.expired);
+        read_chain(tip);
         for (NodeIndex index = 0; index < network_.size(); ++index) {
             const auto& node = network_.node(index);
+            add_counts(node.storage.counts());
             result_.blocks += node.blocks_mined();
             result_.reorganisations += node.reorganisations();
             result_.deepest = std::max(result_.deepest, node.deepest());
@@ -226,8 +249,24 @@ class Simulation {
         result_.state_root = base::hex(tip.state.state_root());
         result_.ledger_root = base::hex(tip.state.ledger_root());
         result_.faults = checker.faults();
-        for (std::int64_t height = 0; height <= tip.height().value; ++height)
-            result_.chain += chain::block_text(tip.ancestor({height})->content);
+    }
+
+    void read_chain(const chain::ValidBlock& tip) {
+        std::set<base::EntryId> entries;
+        for (base::Height height{0}; height <= tip.height(); height = height.next()) {
+            const auto block = tip.block_at(height);
+            result_.chain += chain::block_text(block.content);
+            for (const auto& receipt : block.receipts) entries.insert(receipt.id);
+        }
+        for (const auto& id : accepted_)
+            ++(entries.contains(id) ? result_.applied : result_.expired);
+    }
+
+    void add_counts(const Storage::Counts& counts) {
+        result_.saves += counts.saves;
+        result_.switches += counts.switches;
+        result_.write_crashes += counts.write_crashes;
+        result_.switch_crashes += counts.switch_crashes;
     }
 
     const SimOptions options_;
@@ -267,6 +306,11 @@ std::string result_text(const SimOptions& options, const SimResult& result) {
     add("duplicated", result.duplicated);
     add("broken connections", result.connections_broken);
     add("crashes", result.crashes);
+    add("crashes between writes", result.write_crashes);
+    add("crashes in a switch", result.switch_crashes);
+    add("saves", result.saves);
+    add("switches", result.switches);
+    add("pauses", result.pauses);
     add("clock jumps", result.clock_jumps);
     add("replayed", result.replayed);
     return text + " head " + result.head.substr(0, 16) + ", state " +

@@ -40,7 +40,12 @@ struct SimResult {
     std::int64_t lost = 0;
     std::int64_t duplicated = 0;
     std::int64_t connections_broken = 0;
-    std::int64_t crashes = 0;
+    std::int64_t crashes = 0;         // between two effects
+    std::int64_t write_crashes = 0;   // between two writes
+    std::int64_t switch_crashes = 0;  // those of them during a switch to a new base
+    std::int64_t saves = 0;
+    std::int64_t switches = 0;
+    std::int64_t pauses = 0;
     std::int64_t clock_jumps = 0;
     std::int64_t replayed = 0;  // transactions of the chain that were submitted again
     std::string head;           // hex
@@ -52,7 +57,7 @@ struct SimResult {
 
 /// Runs a network with random failures.  Messages are delayed, lost, reordered and duplicated.
 /// Connections break, the network splits, and clocks drift and jump.  Nodes lose power between any
-/// two effects and restart with what was on their disk.
+/// two effects or writes, and restart with what was on their disk.  They also pause.
 ///
 /// InvariantChecker checks every step.  At the end, all nodes must have the same tip, and nothing
 /// may be pending.  The same options and participants always give the same result.
