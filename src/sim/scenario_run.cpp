@@ -72,9 +72,10 @@ void ScenarioRun::schedule_submission() {
 }
 
 void ScenarioRun::on_step(NodeIndex index) {
-    const auto& view = network_.node(index).view();
     submit_evidence(index);
     if (const auto after = after_step_.find(index); after != after_step_.end()) after->second();
+    // An attacker may just have caused further steps, which replace the view.
+    const auto& view = network_.node(index).view();
     for (auto& pending : pending_[index]) {
         if (pending.in_block || view.tip->find_entry(pending.id) == nullptr) continue;
         pending.in_block = true;
