@@ -61,6 +61,9 @@ std::optional<FetchedSegment> SegmentRepair::observe(const wire::SwarmEvent& eve
     auto& download = found->second;
     const auto folder = std::exchange(download.folder, {});
     download.not_before = std::chrono::steady_clock::now() + kRepairRetry;
+    if (failed != nullptr)
+        log_.write("log", failed->name + " cannot be downloaded: " + failed->reason +
+                              ". The node will try again.");
     if (fetched == nullptr || fetched->folder != folder) return std::nullopt;
     torrents_.forget(fetched->id);
     return FetchedSegment{download.segment, folder + '/' + fetched->name};

@@ -54,7 +54,14 @@ StoreResults Storage::take_results() {
     const auto saved = saver_.info().saved;
     while (!unsaved_.empty() && unsaved_.begin()->first <= saved)
         unsaved_bytes_ -= unsaved_.extract(unsaved_.begin()).mapped();
-    return saver_.take_results();
+    auto results = saver_.take_results();
+    if (results.torrents.empty()) return results;
+    // Seeding a damaged segment would end its download.
+    for (const auto& damage : store_.damage())
+        std::erase_if(results.torrents, [&](const FileTorrents& file) {
+            return damage.segment && damage.segment->id == file.id;
+        });
+    return results;
 }
 
 bool Storage::is_behind() const {

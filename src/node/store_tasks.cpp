@@ -111,7 +111,8 @@ void StoreTasks::write_base() {
 void StoreTasks::replace_segments() {
     for (; !fetched_.empty(); fetched_.pop_back()) {
         const auto& [segment, path] = fetched_.back();
-        if (store_.replace_segment(segment, path) && add_torrents(segment)) {
+        const auto in_home = path.substr(home_.size() + 1);
+        if (store_.replace_segment(segment, in_home) && add_torrents(segment)) {
             results_.old_segments.push_back(segment);
             log_.write("repaired", "replaced " + chain::segment_name(segment.number) +
                                        " by the copy of a peer");

@@ -16,7 +16,7 @@ namespace node {
 
 struct FetchedSegment {
     chain::Segment segment;
-    std::string path;
+    std::string path;  // begins with the data directory
 };
 
 /// What the loop must act on after work on the store.

@@ -121,6 +121,8 @@ std::optional<TorrentSwarm::Impl::Torrent> TorrentSwarm::Impl::find_fetch(
     const std::scoped_lock lock{mutex};
     const auto at = torrents.find(key);
     if (at == torrents.end() || !at->second.fetching) return std::nullopt;
+    // The alert can belong to a removed torrent with the same hash, which the node has seeded.
+    if (at->second.handle != handle) return std::nullopt;
     return at->second;
 }
 

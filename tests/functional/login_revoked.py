@@ -3,14 +3,14 @@ revokes the wallet or replaces its key.  A crash restores no such token, and end
 # Threat: stolen-access-token
 import json
 
-from harness import claims_of, clock_ahead, student, wait_for
+from harness import claims_of, clock_ahead, course, student, wait_for
 from signin import Relay, Wallet, call, create_network_with
 
 NAME = "/v1/private/students/S001"
 alice, bob, carol, dave, new_key = map(Wallet, ("alice", "bob", "carol", "dave", "erin"))
 node = create_network_with(alice, bob, carol, dave)
 proxy = Relay(node)  # its origin remains when the node gets another port
-node.start("--alone", "--api-origin", proxy.api)
+node.start("--alone", "--api-origin", proxy.api, "--base-changes", 1)
 
 
 def restart(environment=None):
@@ -48,6 +48,10 @@ for wallet in (carol, dave):
     assert call(proxy, "/v1/login", body=wallet.login_token(proxy))[1]["rule"] == "4.01"
 node.cli("restore", "carol")
 assert claims_of(new_key.log_in(proxy))["sub"] == dave.id
+# A new base file removes the states in which the wallet was revoked.
+restored_at = node.status()["height"]
+node.cli("submit", f"[{','.join(map(course, range(60)))}]")
+wait_for("a base file", lambda: node.status()["storage"]["base"] >= restored_at)
 
 # Commands use the saved token without the passphrase.
 remote = ("--node", proxy.api)

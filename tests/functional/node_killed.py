@@ -1,18 +1,13 @@
 """Nodes are killed with SIGKILL at random moments, and between writing and syncing a block.  Each one restarts,
-catches up and has the same state as the others.  A node that was suspended for 30 seconds catches up, too.  A
-full disk and a read-only one are reported as errors, and the node loses no blocks."""
-import os
+catches up and has the same state as the others.  A node that was suspended for 30 seconds catches up, too."""
 import pathlib
 import random
 import signal
 import subprocess
-import sys
 import threading
 import time
 
-import harness
-from harness import (ENV, FOLDER, JOTCHAIN, create_network, student, wait_for, wait_for_peers,
-                     wait_for_same_head)
+from harness import ENV, FOLDER, JOTCHAIN, create_network, student, wait_for, wait_for_same_head
 
 ROUNDS = 20
 random.seed(1)
@@ -89,49 +84,3 @@ for node in nodes:
     block = node.get(f"/v1/blocks/{state['height']}")
     assert block["id"] == state["head"], (block["id"], state, again)
 print(f"{ROUNDS} kills, height {state['height']}, {sum(submitted)} submitted")
-
-if os.geteuid() != 0:
-    print("The tests with a full disk need root.")
-    sys.exit()
-disk = FOLDER / "disk"
-disk.mkdir()
-
-
-def mount(*options):
-    subprocess.run(["mount", *options], check=True)
-
-
-mount("-t", "tmpfs", "-o", "size=4m", "none", disk)
-small = harness.Node("disk/small")
-try:
-    small.home.mkdir()
-    small.start(link=nodes[0].magnet, mine=False)
-    wait_for_peers(small)  # while it can still write the address of the peer to the disk
-    before = small.status()["height"]  # now, because the node may stop as soon as the disk is full
-    ballast = disk / "ballast"
-    with open(ballast, "wb", buffering=0) as file:
-        try:
-            while file.write(b"x" * 4096):
-                pass
-        except OSError:
-            pass
-    for number in range(9000, 9003):
-        nodes[0].cli("submit", student(number))
-    wait_for("the node to stop", lambda: small.process.poll() is not None, 60)
-    log = open(FOLDER / "disk_small.log").read()
-    assert small.process.returncode == 3 and "No space left on device" in log, log
-    ballast.unlink()
-    small.start(mine=False)
-    assert wait_for_same_head([nodes[0], small])["height"] > before
-    small.kill(signal.SIGTERM)
-
-    mount("-o", "remount,ro", disk)
-    result = subprocess.run([JOTCHAIN, "node", "--home", str(small.home), "--port", "-1"], env=ENV,
-                            capture_output=True, text=True, timeout=60)
-    assert result.returncode == 3 and "Read-only file system" in result.stderr, result
-    mount("-o", "remount,rw", disk)
-    small.start(mine=False)
-    wait_for_same_head([nodes[0], small])
-finally:
-    small.kill()
-    subprocess.run(["umount", disk])

@@ -60,6 +60,11 @@ def with_payload(token, payload):
     return ".".join((head, text, tail))
 
 
+def stored_blocks(home):
+    """The files that together contain all blocks of a node."""
+    return home / "registration_blocks.txt", *sorted(home.glob("segments/blocks-*.txt")), home / "blocks.log"
+
+
 assert verify(code=2) == "" and verify(FOLDER / "none.txt", code=2) == ""
 
 # All files of blocks in the data directories of the demo.
@@ -69,9 +74,7 @@ assert len(directories) == 4, directories
 for directory in directories:
     for file in directory.glob("*blocks.txt"):
         agree(file)
-    assert result_of(directory / "registration_blocks.txt", directory / "blocks.log")["height"] >= 9
-    if segment_files := sorted(directory.glob("segments/blocks-*.txt")):
-        result_of(*segment_files)
+    assert result_of(*stored_blocks(directory))["height"] >= 9
 text = (directories[0] / "blocks.txt").read_text()
 lines = text.splitlines(keepends=True)
 at = max(i for i, line in enumerate(lines) if '"nonce"' in decoded(line) and i < len(lines) - 1)
@@ -139,7 +142,7 @@ member.kill()
 ours = agree(node.home / "blocks.txt")
 assert ours["height"] == height and ours["final"] >= sent["height"], ours
 assert len(segments) > 2 and result_of(*segments)["height"] == 6 * len(segments) - 1, segments
-log = result_of(node.home / "registration_blocks.txt", node.home / "blocks.log")
+log = result_of(*stored_blocks(node.home))
 assert log["height"] >= height, log
 
 # Both clients accept the proofs, and refuse changed ones by the same rule.

@@ -47,7 +47,7 @@ assert named_segments(founder) == named_segments(second)
 assert height > BLOCKS
 
 for node in (founder, second):
-    wait_for("two segments", lambda n=node: segment(n, 0) and segment(n, 1))
+    wait_for("two segments", lambda n=node: len(n.status()["files"]) >= 2)
     for number, named_id in enumerate((first_id, second_id)):
         torrent = (node.home / "segments" / name(number, "torrent")).read_bytes()
         assert v2_hash(torrent) == named_id
@@ -65,6 +65,7 @@ third.start(link=founder.magnet)
 wait_for_same_head(nodes, 60)
 downloads = [d["name"] for d in third.status()["downloads"]]
 assert downloads[:3] == ["registration_blocks.txt", name(0), name(1)], downloads
+wait_for("the new node to save both segments", lambda: len(third.status()["files"]) >= 2)
 for number in (0, 1):
     assert segment(third, number) == segment(founder, number)
 assert (name(0), first_id) in [(f["name"], f["id"]) for f in third.status()["files"]]
@@ -72,7 +73,7 @@ assert (name(0), first_id) in [(f["name"], f["id"]) for f in third.status()["fil
 output = download_with_aria2(f"{third.api}/v1/torrents/{name(0, 'v1.torrent')}", FOLDER / "aria2")
 assert (FOLDER / "aria2" / name(0)).read_bytes() == segment(founder, 0), output
 
-# The node does not write the intact file again.  It replaces the damaged one before it shares the file.
+# The node does not write the intact file again.  It replaces the damaged one.
 second.kill()
 intact, damaged = (second.home / "segments" / name(number) for number in (0, 1))
 before = intact.stat()
@@ -83,5 +84,5 @@ wait_for("the damaged file to be replaced", lambda: damaged.read_bytes() == cont
 assert (intact.stat().st_ino, intact.stat().st_mtime_ns) == (before.st_ino, before.st_mtime_ns)
 wait_for("both files to be shared", lambda: {(name(0), first_id), (name(1), second_id)}
          <= {(f["name"], f["id"]) for f in second.status()["files"]})
-assert any(name(1) in e["text"] and "is not valid" in e["text"] for e in second.events()
+assert any(name(1) in e["text"] and e["event"] == "damaged" for e in second.events()
            if "text" in e), "the log does not mention the damage"

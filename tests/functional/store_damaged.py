@@ -1,5 +1,7 @@
-"""A node whose blocks.log is damaged in the middle loses only the damaged block, and downloads it from a peer.
-It keeps a copy of the damaged file."""
+"""A node without a saved state whose blocks.log is damaged in the middle loses only the damaged block, and downloads
+it from a peer.  It keeps a copy of the damaged file."""
+import shutil
+
 from harness import create_network, student, wait_for_same_head, wait_until_idle
 
 founder, second = create_network("damaged", 2)
@@ -10,6 +12,7 @@ for number in range(1, 6):
 before = wait_until_idle([founder, second])
 
 second.kill()
+shutil.rmtree(second.home / "state", ignore_errors=True)  # it has copies of the final blocks
 log = second.home / "blocks.log"
 records = log.read_bytes().split(b"\n# ")
 assert len(records) > 5, len(records)
@@ -22,7 +25,7 @@ log.write_bytes(damaged)
 founder.kill()  # so that no peer can send the missing block
 second.start("--vote", mine=False)
 warning = second.event("damaged")
-assert warning["level"] == "warning" and warning["file"] in warning["text"], warning
+assert warning["level"] == "warning" and "blocks.log.damaged-1" in warning["text"], warning
 saved_copy = second.home / "blocks.log.damaged-1"
 assert warning["file"] == str(saved_copy) and saved_copy.read_bytes() == damaged, warning
 kept = log.read_bytes().split(b"\n# ")

@@ -19,7 +19,8 @@ FAR_AWAY = 10 ** 9
 def files():
     """The files of the node, except those that it writes all the time."""
     return {str(path.relative_to(node.home)) for path in node.home.rglob("*")
-            if path.name.removesuffix(".new") not in ("blocks.log", "votes.json", "peers.json")}
+            if path.name.removesuffix(".new") not in ("blocks.log", "votes.json", "peers.json")
+            and not path.is_relative_to(node.home / "state")}
 
 
 def offer(*names, info_hash=None):

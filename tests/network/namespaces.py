@@ -53,21 +53,33 @@ def skip_without(feature):
         sys.exit(77)
 
 
+def become_root():
+    """Moves a program that does not run as root into a new user namespace."""
+    user, group = os.geteuid(), os.getegid()
+    if user != 0:
+        call_libc("unshare", CLONE_NEWUSER)
+        for name, text in ("setgroups", "deny"), ("uid_map", f"0 {user} 1"), ("gid_map", f"0 {group} 1"):
+            pathlib.Path("/proc/self", name).write_text(text)
+
+
+def isolate_mounts():
+    """Hides the later mounts of this program from all others.  Call it before any thread is started."""
+    with skip_without("mount namespaces"):
+        become_root()
+        call_libc("unshare", CLONE_NEWNS)
+        run("mount --make-rprivate /")
+
+
 def isolate():
     """Continues the program as the first process of new namespaces.  Call it before any thread is started."""
     os.environ["PATH"] += ":/usr/sbin:/sbin"
     with skip_without("network namespaces"):
-        user, group = os.geteuid(), os.getegid()
-        if user != 0:
-            call_libc("unshare", CLONE_NEWUSER)
-            for name, text in ("setgroups", "deny"), ("uid_map", f"0 {user} 1"), ("gid_map", f"0 {group} 1"):
-                pathlib.Path("/proc/self", name).write_text(text)
+        become_root()
         call_libc("unshare", CLONE_NEWNET | CLONE_NEWPID)
         if child := os.fork():
             sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
         call_libc("prctl", PR_SET_PDEATHSIG, signal.SIGKILL)
-        call_libc("unshare", CLONE_NEWNS)
-        run("mount --make-rprivate /")
+        isolate_mounts()
         run("mount -t proc proc /proc")
         run("ip link set lo up")
     with skip_without("bridges, veth, nftables with NAT, or tbf"):

@@ -1,7 +1,6 @@
 """Runs the nodes of tests/functional/harness.py on the hosts of namespaces.py.
 
 Import this module first.  It makes harness.py available, and moves the program into its own namespaces."""
-import hashlib
 import pathlib
 import re
 import sys
@@ -10,6 +9,7 @@ import time
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
 from harness import TESTS, Node, create_network, fetch, wait_for
 from compose import ChainBuilder, Signer
+from homes import write_blocks
 from namespaces import isolate
 
 isolate()
@@ -62,13 +62,7 @@ class HostedNode(Node):
 
     def store(self, chain):
         """Writes a chain of `build_chain` to the data directory."""
-        blocks = ["".join(line + "\n" for line in lines).encode() for lines in chain.lines]
-        self.home.mkdir(mode=0o700, exist_ok=True)
-        (self.home / "registration_blocks.txt").write_bytes(b"".join(blocks[:3]))
-        (self.home / "blocks.log").write_bytes(b"".join(
-            f"# {len(block.splitlines())} {len(block)} {hashlib.sha256(block).hexdigest()}\n".encode() + block
-            for block in blocks[3:]))
-        return self
+        return write_blocks(self, chain)
 
 
 def create_members(*hosts):

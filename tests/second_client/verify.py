@@ -52,7 +52,10 @@ def add_blocks(chain, text, now):
     while lines.more():
         height = chain.last.height + 1 if chain.last else 0
         try:
-            chain.add(read_block(lines), now)
+            content = read_block(lines)
+            # A shortened log can keep the end of an abandoned branch without its beginning.
+            if not text.startswith("# offset ") or content.prev_hash in chain.blocks or content.height > height:
+                chain.add(content, now)
         except RuleBroken as broken:
             broken.height = height
             raise
