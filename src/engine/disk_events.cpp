@@ -75,6 +75,9 @@ void Engine::on(const TransactionRestored& event) {
     if (!event.was_lost && may_be_in_old_block(event.token, *chain_.tip(), cache_)) return;
     // The block log may have brought the transaction back already, with the original reason.
     if (std::ranges::count(*lost_.all(), id, &LostTransaction::id) > 0) return;
+    // Otherwise each start would keep it for another week.
+    const auto tx = ledger::parse_tx(event.token);
+    if (event.height && tx && tx->exp.seconds + kLostSeconds < now_.seconds) return;
     if (event.height) lost_.block_reverted(id, *event.height);
     auto outcome = pool_.add(event.token, now_, cache_);
     std::vector<RemovedTransaction> removed;

@@ -104,8 +104,11 @@ void Loop::restore() {
 
 void Loop::serve() {
     share_bases();
-    load_pending(node_.dir,
-                 [this](engine::TransactionRestored event) { driver_.handle(std::move(event)); });
+    const auto restore_transaction = [this](engine::TransactionRestored event) {
+        driver_.handle(std::move(event));
+    };
+    lost_file_.load(restore_transaction);
+    load_pending(node_.dir, restore_transaction);
     try {
         set_pause(Pause::unvalidated_history, !has_whole_chain());
         node_.signers.reset_link();
@@ -322,6 +325,7 @@ void Loop::perform(engine::ForwardHistory answer) {
 }
 
 void Loop::perform(engine::PublishView what) {
+    lost_file_.update(what.view->lost);
     storage_.set_final(what.view->final);
     node_.api.publish(std::move(what.view));
 }

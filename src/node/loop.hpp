@@ -12,6 +12,7 @@
 #include "node/draft_budget.hpp"
 #include "node/genesis_file.hpp"
 #include "node/history_validation.hpp"
+#include "node/lost_file.hpp"
 #include "node/miner_jobs.hpp"
 #include "node/network.hpp"
 #include "node/private_file.hpp"
@@ -103,6 +104,7 @@ class Loop final : engine::Host {
     BaseSeeds base_seeds_{node_.options.home, network_.torrents(), node_.log};
     std::optional<HistoryValidation> history_;   // set if the store is provisional
     std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
+    LostFile lost_file_{node_.dir};
     ResourceMonitor resources_;
     miner::Miner miner_;
     MinerJobs jobs_;

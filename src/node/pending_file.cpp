@@ -11,9 +11,10 @@ namespace node {
 namespace {
 
 constexpr const char* kName = "pending.txt";
-constexpr std::size_t kPendingBytesMax = engine::kPoolBytesMax + engine::kPoolMax +
-                                         engine::kLostBytesMax +
-                                         engine::kLostMax;  // with line ends
+constexpr std::string_view kLostPrefix = "lost ";
+constexpr std::size_t kPendingBytesMax =
+    engine::kPoolBytesMax + engine::kPoolMax + engine::kLostBytesMax +
+    (kLostPrefix.size() + 1) * engine::kLostMax;  // with line ends
 
 }  // namespace
 
@@ -27,7 +28,7 @@ void save_pending(const store::DataDir& dir, const engine::View& view) {
     for (const auto& lost : *view.lost) {
         const auto expired_for = view.now.seconds - ledger::parse_tx(lost->token)->exp.seconds;
         if (!lost->height && !lost->sent_again && expired_for < engine::kLostSeconds)
-            text += lost->token + '\n';
+            text += std::string{kLostPrefix} + lost->token + '\n';
     }
     dir.write_file(kName, text, 0600);
 }
@@ -38,7 +39,10 @@ void load_pending(const store::DataDir& dir,
     if (!text || text->empty()) return;
     dir.write_file(kName, "", 0600);
     std::istringstream lines{*text};
-    for (std::string token; std::getline(lines, token);) on_transaction({std::move(token)});
+    for (std::string line; std::getline(lines, line);) {
+        const bool was_lost = line.starts_with(kLostPrefix);
+        on_transaction({line.substr(was_lost ? kLostPrefix.size() : 0), was_lost});
+    }
 }
 
 }  // namespace node

@@ -10,7 +10,7 @@ namespace node {
 
 /// Writes the pending transactions to `pending.txt`, in the order of their arrival.  The node has
 /// accepted them, so they must not be lost when it stops.  Lost transactions that were never in a
-/// block follow, so that the node reports them again.
+/// block follow, each after the word `lost`, so that the node reports them again.
 void save_pending(const store::DataDir& dir, const engine::View& view);
 
 /// Empties `pending.txt`, and calls `on_transaction` for each transaction that it contained.
