@@ -22,7 +22,7 @@ jot_module(api       PURE     USES base contract ledger chain private_data engin
 jot_module(sim       PURE     USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk)
 jot_module(read_model         USES base contract ledger chain private_data engine api
-                         TESTS_USE testnet lang LINKS PkgConfig::sqlite Threads::Threads)
+                         TESTS_USE testnet lang disk chain_store LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)

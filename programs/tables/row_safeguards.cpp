@@ -65,7 +65,8 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     auto& reader = runner.reader(row.record.substr(0, slash));
     bool is_current = true;
     bool is_certain = false;
-    reader.read_history(row.record.substr(slash + 1), [&](const Json& version) {
+    const auto key = row.record.substr(slash + 1);
+    const auto begins_at = reader.read_history(key, [&](const Json& version) {
         const Json* record = version.find("value");
         if (std::exchange(is_current, false) || is_certain || !record) return;
         if (!has_changed_values(*record, changes, may_be_same_value)) return;
@@ -78,6 +79,10 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
                                    "pass --allow-revert.",
                                    reason, row.record, number_of(version, "height")));
     });
+    if (begins_at > 0 && row.status != RowStatus::faulty)
+        row.set_status(RowStatus::faulty,
+                       "The row may undo a correction, but the node has no history before its "
+                       "snapshot yet. If your file is right, pass --allow-revert.");
 }
 
 void warn_of_similar_keys(RecordReader reader, const RowList& rows) {

@@ -35,7 +35,8 @@ export async function findUndoneCorrection(
 ): Promise<Finding["risk"]> {
   if (differences.length === 0) return;
   let risk: Finding["risk"];
-  for await (const {value} of readVersions(record)) {
+  for await (const {value, from_snapshot} of readVersions(record)) {
+    if (from_snapshot) risk = {kind: "revert", text: t.import.mayRevert};
     const earlier = membersOf(value);
     const isAsNow = differences.every(({member, before}) => isEqual(earlier[member], before));
     if (value === undefined || isAsNow) continue;

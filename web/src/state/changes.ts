@@ -4,7 +4,7 @@
 // Changes are sent in order.  While the node does not answer, they wait in this tab.  If it is not
 // known whether a transaction has arrived, the same token is sent again, so it cannot count twice.
 import {computed, effect, signal} from "@preact/signals";
-import {NetworkError, SignedOutError, UnconfirmedError} from "jotchain/errors";
+import {ApiError, NetworkError, SignedOutError, UnconfirmedError} from "jotchain/errors";
 import {hasStatus, isTemporary} from "jotchain/errors";
 import type {Accepted, Action, LedgerFunction, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
@@ -112,8 +112,12 @@ export class Change {
   /** Reads the state from the node.  If the node has lost the transaction, it gets it again. */
   async #refresh({id, resend}: Accepted) {
     try {
-      this.#update(await client.transport.request(`/v1/transactions/${id}`));
+      const query = {height: this.transaction?.height};
+      this.#update(await client.transport.request(`/v1/transactions/${id}`, {query}));
     } catch (error) {
+      // An old block may have the transaction, so a refusal of its token would prove nothing.
+      if (error instanceof ApiError && error.code === "not_indexed")
+        return void await resend?.().catch(() => {});
       if (!hasStatus(error, 404)) throw error;
       if (!resend) return this.#refuse(t.errors.token_expired);
       await resend().catch((refusal) => {
