@@ -164,7 +164,7 @@ TEST_F(OldBlocks, are_missing_after_a_snapshot_until_the_history_is_there) {
     EXPECT_EQ(complete.code_of("/v1/records/notes", "at=5"), Json{});
 }
 
-// Threat: old-block-requests
+// Threat: old-block-queries
 TEST_F(OldBlocks, are_read_only_up_to_the_limit_of_a_request) {
     const StoringNode node{disk, example};
     api::LimitedBlocks blocks{*node.chain.tip(), 1};
