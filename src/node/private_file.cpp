@@ -11,7 +11,12 @@ PrivateFile::PrivateFile(const std::string& home, std::shared_ptr<const jose::Da
     : keys_{std::move(keys)}, random_bytes_{std::move(random_bytes)} {
     const auto path = home + "/private.log";
     std::int64_t intact = 0;
+    std::int64_t complete = 0;
     const auto read = [&](const base::Hash& key, std::string_view jwe) {
+        // A power failure can leave zeros in a new line, and spaces in a deleted one.  Such a line
+        // says nothing about the key.
+        if (jwe.contains('\0') || jwe.contains(' ')) return false;
+        ++complete;
         const auto entry = base::parse_json(jose::decrypt_directly(jwe, keys_->store).value_or(""));
         // The JWE repeats the key of its line, so that nobody can exchange two values in the file.
         if (!entry || !base::has_members(*entry, {"content", "key"}) ||
@@ -23,7 +28,7 @@ PrivateFile::PrivateFile(const std::string& home, std::shared_ptr<const jose::Da
     };
     file_ = std::make_unique<store::ErasableLog>(path, read);
     const auto damaged = file_->damaged_lines();
-    if (damaged > intact)
+    if (complete - intact > intact)
         throw StartupError{
             "The key in " + home + "/private.jwe does not decrypt " + path +
             ". Restore both files from the same backup. Or move private.log to another directory: "

@@ -54,6 +54,7 @@ void ErasableLog::compact() {
     }
     file_ = ::open(path_.c_str(), O_WRONLY | O_CLOEXEC);
     if (file_ < 0) throw_errno(path_);
+    sync();  // A killed process may have left lines unsynced, which now count as saved.
 }
 
 void ErasableLog::write(std::span<const Change> changes) {
