@@ -45,7 +45,7 @@ endforeach()
 
 # Simulated networks, a fixed list of seeds: 40, or 600 with `scripts/test --long`.  The second client validates
 # the chains of the first half.
-option(JOT_LONG_TESTS "simulate more networks" OFF)
+option(JOT_LONG_TESTS "simulate more networks and crashes" OFF)
 set(simulated ${CMAKE_BINARY_DIR}/simulated)
 set(seeds 20)
 set(scenario_seeds 3)
@@ -92,6 +92,9 @@ foreach(label functional foreign browser network)
         get_filename_component(name ${script} NAME_WE)
         add_test(NAME ${name} COMMAND ${python} ${script} $<TARGET_FILE:jotchain>)
         set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 1800 SKIP_RETURN_CODE 77)
+        if(JOT_LONG_TESTS)
+            set_tests_properties(${name} PROPERTIES ENVIRONMENT JOT_LONG_TESTS=1 TIMEOUT 3600)
+        endif()
     endforeach()
 endforeach()
 

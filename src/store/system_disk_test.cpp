@@ -61,6 +61,7 @@ TEST_F(RealDisk, an_append_that_fails_halfway_leaves_the_file_unchanged) {
     EXPECT_EQ(disk::read_file(files, "a", 1'000), "first");
 }
 
+// Threat: crash-during-write
 TEST_F(RealDisk, a_failed_sync_ends_the_process) {
     EXPECT_EXIT(SystemDisk{"/dev"}.open("full")->sync(), testing::ExitedWithCode(3),
                 "/dev/full could not be written");

@@ -4,6 +4,7 @@ import hashlib
 import json
 import os
 import random
+import re
 import signal
 import time
 
@@ -113,5 +114,6 @@ def check_blocks_outside_state(home, heads):
 
 def is_in_switch(home):
     """Returns whether `state/` has an unfinished generation, or still the log of the old one."""
-    bases, logs = ({int(path.stem.split("-")[1]) for path in home.glob(f"state/{kind}-*")} for kind in ("base", "log"))
+    bases, logs = ({int(re.search(r"\d+", path.name)[0]) for path in home.glob(f"state/{kind}-*")}
+                   for kind in ("base", "log"))
     return bool(logs) and max(bases, default=0) > min(logs)
