@@ -29,8 +29,8 @@ def complete_source(node):
 def start_source(node):
     """Starts the node without a wallet, and waits until it seeds its snapshot."""
     node.start(port=node.port or -1, mine=False)
-    wait_for_status(node, "the snapshot to be seeded",
-                    lambda status: any(t["name"].startswith("base-") for t in status["torrents"]))
+    wait_for("the snapshot to be offered",
+             lambda: len(events_named(node, "snapshot_shared")) >= len(events_named(node, "ready")))
     return node
 
 
