@@ -46,7 +46,8 @@ void HistoryDownload::end_turn() {
 void HistoryDownload::fail_turn(base::Time now) {
     auto& peer = peers_.front();
     peer.retry_at = {now.seconds + kRetrySeconds};
-    if (turn_->file) peer.failed_file_last = turn_->file->offer().last;
+    // If the lines fail too, the segment is tried again.
+    peer.failed_file_last = turn_->file ? turn_->file->offer().last : base::Height{};
     has_source_ = false;
     end_turn();
 }

@@ -167,6 +167,11 @@ TEST_F(History, comes_as_lines_if_the_segment_does_not_arrive) {
     now.seconds += HistoryDownload::kRetrySeconds;
     prove_ids(kFirst);
     EXPECT_EQ(honest_lines(kFirst).first.value, 1);
+
+    download->receive(kFirst, wire::OldBlocks{{1}}, now);
+    now.seconds += HistoryDownload::kRetrySeconds;
+    prove_ids(kFirst);
+    EXPECT_NE(download->file(), nullptr);
 }
 
 TEST_F(History, continues_if_the_peer_leaves_during_a_batch) {

@@ -3,6 +3,7 @@ import http.client
 import pathlib
 import signal
 import subprocess
+import time
 
 from harness import JOTCHAIN, TESTS, Node, wait_for
 
@@ -44,6 +45,7 @@ def make_founder(name):
 def wait_for_status(node, what, condition):
     """Returns the first status that meets the condition.  The node may reopen meanwhile."""
     def matching_status():
+        time.sleep(0.2)  # comparing a status with its schema needs much processor time
         assert node.process.poll() is None, node.events()
         try:
             status = node.status()

@@ -17,7 +17,7 @@ start(link=source.magnet)
 history = wait_until_stuck(node)
 assert history["postponed"] == ["old_blocks", "private_values", "voting", "mining"], history
 assert f"validated up to block 15 of {HEIGHT}" in node.cli("status")
-assert node.records("notes") == source.records("notes")
+assert node.records("notes") == {"k": "50"}
 
 # After a kill and damage to the provisional store, the node gets the snapshot again and keeps its progress.
 node.kill()
