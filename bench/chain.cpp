@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "bench/chain.hpp"
 
+#include <algorithm>
+#include <span>
+
 #include "base/assert.hpp"
 #include "contract/disclosure.hpp"
 #include "contracts.hpp"
@@ -76,11 +79,39 @@ std::vector<std::string> Network::transactions(std::int64_t count) {
     return tokens;
 }
 
+std::vector<std::string> Network::entries_for(const std::vector<Json>& actions,
+                                              std::size_t per_transaction) {
+    std::vector<std::string> entries;
+    if (tip()->height().value % tip()->params().checkpoint_interval == 0)
+        entries.push_back(testnet::sign_vote(signer(0), *tip()));
+    auto seq = ledger::last_seq(tip()->state, {signer(1).key().id().hash}).seq;
+    for (std::span rest{actions}; !rest.empty();) {
+        const auto part = rest.first(std::min(per_transaction, rest.size()));
+        rest = rest.subspan(part.size());
+        entries.push_back(
+            testnet::sign_tx(signer(1), {tip()->network, ++seq, next_time(), next_time(),
+                                         std::vector<Json>(part.begin(), part.end())}));
+    }
+    return entries;
+}
+
+chain::Draft Network::draft(const std::vector<std::string>& entries) {
+    auto made = chain::draft_block(tip(), entries, next_time(), signer(1).key().id(), cache_);
+    JOT_ASSERT(made.entries.size() == entries.size());
+    return made;
+}
+
 chain::Block Network::block(const std::vector<std::string>& entries) {
-    auto& miner = signer(1);
-    const auto draft = chain::draft_block(tip(), entries, next_time(), miner.key().id(), cache_);
-    JOT_ASSERT(draft.entries.size() == entries.size());
-    return testnet::make_block(draft, miner);
+    return testnet::make_block(draft(entries), signer(1));
+}
+
+void Network::resume_at(const chain::ValidBlockPtr& saved) {
+    chain_ = std::make_unique<chain::Chain>(chain_->genesis());
+    chain_->resume_at(saved);
+}
+
+std::string Network::genesis_file() const {
+    return tip()->text_at({0}) + tip()->text_at({1}) + tip()->text_at({2});
 }
 
 void Network::add(chain::Block block) {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "chain/chain.hpp"
+#include "chain/draft.hpp"
 #include "jose/jws.hpp"
 
 namespace bench {
@@ -19,9 +19,18 @@ class Network {
     /// Returns signed transactions for the next block.  They call the four built-in actions in
     /// turn, and wallets 1 to 4 sign them in turn.
     std::vector<std::string> transactions(std::int64_t count);
+    /// Returns the entries of a next block with these actions.  If the tip is a checkpoint, the
+    /// founder's vote for it comes first.
+    std::vector<std::string> entries_for(const std::vector<base::Json>& actions,
+                                         std::size_t per_transaction);
+    chain::Draft draft(const std::vector<std::string>& entries);
     /// Mines a block with these entries on the tip, without adding it.
     chain::Block block(const std::vector<std::string>& entries);
     void add(chain::Block block);
+    /// Continues after a block that an earlier process has saved.
+    void resume_at(const chain::ValidBlockPtr& saved);
+    [[nodiscard]] std::string genesis_file() const;
+    chain::Chain& chain() { return *chain_; }
     [[nodiscard]] const chain::ValidBlockPtr& tip() const { return chain_->tip(); }
     [[nodiscard]] base::Time next_time() const;  // of the next block
     jose::Signer& signer(std::size_t wallet) { return *keys_.at(wallet); }

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// jotchain-bench-state HOME PRESENT WANTED adds final blocks to the data directory of a node, until
+// it has WANTED courses of 300 bytes instead of PRESENT.  The last 100 blocks have 100 changes
+// each, 30 of them new records.  It prints the mean time of executing one of these, in
+// milliseconds. bench/state.py runs this program.
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <random>
+#include <string>
+#include <vector>
+
+#include "bench/chain.hpp"
+#include "chain_store/chain_store.hpp"
+#include "store/data_dir.hpp"
+#include "store/system_disk.hpp"
+#include "testnet/testnet.hpp"
+
+namespace {
+
+using base::Json;
+using Clock = std::chrono::steady_clock;
+
+constexpr std::int64_t kTimedBlocks = 100;
+constexpr std::int64_t kNewPerTimedBlock = 30;
+constexpr std::int64_t kNewPerBlock = 4'096;
+
+/// The keys are scattered, which is the expensive case.
+Json course_action(const char* action, std::int64_t number, char letter) {
+    const auto id = base::hex(base::sha256(std::to_string(number))).substr(0, 16);
+    const auto course = Json::object(
+        {{"department", "Computer Science"}, {"id", id}, {"name", std::string(118, letter)}});
+    return Json::object({{"action", action}, {"course", course}});
+}
+
+class GrowingChain {
+  public:
+    GrowingChain(const std::string& home, std::int64_t records)
+        : disk_{home}, store_{disk_, "", network_.chain().genesis()}, records_{records} {
+        store::write_file(home + "/registration_blocks.txt", network_.genesis_file(), 0644);
+        if (const auto saved = store_.take_saved()) network_.resume_at(saved);
+        while (auto block = store_.next_to_replay())
+            if (block->token.header.height > network_.tip()->height())
+                network_.add(std::move(*block));
+    }
+
+    [[nodiscard]] std::int64_t records() const { return records_; }
+
+    /// Returns the time of the first execution, which finds the records on the disk.
+    Clock::duration add_block(std::int64_t added, std::int64_t changed) {
+        std::vector<Json> actions;
+        for (std::int64_t i = 0; i < added; ++i)
+            actions.push_back(course_action("add_course", records_++, 'a'));
+        std::uniform_int_distribution<std::int64_t> any_record{0, records_ - 1};
+        for (std::int64_t i = 0; i < changed; ++i)
+            actions.push_back(course_action("update_course", any_record(random_), 'b'));
+        const auto entries = network_.entries_for(actions, 64);
+        const auto start = Clock::now();
+        const auto draft = network_.draft(entries);
+        const auto time = Clock::now() - start;
+        auto block = testnet::make_block(draft, network_.signer(1));
+        store_.append(block);
+        network_.add(std::move(block));
+        save();
+        return time;
+    }
+
+    void write_due_base() {
+        while (store_.due_base_bytes())
+            if (const auto saved = store_.write_base_step()) network_.chain().use_saved(*saved);
+        store_.delete_previous_base();
+    }
+
+  private:
+    void save() {
+        const auto final = network_.chain().final();
+        if (store_.saved_height() >= final->height()) return;
+        network_.chain().use_saved(store_.save(final));
+        store_.drop_old_blocks();
+    }
+
+    store::SystemDisk disk_;
+    bench::Network network_;
+    chain_store::ChainStore store_;
+    std::int64_t records_;
+    std::mt19937_64 random_{static_cast<std::uint64_t>(records_)};
+};
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    if (argc != 4) {
+        std::fputs("usage: jotchain-bench-state HOME PRESENT WANTED\n", stderr);
+        return 2;
+    }
+    store::create_data_dir(argv[1]);
+    GrowingChain chain{argv[1], std::stoll(argv[2])};
+    const std::int64_t untimed = std::stoll(argv[3]) - kTimedBlocks * kNewPerTimedBlock;
+    while (chain.records() < untimed) {
+        chain.add_block(std::min(kNewPerBlock, untimed - chain.records()), 0);
+        chain.write_due_base();
+    }
+    std::chrono::duration<double, std::milli> time{};
+    for (std::int64_t i = 0; i < kTimedBlocks; ++i)
+        time += chain.add_block(kNewPerTimedBlock, 100 - kNewPerTimedBlock);
+    chain.write_due_base();
+    std::printf("%.2f\n", time.count() / kTimedBlocks);
+}

@@ -1,0 +1,116 @@
+#!/usr/bin/python3
+"""state.py JOTCHAIN [RECORDS…] measures an idle node with many records, without read model and private values: its
+memory, the time from a restart to the first answer, and the time per block.  It repeats this with 1 GiB for the process
+and its page cache, if it may create a control group.  Then it measures how long a newcomer needs until it answers with
+the newest record.  jotchain-bench-state must be next to JOTCHAIN.  10,000,000 records need 50 GB of disk."""
+import contextlib
+import hashlib
+import os
+import pathlib
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+from harness import JOTCHAIN, Node, fetch, wait_for
+
+SIZES = [int(size) for size in sys.argv[2:]] or [100_000, 1_000_000, 10_000_000]
+TIMED_RECORDS = 3_000  # that the timed blocks add
+OPTIONS = ("--read-model", "off", "--api-rate", 0)
+
+
+@contextlib.contextmanager
+def limited_memory():
+    """Limits this process and those that it starts to 1 GiB.  Yields False if that is not possible."""
+    groups = dict(line.split(":", 2)[1:] for line in pathlib.Path("/proc/self/cgroup").read_text().splitlines())
+    is_v1 = "memory" in groups
+    own = pathlib.Path("/sys/fs/cgroup" + ("/memory" + groups["memory"] if is_v1 else groups[""]))
+    group = (own if is_v1 else own.parent) / f"jotchain-bench-{os.getpid()}"
+    with contextlib.ExitStack() as cleanup:
+        try:
+            group.mkdir()
+            cleanup.callback(group.rmdir)
+            (group / ("memory.limit_in_bytes" if is_v1 else "memory.max")).write_text(str(1 << 30))
+            (group / "cgroup.procs").write_text("0")
+            cleanup.callback((own / "cgroup.procs").write_text, "0")
+        except OSError as error:
+            print("  cannot limit the memory:", error)
+            yield False
+        else:
+            yield True
+
+
+def files_of(node):
+    return [path for path in node.home.rglob("*") if path.is_file()]
+
+
+def remove_from_page_cache(node):
+    for path in files_of(node):
+        with open(path) as file:
+            os.fsync(file)
+            os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+
+
+def grow(node, present, wanted):
+    """Returns the milliseconds per block."""
+    program = pathlib.Path(JOTCHAIN).with_name("jotchain-bench-state")
+    return float(subprocess.check_output([program, node.home, str(present), str(wanted)]))
+
+
+def has_record(node, number):
+    with contextlib.suppress(OSError):  # a newcomer opens its API again when it has validated the history
+        key = hashlib.sha256(str(number).encode()).hexdigest()[:16]
+        return fetch(f"{node.api}/v1/state/courses/{key}")[0] == 200
+
+
+def seconds_until_answer(node, number, *arguments, link=None):
+    start = time.monotonic()
+    node.start(*OPTIONS, *arguments, link=link, mine=False)
+    wait_for("the record", lambda: has_record(node, number), 1_000)
+    return time.monotonic() - start
+
+
+def own_megabytes(node):
+    status = pathlib.Path(f"/proc/{node.process.pid}/status").read_text()
+    return int(re.search(r"RssAnon:\s*(\d+)", status)[1]) * 1024 // 1_000_000
+
+
+def measure_restart(title, node, records, block_ms):
+    seconds = seconds_until_answer(node, records - 1)
+    assert all(has_record(node, number) for number in range(0, records, records // 1_000))
+    time.sleep(3)
+    print(f"  {title}: first answer {seconds:.2f} s, RssAnon {own_megabytes(node)} MB, "
+          f"{block_ms} ms per block of 100 changes", flush=True)
+    node.kill(signal.SIGTERM)
+
+
+def measure_newcomer(seed, records, *arguments):
+    newcomer = Node("newcomer")
+    start = time.monotonic()
+    first = seconds_until_answer(newcomer, 0, *arguments, link=seed.magnet)
+    wait_for("the newest record", lambda: has_record(newcomer, records - 1), 1_000)
+    print(f"  {' '.join(('join', *arguments))}: oldest record {first:.1f} s, newest record "
+          f"{time.monotonic() - start:.1f} s, RssAnon {own_megabytes(newcomer)} MB", flush=True)
+    newcomer.kill()
+    shutil.rmtree(newcomer.home)
+
+
+node, records = Node("node"), 0
+for size in SIZES:
+    block_ms, records = grow(node, records, size), size
+    print(f"{size:,} records, {sum(path.stat().st_size for path in files_of(node)) / 1e9:.2f} GB on the disk")
+    measure_restart("all memory", node, records, block_ms)
+    with limited_memory() as is_limited:
+        if is_limited:
+            remove_from_page_cache(node)
+            block_ms, records = grow(node, records, records + TIMED_RECORDS), records + TIMED_RECORDS
+            remove_from_page_cache(node)
+            measure_restart("1 GiB, cold", node, records, block_ms)
+    node.start(*OPTIONS, mine=False)
+    wait_for("the torrents", lambda: is_seeding_all(node), 100)
+    measure_newcomer(node, records)
+    measure_newcomer(node, records, "--full")
+    node.kill(signal.SIGTERM)
