@@ -109,8 +109,11 @@ for size in SIZES:
             block_ms, records = grow(node, records, records + TIMED_RECORDS), records + TIMED_RECORDS
             remove_from_page_cache(node)
             measure_restart("1 GiB, cold", node, records, block_ms)
+    offset = os.path.getsize(node.log.name)
     node.start(*OPTIONS, mine=False)
-    wait_for("the torrents", lambda: is_seeding_all(node), 100)
+    wait_for("the snapshot", lambda: node.event("snapshot_shared", offset), 100)
+    wait_for("the segments", lambda: {path.name for path in node.home.glob("segments/*.txt")}
+             <= {torrent["name"] for torrent in node.status()["torrents"]}, 100)
     measure_newcomer(node, records)
     measure_newcomer(node, records, "--full")
     node.kill(signal.SIGTERM)
