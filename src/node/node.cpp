@@ -7,6 +7,7 @@
 
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
+#include "node/genesis_repair.hpp"
 #include "node/loop.hpp"
 #include "node/pinned_block.hpp"
 #include "node/provisional_store.hpp"
@@ -42,11 +43,15 @@ struct Node::Impl {
 
     void run(const wire::Magnet* link) {
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
-        const bool is_missing = !dir.read_file(kGenesisFile, kGenesisBytesMax);
+        const bool is_missing = !dir.read_file(kGenesisFile, kGenesisBytesMax) &&
+                                !repair_genesis_file(options.home, wall_clock(), log);
         if (is_missing) download_genesis(link);
         if (queue.is_stopped()) return;
-        const auto text = dir.read_file(kGenesisFile, kGenesisBytesMax).value_or("");
-        const auto first_blocks = read_genesis(text, is_missing);
+        const auto first_blocks = read_genesis(is_missing);
+        if (PinnedBlock{dir, first_blocks.genesis->id()}.repair())
+            log.write("damaged", "pinned.json was damaged. The node has restored it from its copy.",
+                      base::Json::object(), Level::warning);
+        const auto text = genesis_text();
         const auto torrent = base::torrent_v2(kGenesisFile, text).id;
         if (link != nullptr) accept_link(*link, torrent, *first_blocks.genesis);
         if (options.only_join) return;
@@ -116,6 +121,10 @@ struct Node::Impl {
     }
 
     void download_genesis(const wire::Magnet* link) {
+        if (link == nullptr && disk.exists("blocks.log"))
+            throw StartupError{options.home + '/' + kGenesisFile +
+                               " is missing. Copy it from a backup or from another node of this "
+                               "network, or get it with `jotchain join`."};
         if (link == nullptr)
             throw StartupError{"There is no network in " + options.home +
                                ". Create one with `jotchain network create`, or join one with "
@@ -124,14 +133,19 @@ struct Node::Impl {
         network->download_genesis(*link);
     }
 
-    GenesisBlocks read_genesis(const std::string& text, bool was_downloaded) {
+    [[nodiscard]] std::string genesis_text() const {
+        return dir.read_file(kGenesisFile, kGenesisBytesMax).value_or("");
+    }
+
+    GenesisBlocks read_genesis(bool was_downloaded) {
         const auto path = options.home + '/' + kGenesisFile;
         try {
-            return read_genesis_file(path, text, wall_clock(), log);
+            return read_genesis_file(path, genesis_text(), wall_clock(), log);
         } catch (const StartupError&) {
             if (was_downloaded) fs::remove(path);
-            throw;
+            if (was_downloaded || !repair_genesis_file(options.home, wall_clock(), log)) throw;
         }
+        return read_genesis_file(path, genesis_text(), wall_clock(), log);
     }
 
     /// `torrent` belongs to the genesis file in the data directory.

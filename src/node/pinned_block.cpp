@@ -3,7 +3,7 @@
 
 #include <stdexcept>
 
-#include "base/json.hpp"
+#include "node/checked_json.hpp"
 
 namespace node {
 
@@ -12,6 +12,7 @@ using base::Json;
 namespace {
 
 constexpr const char* kPinnedFile = "pinned.json";
+constexpr const char* kPinnedCopy = "pinned.copy.json";
 constexpr std::size_t kPinnedBytesMax = 4'096;
 
 std::optional<ledger::Checkpoint> parse_block(const Json& json) {
@@ -24,27 +25,42 @@ std::optional<ledger::Checkpoint> parse_block(const Json& json) {
     return ledger::Checkpoint{{*height}, *id};
 }
 
+bool is_intact_pin(std::string_view text) {
+    const auto json = parse_checked_json(text);
+    return json && parse_block(*json);
+}
+
 }  // namespace
+
+bool PinnedBlock::repair() const {
+    const auto text = dir_.read_file(kPinnedFile, kPinnedBytesMax);
+    if (!text || is_intact_pin(*text)) return false;
+    const auto copy = dir_.read_file(kPinnedCopy, kPinnedBytesMax);
+    if (!copy || !is_intact_pin(*copy)) return false;
+    dir_.write_file(kPinnedFile, *copy, 0600);
+    return true;
+}
 
 std::optional<ledger::Checkpoint> PinnedBlock::read() const {
     const auto text = dir_.read_file(kPinnedFile, kPinnedBytesMax);
     if (!text) return std::nullopt;
-    const auto json = base::parse_json(*text);
+    const auto json = parse_checked_json(*text);
     const auto block = json ? parse_block(*json) : std::nullopt;
     if (!block)
         throw std::runtime_error{
             "pinned.json in the data directory is damaged. Pin the block again with "
-            "`jotchain chain pin HEIGHT.ID`."};
+            "`jotchain chain pin HEIGHT.ID`. `jotchain chain` shows a final block on a node that "
+            "you trust."};
     if (*json->find("network") != Json{network_.hex()}) return std::nullopt;
     return block;
 }
 
 void PinnedBlock::write(const ledger::Checkpoint& block) const {
-    dir_.write_file(
-        kPinnedFile,
-        base::write_json(Json::object(
-            {{"height", block.height.value}, {"id", block.id.hex()}, {"network", network_.hex()}})),
-        0600);
+    const auto text = write_checked_json(Json::object(
+        {{"height", block.height.value}, {"id", block.id.hex()}, {"network", network_.hex()}}));
+    // The copy is first, so that a repair after a crash cannot bring back an older block.
+    dir_.write_file(kPinnedCopy, text, 0600);
+    dir_.write_file(kPinnedFile, text, 0600);
 }
 
 void PinnedBlock::set_from_link(const wire::Magnet& link) const {

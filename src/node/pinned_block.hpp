@@ -20,6 +20,9 @@ class PinnedBlock {
     /// Returns nullopt if there is no file.  Throws std::runtime_error if the file is damaged,
     /// because without it the node could follow the chain that the operator has excluded.
     [[nodiscard]] std::optional<ledger::Checkpoint> read() const;
+    /// Replaces a damaged file by its intact copy, and returns whether it has done so.  A missing
+    /// file stays missing, because the operator deletes it to remove the pin.
+    [[nodiscard]] bool repair() const;
     void write(const ledger::Checkpoint& block) const;
     /// Pins the final block in the magnet link, if there is one and no block is pinned yet.  A node
     /// that joins cannot know which of several chains is the right one, so it trusts the link.

@@ -3,7 +3,7 @@
 
 #include <stdexcept>
 
-#include "base/json.hpp"
+#include "node/checked_json.hpp"
 
 namespace node {
 
@@ -18,7 +18,7 @@ constexpr std::size_t kVotesBytesMax = 4'096;
 std::optional<engine::VoteMemory> VoteStore::read() const {
     const auto text = dir_.read_file(file_, kVotesBytesMax);
     if (!text) return std::nullopt;
-    const auto json = base::parse_json(*text);
+    const auto json = parse_checked_json(*text);
     if (!json || !base::has_members(*json, {"key", "network", "source", "target"}) ||
         json->find("source")->integer() == nullptr || json->find("target")->integer() == nullptr)
         throw std::runtime_error{
@@ -34,10 +34,10 @@ std::optional<engine::VoteMemory> VoteStore::read() const {
 
 void VoteStore::write(const engine::VoteMemory& last_vote) const {
     dir_.write_file(file_,
-                    base::write_json(Json::object({{"key", base::text(key_)},
-                                                   {"network", network_.hex()},
-                                                   {"source", last_vote.source.value},
-                                                   {"target", last_vote.target.value}})),
+                    write_checked_json(Json::object({{"key", base::text(key_)},
+                                                     {"network", network_.hex()},
+                                                     {"source", last_vote.source.value},
+                                                     {"target", last_vote.target.value}})),
                     0600);
 }
 

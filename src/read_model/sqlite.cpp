@@ -6,6 +6,8 @@
 #include <array>
 #include <ctime>
 
+#include "read_model/page_checksums.hpp"
+
 namespace read_model {
 
 namespace {
@@ -100,10 +102,15 @@ Database::Database(const std::string& path, Mode mode) {
     const int flags =
         mode == Mode::read ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
     sqlite3* opened = nullptr;
-    const int code = sqlite3_open_v2(path.c_str(), &opened, flags | SQLITE_OPEN_NOMUTEX, nullptr);
+    const int code =
+        sqlite3_open_v2(path.c_str(), &opened, flags | SQLITE_OPEN_NOMUTEX, vfs_with_checksums());
     handle_.reset(opened);
     check(code, opened);
     sqlite3_busy_timeout(opened, 2'000);
+    if (mode == Mode::read) return;
+    execute(("PRAGMA page_size = " + std::to_string(kSqlitePageBytes)).c_str());
+    int reserved = kPageChecksumBytes;
+    sqlite3_file_control(opened, "main", SQLITE_FCNTL_RESERVE_BYTES, &reserved);
 }
 
 void Database::execute(const char* sql) {

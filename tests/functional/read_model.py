@@ -131,6 +131,14 @@ file.write_bytes(b"damaged" * 1000)
 node.start(mine=False)
 assert read_all_rows() == rows
 
+# One bit is flipped in each copy of a word, also in the search index.
+node.process.terminate()
+node.process.wait()
+assert b"edgers" in file.read_bytes()
+file.write_bytes(file.read_bytes().replace(b"edgers", b"edgerr"))
+node.start(mine=False)
+assert read_all_rows() == rows
+
 node.kill()
 node.start("--read-model", "off", mine=False)
 assert ask("records/courses")[0] == 501 and get("state/courses/C001")["name"] == "Ledgers"

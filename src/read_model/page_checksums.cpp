@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/page_checksums.hpp"
+
+#include <sqlite3.h>
+
+#include <array>
+#include <bit>
+#include <cstdint>
+#include <cstring>
+#include <span>
+
+namespace read_model {
+
+namespace {
+
+using PageWords = std::array<std::uint64_t, kSqlitePageBytes / kPageChecksumBytes>;
+
+/// The methods of an open file.  SQLite has a pointer to the first member.
+struct FileMethods {
+    sqlite3_io_methods checked;
+    const sqlite3_io_methods* plain;
+};
+
+const sqlite3_io_methods& plain_methods(const sqlite3_file* file) {
+    return *static_cast<const FileMethods*>(static_cast<const void*>(file->pMethods))->plain;
+}
+
+/// Each step is reversible, so damage within one word always changes the result.  SHA-256 would
+/// take longer than reading the page.
+std::uint64_t checksum_of_page(const PageWords& page, sqlite3_int64 offset) {
+    constexpr std::uint64_t kOddFactor = 0x9e37'79b9'7f4a'7c15;
+    auto sum = static_cast<std::uint64_t>(offset) + 1;
+    for (const auto word : std::span{page}.first(page.size() - 1))
+        sum = std::rotl((sum ^ word) * kOddFactor, 29);
+    return sum;
+}
+
+int read_checked_page(sqlite3_file* file, void* bytes, int size, sqlite3_int64 offset) {
+    // SQLite reads the header without a lock, and later again as a part of the first page.
+    constexpr int kFileHeaderBytes = 100;
+    const auto read = plain_methods(file).xRead;
+    if (offset + size <= kFileHeaderBytes) return read(file, bytes, size, offset);
+    if (offset % kSqlitePageBytes != 0 || size > kSqlitePageBytes) return SQLITE_CORRUPT;
+    PageWords page{};
+    const int code = read(file, page.data(), kSqlitePageBytes, offset);
+    if (code != SQLITE_OK && code != SQLITE_IOERR_SHORT_READ) return code;
+    std::memcpy(bytes, page.data(), static_cast<std::size_t>(size));
+    const bool is_new_file = code == SQLITE_IOERR_SHORT_READ && offset == 0 && page.front() == 0;
+    return is_new_file || page.back() == checksum_of_page(page, offset) ? code : SQLITE_CORRUPT;
+}
+
+int write_checked_page(sqlite3_file* file, const void* bytes, int size, sqlite3_int64 offset) {
+    if (size != kSqlitePageBytes) return SQLITE_CORRUPT;
+    PageWords page{};
+    std::memcpy(page.data(), bytes, sizeof page);
+    page.back() = checksum_of_page(page, offset);
+    return plain_methods(file).xWrite(file, page.data(), size, offset);
+}
+
+int open_checked_file(sqlite3_vfs*, const char* path, sqlite3_file* file, int flags, int* granted) {
+    auto* system = sqlite3_vfs_find(nullptr);
+    const int code = system->xOpen(system, path, file, flags, granted);
+    if (code != SQLITE_OK || (flags & SQLITE_OPEN_MAIN_DB) == 0) return code;
+    // On Linux, all main files have the same methods.
+    static const FileMethods kMethods = [file] {
+        FileMethods methods{*file->pMethods, file->pMethods};
+        methods.checked.iVersion = 2;  // Version 3 could map pages instead of reading them.
+        methods.checked.xRead = read_checked_page;
+        methods.checked.xWrite = write_checked_page;
+        return methods;
+    }();
+    file->pMethods = &kMethods.checked;
+    return code;
+}
+
+const char* register_checked_vfs() {
+    static sqlite3_vfs vfs = *sqlite3_vfs_find(nullptr);
+    vfs.zName = "page_checksums";
+    vfs.xOpen = open_checked_file;
+    sqlite3_vfs_register(&vfs, 0);
+    return vfs.zName;
+}
+
+}  // namespace
+
+const char* vfs_with_checksums() {
+    static const char* const kVfsName = register_checked_vfs();
+    return kVfsName;
+}
+
+}  // namespace read_model

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// SQLite does not notice most damage in a page.  So each page of the main file ends with a
+// checksum, in reserved bytes that other programs ignore.  The write-ahead log has SQLite's own.
+#pragma once
+
+namespace read_model {
+
+inline constexpr int kSqlitePageBytes = 4'096;
+inline constexpr int kPageChecksumBytes = 8;
+
+/// Returns the name of a file system for SQLite (a VFS) that writes these checksums, and fails with
+/// SQLITE_CORRUPT when it reads a page with a wrong one.
+const char* vfs_with_checksums();
+
+}  // namespace read_model
