@@ -96,8 +96,16 @@ void wait_for_sync(const CommonOptions& common) {
         if (number_of(status, "ready_peers") > 0 && !fetching &&
             number_of(status, "height") >= best)
             return;
+        if (const auto* storage = status.find("storage");
+            storage && flag_of(*storage, "low_disk")) {
+            if (!common.json)
+                print("The node takes no blocks, because its disk is nearly full. Free some space, "
+                      "or restart it with a lower --disk-reserve. See `jotchain status`.");
+            return;
+        }
         const auto now = steady_clock::now();
-        if (std::exchange(height, number_of(status, "height")) != height) changed = now;
+        const auto previous = std::exchange(height, number_of(status, "height"));
+        if (height != previous) changed = now;
         if (now - changed > kTimeout) {
             if (!common.json)
                 print("The node does not have all blocks yet, and makes no progress. "

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
 
 namespace programs {
 
@@ -79,10 +80,10 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
                                    "pass --allow-revert.",
                                    reason, row.record, number_of(version, "height")));
     });
-    if (begins_at > 0 && row.status != RowStatus::faulty)
-        row.set_status(RowStatus::faulty,
-                       "The row may undo a correction, but the node has no history before its "
-                       "snapshot yet. If your file is right, pass --allow-revert.");
+    if (begins_at > 0)
+        throw RefusedError{"The rows cannot be compared with the existing records yet, because the "
+                           "node has started from a snapshot. Wait until it has validated the "
+                           "history, or use another node with --node."};
 }
 
 void warn_of_similar_keys(RecordReader reader, const RowList& rows) {

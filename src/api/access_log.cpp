@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/access_log.hpp"
 
+#include "api/history_status.hpp"
 #include "api/respond.hpp"
 
 namespace api {
@@ -27,7 +28,9 @@ std::optional<std::string> describe_access(const Request& request, const Respons
     const bool is_read = route.starts_with("/v1/private/") || route.starts_with("/v1/disclosures/");
     const bool has_succeeded = response.status == 200;
     std::string what;
-    if (is_read && (has_succeeded || response.status == 403)) {
+    if (is_read && response.status == 403 && response.body.contains(kNoPrivateValuesYet)) {
+        what = "cannot read " + path_for_log(request) + " until the history is validated";
+    } else if (is_read && (has_succeeded || response.status == 403)) {
         what = (has_succeeded ? "has read " : "was not allowed to read ") + path_for_log(request);
     } else if (has_succeeded && (route == "/v1/login" || route == "/v1/browser/enter")) {
         const auto session = *base::parse_json(response.body);

@@ -224,6 +224,8 @@ Outcome export_blocks(const NodeRequest& request) {
     const auto* to = complete ? json->find("to")->integer() : nullptr;
     if (from == nullptr || to == nullptr)
         return bad_request(R"(The body must be {"from":HEIGHT,"to":HEIGHT}.)");
+    if (*from >= 0 && *from < request.view.tip->first_height().value)
+        throw chain::BeforeSnapshot{base::Height{*from}};
     return Command{ExportBlocks{{*from}, {*to}}};
 }
 

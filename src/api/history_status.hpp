@@ -8,6 +8,11 @@
 
 namespace api {
 
+/// Why a node may refuse to read private values, whatever roles the caller has.
+inline constexpr const char* kNoPrivateValuesYet =
+    "This node has started from a snapshot. It keeps no private values until it has validated the "
+    "history. Wait, or ask another node.";
+
 /// Requires: `info.history` is set.
 base::Json history_status(const NodeInfo& info);
 base::Json invalid_block_document(const InvalidOldBlock& block);

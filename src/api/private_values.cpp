@@ -5,6 +5,7 @@
 
 #include "api/documents.hpp"
 #include "api/handler_checks.hpp"
+#include "api/history_status.hpp"
 #include "api/old_blocks.hpp"
 #include "api/problems.hpp"
 #include "contract/disclosure.hpp"
@@ -23,9 +24,7 @@ Response private_response(const Json& json) {
 
 std::optional<Response> refuse_unready(const engine::View& view) {
     if (view.private_values == nullptr && view.tip->first_height().value > 0)
-        return problem(403, "Forbidden",
-                       "This node has started from a snapshot. It keeps no private values until it "
-                       "has validated the history.");
+        return problem(403, "Forbidden", kNoPrivateValuesYet);
     if (view.private_values == nullptr)
         return problem(403, "Forbidden",
                        "This node has no private values, because it runs without a wallet. Start "

@@ -3,6 +3,7 @@
 
 #include <functional>
 
+#include "api/advice.hpp"
 #include "api/status.hpp"
 #include "chain/test_network.hpp"
 #include "tests/keys/test_keys.hpp"
@@ -26,6 +27,7 @@ struct TestNode {
         view.best_peer_height = view.tip->height();
         view.ready_peers = 2;
         info.disk_free = std::int64_t{1} << 40;
+        info.storage.resume_bytes = 5 << 20;
         info.swarm_port = 6'881;
     }
     /// Mines blocks up to this height.  No witness votes.
@@ -66,6 +68,9 @@ TEST(Advice, is_empty_if_all_is_well) {
     TestNode node;
     EXPECT_TRUE(advice(node.view, node.info).empty());
     node.view.ready_peers = 0;
+    node.info.started = node.view.now;
+    node.info.disk_free = 34 << 20;
+    EXPECT_TRUE(advice(node.view, node.info).empty());
     node.info.alone = true;
     node.refuse(base::Fault::time_in_future, 3'600);
     node.info.wallet = "someone";
@@ -144,6 +149,8 @@ TEST(Advice, names_the_witnesses_that_do_not_vote) {
     EXPECT_NE(sentences[0].find("do not vote: founder (since block 8)."), std::string::npos)
         << sentences[0];
     EXPECT_NE(sentences[0].find("jotchain finality recover"), std::string::npos);
+    node.view.witness = engine::WitnessStatus::no_vote_history;
+    EXPECT_TRUE(advice(node.view, node.info).at(0).contains("--vote-without-history"));
 }
 
 TEST(Advice, says_when_a_node_votes_with_neither_the_old_nor_the_new_key_of_its_wallet) {

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/storage_status.hpp"
 
-#include <algorithm>
-
 namespace api {
 
 using base::Json;
 
 namespace {
-
-constexpr std::int64_t kDiskFreeMin = 256 << 20;  // bytes
 
 std::string mib_rounded_up(std::int64_t bytes) {
     return std::to_string((bytes + (1 << 20) - 1) >> 20) + " MiB";
@@ -25,7 +21,8 @@ std::optional<std::string> disk_advice(const NodeInfo& info) {
                "blocks. "
                "It resumes by itself when " +
                mib_rounded_up(storage.resume_bytes) + " are free.";
-    if (info.disk_free < std::max(kDiskFreeMin, storage.resume_bytes))
+    const auto reserve = storage.resume_bytes * 4 / 5;  // the node resumes with a quarter more
+    if (info.disk_free < 2 * reserve)
         return problem + "Otherwise the node will soon serve only reads.";
     return std::nullopt;
 }

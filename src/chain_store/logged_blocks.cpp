@@ -130,6 +130,9 @@ bool LoggedBlocks::check_next_part(const FinalBlocks* saved) {
         return false;
     }
     if (damaged > 0 || round.expected <= round.last) rewrite(saved, damaged);
+    // A node reads its first blocks from the genesis file, so every new log lacks block 1.
+    if (damaged == 0 && round.expected <= round.last && round.expected.value > 1)
+        folder_.findings->add_repair({"blocks.log: added final blocks that were missing"});
     return true;
 }
 
@@ -153,8 +156,6 @@ void LoggedBlocks::rewrite(const FinalBlocks* saved, std::uint64_t damaged_bytes
     if (damaged_bytes > 0)
         report_damage(static_cast<std::int64_t>(damaged_bytes), copy,
                       "The node has written it again with its own copies of the final blocks.");
-    else
-        folder_.findings->add_repair({"blocks.log: added final blocks that were missing"});
 }
 
 }  // namespace chain_store

@@ -104,7 +104,7 @@ void Engine::on(const TokenSubmitted& event) {
         if (!event.disclosures.empty() && chain_.tip()->first_height().value > 0)
             return Refusal{Fault::no_private_store,
                            "it has started from a snapshot; wait until it has validated the "
-                           "history, or use another node"};
+                           "history, or use another node with --node"};
         if (!event.disclosures.empty() && exchange_ == nullptr)
             return Refusal{Fault::no_private_store, "start it with a wallet and --member"};
         return private_data::check_submission(tx, event.disclosures, written, chain_.tip()->state,

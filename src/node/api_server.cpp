@@ -44,10 +44,7 @@ void ApiServer::announce(const InviteLinks& links) {
     if (std::exchange(was_announced_, true)) return log_addresses("reopened", links);
     key_.write_file();
     log_addresses("ready", links);
-    if (!options_.log_file.empty()) {
-        log_.continue_in(options_.log_file);
-        log_addresses("ready", links);
-    }
+    if (!options_.log_file.empty()) log_.continue_in(options_.log_file);
     options_.when_ready();
 }
 

@@ -10,7 +10,9 @@
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
+#include <map>
 #include <system_error>
+#include <utility>
 
 #include "base/invisible.hpp"
 
@@ -25,6 +27,57 @@ constexpr std::int64_t kLogBytesMax = 16 << 20;
 std::int64_t milliseconds_now() {
     using namespace std::chrono;
     return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+}
+
+/// The standard output, which all loggers of the process share.
+class LogOutput {
+  public:
+    /// Ends the previous line first, if a full disk has cut it.
+    void write(std::string lines) {
+        const std::scoped_lock lock{mutex_};
+        if (is_line_cut_) lines.insert(0, 1, '\n');
+        std::fflush(stdout);
+        for (std::string_view rest{lines}; !rest.empty();) {
+            const auto written = ::write(STDOUT_FILENO, rest.data(), rest.size());
+            if (written < 0 && errno == EINTR) continue;
+            if (written <= 0) return;
+            const auto count = static_cast<std::size_t>(written);
+            is_line_cut_ = rest[count - 1] != '\n';
+            rest.remove_prefix(count);
+        }
+    }
+
+    /// Requires: the output is a readable file.
+    void find_cut_line() {
+        const std::scoped_lock lock{mutex_};
+        const auto size = ::lseek(STDOUT_FILENO, 0, SEEK_END);
+        char last = 0;
+        is_line_cut_ = size > 0 && ::pread(STDOUT_FILENO, &last, 1, size - 1) == 1 && last != '\n';
+    }
+
+    /// Keeps the first lines of each event for a log file that may be opened later.
+    void keep_early_line(std::string_view event, const std::string& line) {
+        const std::scoped_lock lock{mutex_};
+        if (++early_counts_[std::string{event}] <= kEarlyLinesPerEvent) early_lines_ += line;
+    }
+
+    std::string take_early_lines() {
+        const std::scoped_lock lock{mutex_};
+        return std::exchange(early_lines_, {});
+    }
+
+  private:
+    static constexpr std::int64_t kEarlyLinesPerEvent = 20;
+
+    std::mutex mutex_;
+    bool is_line_cut_ = false;
+    std::map<std::string, std::int64_t> early_counts_;
+    std::string early_lines_;
+};
+
+LogOutput& log_output() {
+    static LogOutput output;
+    return output;
 }
 
 }  // namespace
@@ -45,20 +98,23 @@ void Logger::write(std::string_view event, std::string_view text, base::Json val
     }
     if (line.empty()) return;
     const std::scoped_lock lock{mutex_};
-    if (!path_.empty()) {
-        if (style_ == Style::text)
-            line.insert(0, fmt::format("{:%FT%TZ} ", fmt::gmtime(std::time(nullptr))));
-        rotate_file();
-    }
     line += '\n';
-    std::fwrite(line.data(), 1, line.size(), stdout);
-    std::fflush(stdout);
+    const auto for_file = style_ == Style::text
+                              ? fmt::format("{:%FT%TZ} {}", fmt::gmtime(std::time(nullptr)), line)
+                              : line;
+    if (path_.empty()) {
+        log_output().keep_early_line(event, for_file);
+        return log_output().write(std::move(line));
+    }
+    rotate_file();
+    log_output().write(for_file);
 }
 
 void Logger::continue_in(std::string path) {
     const std::scoped_lock lock{mutex_};
     path_ = std::move(path);
     open_file();
+    log_output().write(log_output().take_early_lines());
 }
 
 void Logger::rotate_file() const {
@@ -69,12 +125,13 @@ void Logger::rotate_file() const {
 }
 
 void Logger::open_file() const {
-    const int file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+    const int file = ::open(path_.c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
     const bool opened =
         file >= 0 && ::dup2(file, STDOUT_FILENO) >= 0 && ::dup2(file, STDERR_FILENO) >= 0;
     const int why = errno;
     if (file >= 0) ::close(file);
     if (!opened) throw std::system_error{why, std::generic_category(), path_};
+    log_output().find_cut_line();
 }
 
 }  // namespace node

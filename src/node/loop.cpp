@@ -222,7 +222,7 @@ void Loop::refresh_info() {
     info.storage = storage_.info();
     info.storage.is_disk_full = is_disk_full_;
     replay_.describe(info.storage);
-    info.storage.repairs = node_.repairs.total();
+    info.storage.repairs += node_.repairs.total();
     node_.signers.describe(info);
     network_.describe(info, node_.api.view().get(), node_.api.addresses());
     resources_.measure(info, static_cast<std::int64_t>(miner_.hashes_done()));

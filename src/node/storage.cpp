@@ -77,6 +77,7 @@ bool Storage::log_repairs() {
                 {{"bytes", repair.bytes}, {"file", home_ + '/' + repair.damaged_copy}});
         log_.write(repair.is_damage ? "damaged" : "repaired", repair.message, std::move(values),
                    repair.is_damage ? Level::warning : Level::info);
+        if (repair.is_damage && !repair.damaged_copy.empty()) ++rewritten_files_;
         has_damage = has_damage || repair.is_damage;
     }
     return has_damage;
@@ -84,6 +85,7 @@ bool Storage::log_repairs() {
 
 api::StorageInfo Storage::info() const {
     auto info = saver_.info();
+    info.repairs = rewritten_files_;
     for (auto& damage : store_.damage()) info.damaged_files.push_back(std::move(damage.path));
     return info;
 }

@@ -46,6 +46,7 @@ class Storage {
     /// added.
     std::map<base::Height, std::int64_t> unsaved_;
     std::int64_t unsaved_bytes_ = 0;
+    std::int64_t rewritten_files_ = 0;  // after damage
     Saver saver_;
 };
 

@@ -1,7 +1,7 @@
 """A node that has started from a snapshot validates the older blocks.  It continues after a kill and after damage,
 and pauses while the disk is nearly full.  At the end, it has the whole history, and mines and votes."""
 # Threat: invalid-history
-from harness import wait_for, wait_until_idle
+from harness import FOLDER, fetch, wait_for, wait_until_idle
 from histories import (HEIGHT, HIDDEN, complete_source, events_named, make_founder, make_source, submit_note,
                        wait_for_status, wait_until_stuck)
 
@@ -18,6 +18,12 @@ history = wait_until_stuck(node)
 assert history["postponed"] == ["old_blocks", "private_values", "voting", "mining"], history
 assert f"validated up to block 15 of {HEIGHT}" in node.cli("status")
 assert node.records("notes") == {"k": "50"}
+assert "ask another node" in node.cli("block", "export", "0", "24", code=1)
+(FOLDER / "notes.csv").write_text("text\nk\n")
+output = node.cli("import", FOLDER / "notes.csv", "--action", "note", "--dry-run", code=1)
+assert "use another node with --node" in output, output
+fetch(node.api + "/v1/private/notes/k", headers={"Authorization": f"Bearer {node.api_key()}"})
+wait_for("the reason in the log", lambda: "until the history is validated" in str(events_named(node, "access")))
 
 # After a kill and damage to the provisional store, the node gets the snapshot again and keeps its progress.
 node.kill()

@@ -17,7 +17,7 @@ def node_process(home):
 
 
 founder, second = create_network("background", 2)
-homes = [founder.home, second.home, FOLDER / "reader"]
+homes = [founder.home, second.home, FOLDER / "reader", FOLDER / "full"]
 try:
     # The test does not wait between these commands, because each node is ready when its command returns.
     output = founder.cli("node", "--mine", "--alone", "--detach", *PORTS)
@@ -25,6 +25,7 @@ try:
     link = founder.cli("network", "link")
     assert re.fullmatch(r"magnet:\?xt=urn:btmh:\S+", link), "only the link, so that scripts can use it"
     assert "works only on this machine" in founder.cli("network", "show")
+    (second.home / "node.log").write_text("a cut line")
     second.cli("join", link, "--mine", "--detach", *PORTS)
     second.cli("submit", student(1))
     assert json.loads(second.cli("state", "students", "S001"))["department"] == "CS"
@@ -33,9 +34,14 @@ try:
     jotchain("join", link, "--detach", *PORTS, "--home", homes[2])
     assert json.loads(jotchain("state", "students", "S001", "--home", homes[2]))["id"] == "S001"
 
+    output = jotchain("join", link, "--detach", "--disk-reserve", str(1 << 30), *PORTS, "--home", homes[3])
+    assert "takes no blocks, because its disk is nearly full" in output, output
+    wait_for("the reason in the log", lambda: "nearly full" in (homes[3] / "node.log").read_text())
+
     # The node has left the terminal and writes to its log file.
     log = (second.home / "node.log").read_text()
     assert re.search(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ network background, swarm", log, re.M), log
+    assert log.startswith("a cut line\n") and "blocks from disk" in log, log
     process = node_process(second.home)
     assert os.getsid(process) == process, "the node has its own session, without a terminal"
 

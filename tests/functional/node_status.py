@@ -17,6 +17,7 @@ def status(node):
 
 founder, second = create_network("status", 2)
 founder.start()
+wait_for("the time for connecting to pass", lambda: "No peer" in str(founder.status()["advice"]))
 code, shown, advice = status(founder)
 assert code == 1 and "No peer" in advice and str(founder.port) in advice, (code, shown, advice)
 second.start(link=founder.magnet)

@@ -64,7 +64,7 @@ wait_for("the switch", lambda: node.status()["storage"]["base"] == max(int(file.
 
 leave_free(14 * MIB)
 wait_for("the previous base to be deleted", lambda: len(bases()) == 1)
-assert not node.event("disk_low")
+assert not node.event("disk_low") and not node.event("repaired")
 
 node.cli("submit", student(1), "--no-wait")
 leave_free(4 * MIB)

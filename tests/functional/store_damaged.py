@@ -28,6 +28,7 @@ warning = second.event("damaged")
 assert warning["level"] == "warning" and "blocks.log.damaged-1" in warning["text"], warning
 saved_copy = second.home / "blocks.log.damaged-1"
 assert warning["file"] == str(saved_copy) and saved_copy.read_bytes() == damaged, warning
+assert second.status()["storage"]["repairs"] >= 1
 kept = log.read_bytes().split(b"\n# ")
 assert len(kept) == len(records) - 1, (len(kept), len(records))
 assert second.status()["height"] < before["height"], second.status()

@@ -177,10 +177,12 @@ void add_proof(CommandLine& line) {
         "records", options.records,
         "records as COLLECTION/KEY, such as students/S001. One proof can contain up to "
         "256 records.");
-    const auto at = command.add_text("--at HEIGHT", options.at,
-                                     "show the records as they were after this block: its height, "
-                                     "or `final` for the last final block (default: the same, but "
-                                     "a record that is not final yet is an error)");
+    const auto at =
+        command.add_text("--at HEIGHT", options.at,
+                         "show the records as they were after this block: its height, "
+                         "or `final` for the last final block (default: the same, but "
+                         "a record that is not final yet is an error). It reaches only back to the "
+                         "base file of the node, which `jotchain status` shows.");
     const auto disclose =
         command.add_list("--disclose MEMBER", options.disclose,
                          "show this private value to everyone who gets the proof: a member of all "

@@ -212,7 +212,7 @@ std::string describe_storage(const Json& storage) {
     if (storage.find("rebuilt_percent") != nullptr)
         text += fmt::format("; rebuilding, about {} % done", number_of(storage, "rebuilt_percent"));
     if (const auto repairs = number_of(storage, "repairs"); repairs > 0)
-        text += "; rebuilt " + count(repairs, "time") + " after damage";
+        text += "; repaired " + count(repairs, "time") + " after damage (see the log)";
     if (const auto damaged = std::ssize(list_of(storage, "damaged")); damaged > 0)
         text += "; " + count(damaged, "damaged file");
     if (flag_of(storage, "low_disk")) text += "; paused until the disk has space";

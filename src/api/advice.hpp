@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/node_info.hpp"
+#include "engine/view.hpp"
+#include "ledger/members.hpp"
+
+namespace api {
+
+/// What the operator should do, the most urgent problem first.  Empty if all is well.  Each text
+/// says what is wrong and how to solve it.
+std::vector<std::string> advice(const engine::View& view, const NodeInfo& info);
+
+/// How many more witnesses must vote for the newest checkpoint.
+std::int64_t missing_votes(const engine::View& view);
+
+/// Returns nullopt unless the node uses the present key of a wallet that is not revoked.
+std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const NodeInfo& info);
+
+}  // namespace api
