@@ -116,6 +116,21 @@ TEST_F(DiskEvents, answers_from_the_archive_and_charges_the_peer_even_for_an_emp
     }
 }
 
+// Threat: damaged-state
+TEST_F(DiskEvents, checks_the_state_again_before_it_accepts_its_own_block) {
+    nodes.alone = true;
+    const auto index = nodes.add_node("alice");
+    nodes.restore_blocks(index, 3);
+    auto& node = nodes.node(index);
+    node.save();
+    node.handle(TokenSubmitted{1, net.tx("bob", 2, {chain::note("pending")})});
+    ASSERT_TRUE(node.draft.has_value());
+    const std::string sums = "state/log-0.sums";
+    const auto size = disk::read_file(node.disk, sums, 1 << 20).value().size();
+    for (std::size_t offset = 0; offset < size; ++offset) node.disk.damage(sums, offset);
+    EXPECT_THROW(node.mine_block(), ledger::DamagedFile);
+}
+
 TEST_F(DiskEvents, leaves_out_a_damaged_block_and_goes_on) {
     const auto node = add_saved_node();
     nodes.node(node).disk.damage("segments/" + chain::segment_name(1), 10);

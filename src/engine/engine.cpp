@@ -141,6 +141,9 @@ void Engine::on(BlockMined event) {
     const bool is_late = event.block.token.header.prev != chain_.tip()->id();
     miner_.block_mined();
     if (pauses_.any()) return;  // the miner found the nonce before it was stopped
+    // The roots of our own block come from the same files, so they cannot reveal damage.
+    if (const auto parent = chain_.find(event.block.token.header.prev))
+        parent->state.check_files_again();
     const auto added = add_block(std::move(event.block), {});
     if (!added)
         remember_refusal(added.error(), "our own " + name);

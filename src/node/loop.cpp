@@ -187,6 +187,7 @@ void Loop::write_when_possible(const std::function<void()>& write) {
 
 void Loop::tick() {
     node_.api.refresh_certificate();
+    replay_.update_gap_file();
     set_pause(Pause::unvalidated_history, !has_whole_chain());
     storage_.log_repairs();
     share_bases();

@@ -3,9 +3,14 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
+#include <iomanip>
 #include <thread>
+#include <utility>
 
 #include "node/file_torrents.hpp"
+#include "node/no_space.hpp"
+#include "store/data_dir.hpp"
 
 namespace node {
 
@@ -15,6 +20,27 @@ namespace {
 
 constexpr std::int64_t kRestoredExportBytesMax = 8 << 20;
 constexpr std::chrono::milliseconds kSaverWait{5};
+constexpr const char* kGapFile = "/missing_blocks";
+constexpr const char* kIgnoredGapFile = "/missing_blocks.ignored";
+constexpr int kGapNameBytesMax = 64;
+
+struct StoredGap {
+    base::Height last;  // 0 if the replay has not ended, or if the file is missing or unreadable
+    std::string damaged_file;
+};
+
+StoredGap read_gap(const std::string& path) {
+    StoredGap gap;
+    std::ifstream file{path};
+    file >> gap.last.value >> std::setw(kGapNameBytesMax) >> gap.damaged_file;
+    return file ? gap : StoredGap{};
+}
+
+/// Returns false if the disk is full.
+bool write_gap(const std::string& path, const StoredGap& gap) {
+    const auto line = std::to_string(gap.last.value) + ' ' + gap.damaged_file + '\n';
+    return write_if_space([&] { store::write_file(path, line, 0600); });
+}
 
 std::int64_t size_or_zero(const std::string& path) {
     std::error_code is_missing;
@@ -44,7 +70,8 @@ Replay::Replay(std::string home, Storage& storage, engine::Driver& driver, const
       storage_{storage},
       driver_{driver},
       log_{log},
-      saved_{tip().height()} {}
+      saved_{tip().height()},
+      has_damage_{std::filesystem::exists(home_ + kGapFile)} {}
 
 bool Replay::step() {
     if (storage_.is_behind()) {
@@ -60,42 +87,77 @@ bool Replay::step() {
                    std::to_string(saved_.value),
                Json::object({{"blocks", blocks_}, {"saved", saved_.value}}));
     find_gap();
+    update_gap_file();
+    excluded_.clear();
     return false;
 }
 
 bool Replay::read_store() {
     std::vector<engine::Event> events;
+    std::vector<std::pair<ledger::Checkpoint, base::BlockId>> with_parents;
     std::int64_t bytes = 0;
     for (; bytes < kBatchBytes; ++blocks_) {
         auto block = storage_.store().next_to_replay();
         if (!block) break;
         bytes += text_bytes(*block);
-        last_ = {block->token.header.height, block->token.id};
+        const auto& header = block->token.header;
+        with_parents.emplace_back(ledger::Checkpoint{header.height, block->token.id}, header.prev);
         events.emplace_back(engine::BlockRestored{std::move(*block)});
     }
-    if (storage_.log_repairs()) has_damage_ = true;
+    // The store reports a damaged log only once, and the node may stop before the replay ends.
+    if (storage_.log_repairs() && !std::exchange(has_damage_, true))
+        write_gap(home_ + kGapFile, {{}, "blocks.log"});
     driver_.handle_all(std::move(events));
+    for (const auto& [block, parent] : with_parents) note_block(block, parent);
     return bytes >= kBatchBytes;
 }
 
-void Replay::find_gap() {
-    if (last_.height <= tip().height() || driver_.engine().chain().find(last_.id)) return;
+void Replay::note_block(const ledger::Checkpoint& block, const base::BlockId& parent) {
+    const auto final_height = tip().finality.final;
+    const auto* final =
+        block.height == final_height.next() ? tip().ancestor(final_height) : nullptr;
+    const bool is_abandoned = final != nullptr && final->id() != parent;
+    if (is_abandoned || excluded_.contains(parent) ||
+        driver_.engine().chain().was_refused(block.id))
+        excluded_.insert(block.id);
+    else
+        last_ = block;
+}
+
+bool Replay::ends_behind_gap() const {
+    if (last_.height <= tip().height() || driver_.engine().chain().find(last_.id)) return false;
     // With intact files, the block can belong to a branch that finality or the operator has
     // excluded.
-    if (!has_damage_ && (saved_.value > 0 || std::filesystem::exists(home_ + "/pinned.json")))
-        return;
+    return has_damage_ || (saved_.value == 0 && !std::filesystem::exists(home_ + "/pinned.json"));
+}
+
+void Replay::find_gap() {
+    const auto stored = read_gap(home_ + kGapFile);
+    const auto last = ends_behind_gap() ? std::max(stored.last, last_.height) : stored.last;
+    if (last <= tip().height() || last == read_gap(home_ + kIgnoredGapFile).last) return;
     const auto number = tip().segments.number + (tip().segments.complete_id ? 1 : 0);
     const auto segment = "segments/" + chain::segment_name(number);
-    lacking_ = last_.height;
-    lacking_file_ =
-        has_damage_ && size_or_zero(home_ + '/' + segment) == 0 ? "blocks.log" : segment;
+    const bool is_in_log =
+        has_damage_ && stored.damaged_file != segment && size_or_zero(home_ + '/' + segment) == 0;
+    lacking_ = last;
+    lacking_file_ = is_in_log ? "blocks.log" : segment;
     log_.write("incomplete",
                "The intact blocks on the disk end with block " +
                    std::to_string(tip().height().value) +
                    ". The node does not mine or vote until peers have sent the blocks up to " +
                    std::to_string(lacking_.value) + ". If no peer has them, restore " +
-                   lacking_file_ + " from a backup.",
+                   lacking_file_ + " from a backup, or read \"Missing blocks\" in STORAGE.md.",
                Json::object(), Level::warning);
+}
+
+void Replay::update_gap_file() {
+    if (lacks_blocks()) {
+        if (!is_gap_written_)
+            is_gap_written_ = write_gap(home_ + kGapFile, {lacking_, lacking_file_});
+    } else if (has_damage_ || is_gap_written_) {
+        std::filesystem::remove(home_ + kGapFile);
+        has_damage_ = is_gap_written_ = false;
+    }
 }
 
 /// The node seeds the exported file again, unless reading it would delay a quick start.

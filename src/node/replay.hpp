@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <chrono>
+#include <set>
 #include <string>
 
 #include "engine/driver.hpp"
@@ -24,6 +25,9 @@ class Replay {
     /// Returns true while the chain ends before the last stored block, because a file with blocks
     /// is damaged or missing.  A node that mined then would compete with its own chain.
     [[nodiscard]] bool lacks_blocks() const { return tip().height() < lacking_; }
+    /// Writes or removes the file `missing_blocks`, with which `lacks_blocks` survives a restart.
+    /// Requires: `step` has returned false.
+    void update_gap_file();
     void describe(api::StorageInfo& info) const;
 
   private:
@@ -32,6 +36,8 @@ class Replay {
 
     [[nodiscard]] const chain::ValidBlock& tip() const { return *driver_.engine().chain().tip(); }
     bool read_store();
+    void note_block(const ledger::Checkpoint& block, const base::BlockId& parent);
+    [[nodiscard]] bool ends_behind_gap() const;
     void find_gap();
     bool open_export();
     bool read_export();
@@ -42,8 +48,10 @@ class Replay {
     const Logger& log_;
     base::Height saved_;  // at the start
     std::int64_t blocks_ = 0;
-    ledger::Checkpoint last_;  // that was read from the store
+    ledger::Checkpoint last_;           // that was read from the store, and is not excluded
+    std::set<base::BlockId> excluded_;  // stored blocks that can never be part of the chain
     bool has_damage_ = false;
+    bool is_gap_written_ = false;
     base::Height lacking_;
     std::string lacking_file_;
     std::optional<BlockFile> export_;

@@ -1,6 +1,7 @@
 """A node finds and repairs a damaged byte in each of its files, also while it runs.  It refuses no block and blames
 no peer.  It stops if the damage returns again and again."""
 # Threat: damaged-node-files
+import hashlib
 import http.client
 import pathlib
 import shutil
@@ -68,6 +69,28 @@ assert events_since_start(node, "incomplete") and node.status()["storage"]["dama
 peer.kill()
 peer.start("--peer", f"127.0.0.1:{node.port}", mine=False)
 wait_for("the missing blocks", lambda: is_repaired() and is_intact("segments/blocks-000001.txt"))
+wait_for("the end of the pause", lambda: not (node.home / "missing_blocks").exists())
+
+# The pause survives a restart, although blocks.log is intact by then.  The operator can end it.
+chain = build_final_chain(26)
+alone = write_blocks(Node("alone"), chain)
+log = alone.home / "blocks.log"
+log.write_text(log.read_text().replace(chain.lines[18][0], chain.lines[18][0].swapcase()))
+for _ in range(2):
+    assert alone.start(mine=False).status()["storage"]["damaged"] == ["blocks.log"]
+    wait_until_saved(alone)
+    alone.kill()
+(alone.home / "missing_blocks").rename(alone.home / "missing_blocks.ignored")
+assert not alone.start(mine=False).status()["storage"]["damaged"]
+alone.kill()
+
+# A node does not wait for an invalid block or its descendants.
+chain = build_final_chain(6)
+invalid = chain.block(state_root="0" * 64)
+chain.lines += [invalid, chain.block(height=8, prev_hash=hashlib.sha256(invalid[0].encode()).hexdigest())]
+refusing = write_blocks(Node("refusing"), chain).start(mine=False)
+assert refusing.status()["height"] == 6 and not refusing.event("incomplete")
+refusing.kill()
 
 # The running node repairs itself three times, on the same ports.
 reset()

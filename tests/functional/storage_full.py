@@ -11,6 +11,7 @@ import sys
 
 from harness import FOLDER, TESTS, course, create_network, student, wait_for, wait_until_idle
 from homes import wait_until_saved
+from keyfiles import build_library
 
 sys.path.append(str(TESTS / "network"))
 from namespaces import isolate_mounts, run
@@ -71,7 +72,8 @@ leave_free(4 * MIB)
 check_only_reads()
 height = node.status()["height"]
 node.kill(signal.SIGTERM)
-node.start(*OPTIONS)
+order = FOLDER / "full_at_block"
+node.start(*OPTIONS, environment={"LD_PRELOAD": build_library("full_at_block"), "FULL_AT_BLOCK": str(order)})
 check_only_reads()
 assert (node.status()["height"], node.status()["mining"]) == (height, False)
 check_resumes(student(2))
@@ -87,6 +89,13 @@ offset = os.path.getsize(node.log.name)
 os.symlink("/dev/full", disk / "votes.json.new")  # the failed write removes the link
 node.cli("submit", student(4))
 wait_for("the write to fail", lambda: node.event("disk_full", offset))
+
+# The same happens to a block.
+wait_until_idle([node])
+offset = os.path.getsize(node.log.name)
+order.touch()
+node.cli("submit", student(5))
+wait_for("the write of a block to fail", lambda: node.event("disk_full", offset))
 
 before = wait_until_idle([node])
 assert not node.event("damaged")
