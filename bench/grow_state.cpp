@@ -77,6 +77,7 @@ class GrowingChain {
         if (store_.saved_height() >= final->height()) return;
         network_.chain().use_saved(store_.save(final));
         store_.drop_old_blocks();
+        store_.check_next_part();  // also closes deleted files
     }
 
     store::SystemDisk disk_;

@@ -2,7 +2,10 @@
 """state.py JOTCHAIN [RECORDS…] measures an idle node with many records, without read model and private values: its
 memory, the time from a restart to the first answer, and the time per block.  It repeats this with 1 GiB for the process
 and its page cache, if it may create a control group.  Then it measures how long a newcomer needs until it answers with
-the newest record.  jotchain-bench-state must be next to JOTCHAIN.  10,000,000 records need 50 GB of disk."""
+the newest record.
+
+jotchain-bench-state must be next to JOTCHAIN.  The data directories stay there for the next run, because 10,000,000
+records take 20 minutes to make.  They need 50 GB of disk."""
 import contextlib
 import hashlib
 import os
@@ -18,6 +21,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/func
 from harness import JOTCHAIN, Node, fetch, wait_for
 
 SIZES = [int(size) for size in sys.argv[2:]] or [100_000, 1_000_000, 10_000_000]
+BUILD = pathlib.Path(JOTCHAIN).resolve().parent
 TIMED_RECORDS = 3_000  # that the timed blocks add
 OPTIONS = ("--read-model", "off", "--api-rate", 0)
 
@@ -47,6 +51,10 @@ def files_of(node):
     return [path for path in node.home.rglob("*") if path.is_file()]
 
 
+def load_into_page_cache(node):
+    subprocess.run(["cat", *node.home.glob("state/base-*"), *node.home.glob("state/log-*")], stdout=subprocess.DEVNULL)
+
+
 def remove_from_page_cache(node):
     for path in files_of(node):
         with open(path) as file:
@@ -54,10 +62,17 @@ def remove_from_page_cache(node):
             os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
 
 
-def grow(node, present, wanted):
+def count_records(node):
+    file = node.home / "records.txt"
+    return int(file.read_text()) if file.exists() else 0
+
+
+def add_records(node, count):
     """Returns the milliseconds per block."""
-    program = pathlib.Path(JOTCHAIN).with_name("jotchain-bench-state")
-    return float(subprocess.check_output([program, node.home, str(present), str(wanted)]))
+    present = count_records(node)
+    output = subprocess.check_output([BUILD / "jotchain-bench-state", node.home, str(present), str(present + count)])
+    (node.home / "records.txt").write_text(str(present + count))
+    return float(output)
 
 
 def has_record(node, number):
@@ -78,7 +93,8 @@ def own_megabytes(node):
     return int(re.search(r"RssAnon:\s*(\d+)", status)[1]) * 1024 // 1_000_000
 
 
-def measure_restart(title, node, records, block_ms):
+def measure_restart(title, node, block_ms):
+    records = count_records(node)
     seconds = seconds_until_answer(node, records - 1)
     assert all(has_record(node, number) for number in range(0, records, records // 1_000))
     time.sleep(3)
@@ -87,7 +103,16 @@ def measure_restart(title, node, records, block_ms):
     node.kill(signal.SIGTERM)
 
 
-def measure_newcomer(seed, records, *arguments):
+def start_seeding(node):
+    offset = os.path.getsize(node.log.name)
+    node.start(*OPTIONS, mine=False)
+    wait_for("the snapshot", lambda: node.event("snapshot_shared", offset), 100)
+    wait_for("the segments", lambda: {path.name for path in node.home.glob("segments/*.txt")}
+             <= {torrent["name"] for torrent in node.status()["torrents"]}, 100)
+
+
+def measure_newcomer(seed, *arguments):
+    records = count_records(seed)
     newcomer = Node("newcomer")
     start = time.monotonic()
     first = seconds_until_answer(newcomer, 0, *arguments, link=seed.magnet)
@@ -98,22 +123,22 @@ def measure_newcomer(seed, records, *arguments):
     shutil.rmtree(newcomer.home)
 
 
-node, records = Node("node"), 0
 for size in SIZES:
-    block_ms, records = grow(node, records, size), size
+    node = Node(f"state-{size}")
+    node.home = BUILD / node.name
+    if count_records(node) == 0:
+        add_records(node, size)
+    load_into_page_cache(node)
+    block_ms = add_records(node, TIMED_RECORDS)
     print(f"{size:,} records, {sum(path.stat().st_size for path in files_of(node)) / 1e9:.2f} GB on the disk")
-    measure_restart("all memory", node, records, block_ms)
+    measure_restart("all memory", node, block_ms)
     with limited_memory() as is_limited:
         if is_limited:
             remove_from_page_cache(node)
-            block_ms, records = grow(node, records, records + TIMED_RECORDS), records + TIMED_RECORDS
+            block_ms = add_records(node, TIMED_RECORDS)
             remove_from_page_cache(node)
-            measure_restart("1 GiB, cold", node, records, block_ms)
-    offset = os.path.getsize(node.log.name)
-    node.start(*OPTIONS, mine=False)
-    wait_for("the snapshot", lambda: node.event("snapshot_shared", offset), 100)
-    wait_for("the segments", lambda: {path.name for path in node.home.glob("segments/*.txt")}
-             <= {torrent["name"] for torrent in node.status()["torrents"]}, 100)
-    measure_newcomer(node, records)
-    measure_newcomer(node, records, "--full")
+            measure_restart("1 GiB, cold", node, block_ms)
+    start_seeding(node)
+    measure_newcomer(node)
+    measure_newcomer(node, "--full")
     node.kill(signal.SIGTERM)
