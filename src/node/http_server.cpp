@@ -18,6 +18,7 @@
 #include <set>
 #include <system_error>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "base/buckets.hpp"
@@ -46,6 +47,13 @@ std::string title(int status) {
 }
 api::Response problem(int status) { return api::problem(status, title(status)); }
 
+api::Response closing_response() {
+    auto response = api::problem(503, title(503),
+                                 "The node is stopping or reopening. Send the same request again.");
+    response.headers.emplace_back("Retry-After", "1");
+    return response;
+}
+
 std::string response_header(const Reply& response, std::uint64_t body_bytes, bool keep) {
     std::string out = "HTTP/1.1 " + std::to_string(response->status) + ' ' +
                       title(response->status) +
@@ -64,14 +72,10 @@ struct PendingReply {
     std::function<void()> wake;
 
     void set(Reply value) {
-        std::function<void()> call;
-        {
-            const std::scoped_lock lock{mutex};
-            if (reply) return;
-            reply = std::move(value);
-            call = wake;
-        }
-        if (call) call();
+        const std::scoped_lock lock{mutex};
+        if (reply) return;
+        reply = std::move(value);
+        std::exchange(wake, {})();  // it refers to the server, which a Respond can outlive
     }
     std::optional<Reply> get() {
         const std::scoped_lock lock{mutex};
@@ -106,6 +110,7 @@ struct HttpServer::Impl {
     std::mutex mutex;  // guards the members below
     bool stopping = false;
     std::set<std::shared_ptr<beast::tcp_stream>> connections;
+    std::set<std::shared_ptr<PendingReply>> unanswered;
     std::map<std::string, std::size_t> per_address;
     base::Buckets handshakes{options.handshakes_per_second,
                              kHandshakeBurstSeconds* options.handshakes_per_second};
@@ -134,7 +139,12 @@ struct HttpServer::Impl {
             const std::scoped_lock lock{mutex};
             stopping = true;
             for (const auto& stream : connections)
-                asio::post(stream->get_executor(), [stream] { stream->cancel(); });
+                asio::post(stream->get_executor(), [stream] {
+                    error_code ignored;  // the shutdown also ends reads that have not begun yet
+                    stream->socket().shutdown(tcp::socket::shutdown_receive, ignored);
+                    stream->cancel();
+                });
+            for (const auto& pending : unanswered) pending->set(closing_response());
         }
         asio::post(io, [this] {
             error_code ignored;
@@ -191,6 +201,17 @@ struct HttpServer::Impl {
         if (--per_address[client] == 0) per_address.erase(client);
     }
 
+    /// Returns false if the server is stopping.
+    bool add_unanswered(const std::shared_ptr<PendingReply>& pending) {
+        const std::scoped_lock lock{mutex};
+        if (!stopping) unanswered.insert(pending);
+        return !stopping;
+    }
+    void remove_unanswered(const std::shared_ptr<PendingReply>& pending) {
+        const std::scoped_lock lock{mutex};
+        unanswered.erase(pending);
+    }
+
     awaitable<void> accept(tcp::acceptor& from) {
         error_code error;
         while (from.is_open()) {
@@ -239,6 +260,7 @@ struct HttpServer::Impl {
         auto wake = std::make_shared<asio::steady_timer>(stream.get_executor(),
                                                          seconds{options.response_seconds});
         pending->wake = [wake] { asio::post(wake->get_executor(), [wake] { wake->cancel(); }); };
+        if (!add_unanswered(pending)) co_return closing_response();
         try {
             const auto promise = std::make_shared<Promise>(pending);
             handler(request,
@@ -249,7 +271,9 @@ struct HttpServer::Impl {
         error_code ignored;
         while (!pending->get() && wake->expiry() > asio::steady_timer::clock_type::now())
             co_await wake->async_wait(into(ignored));
-        auto reply = pending->get().value_or(problem(504));
+        if (!pending->get()) pending->set(problem(504));
+        remove_unanswered(pending);
+        auto reply = *pending->get();
         try {
             reply.finish();
         } catch (const std::exception&) {

@@ -6,6 +6,8 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <future>
+#include <optional>
 #include <thread>
 
 #include "node/http_client.hpp"
@@ -88,6 +90,20 @@ struct TestServer {
 };
 
 }  // namespace
+
+TEST(Http, answers_waiting_requests_when_it_stops_and_ignores_their_late_responses) {
+    std::promise<Respond> waiting;
+    std::optional<HttpServer> server;
+    server.emplace(HttpOptions{}, [&](const api::Request&, Respond respond) {
+        waiting.set_value(std::move(respond));
+    });
+    auto answer = std::async(std::launch::async, send_raw, server->port(),
+                             "GET / HTTP/1.1\r\nHost: a\r\n\r\n");
+    const auto respond = waiting.get_future().get();
+    server.reset();
+    EXPECT_EQ(answer.get().substr(0, 12), "HTTP/1.1 503");
+    respond(api::Response{200, "text/plain", "late", {}});
+}
 
 TEST(Http, delivers_a_request_to_the_handler_and_returns_its_response) {
     TestServer server;
