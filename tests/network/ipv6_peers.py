@@ -1,5 +1,7 @@
 """Nodes that have only IPv6 learn of each other from the first node, and continue without it.  With `--listen ::`, a
 node accepts IPv6 and IPv4 on the same port, and its link names both addresses."""
+import shutil
+
 from nodes import HostedNode, addresses_in, build_chain, wait_for_connections, with_addresses
 from harness import wait_for_same_head
 from namespaces import Host, Line, Switch
@@ -23,5 +25,6 @@ wait_for_same_head([first, second, third, old])
 first.kill()
 third.kill()
 (third.home / "blocks.log").unlink()
+shutil.rmtree(third.home / "state", ignore_errors=True)
 third.start("--no-lsd", listen="::")
 wait_for_same_head([second, third])

@@ -143,7 +143,7 @@ leaks |= find_leaks(keys, api_packets)
 assert not leaks, leaks
 
 # The search finds the public value in blocks, the demo's name in plain HTTP, and secrets that the test itself writes.
-assert any("blocks.log" in source for _, source in find_leaks({"planted": PLANTED}, seen))
+assert any("/blocks" in source for _, source in find_leaks({"planted": PLANTED}, seen))
 assert find_leaks(NAMES, api_packets) == {("name of the demo", "packets of the demo")}
 planted = {"JSON": json.dumps([CANARY]).encode(), "hex": CANARY.encode().hex().encode(),
            "JWK": gzip.compress(json.dumps(first.wallet).encode()),
