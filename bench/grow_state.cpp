@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // jotchain-bench-state HOME PRESENT WANTED adds final blocks to the data directory of a node, until
-// it has WANTED courses of 300 bytes instead of PRESENT.  The last 100 blocks have 100 changes
-// each, 30 of them new records.  It prints the mean time of executing one of these, in
-// milliseconds. bench/state.py runs this program.
+// it has WANTED courses of 300 bytes instead of PRESENT.  The last 300 blocks have 100 changes
+// each, 30 of them new records.  It prints the mean milliseconds of executing one of these, for
+// each value of `Pages`.  bench/state.py runs this program.
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstdio>
 #include <random>
@@ -24,6 +25,14 @@ using Clock = std::chrono::steady_clock;
 constexpr std::int64_t kTimedBlocks = 100;
 constexpr std::int64_t kNewPerTimedBlock = 30;
 constexpr std::int64_t kNewPerBlock = 4'096;
+
+/// What the process has done with the pages of the state that a block needs.
+enum class Pages {
+    unused,     // nothing, as after a start: it must map and check them, and perhaps read the disk
+    used,       // it has read them before, as a node that has run for a while with enough memory
+    unchecked,  // the same, but it compares their checksums again, as for a block that it has mined
+};
+constexpr std::array kAllPages{Pages::unused, Pages::used, Pages::unchecked};
 
 /// The keys are scattered, which is the expensive case.
 Json course_action(const char* action, std::int64_t number, char letter) {
@@ -46,14 +55,33 @@ class GrowingChain {
 
     [[nodiscard]] std::int64_t records() const { return records_; }
 
-    /// Returns the time of the first execution, which finds the records on the disk.
-    Clock::duration add_block(std::int64_t added, std::int64_t changed) {
+    std::vector<Json> next_actions(std::int64_t added, std::int64_t changed) {
         std::vector<Json> actions;
         for (std::int64_t i = 0; i < added; ++i)
             actions.push_back(course_action("add_course", records_++, 'a'));
         std::uniform_int_distribution<std::int64_t> any_record{0, records_ - 1};
         for (std::int64_t i = 0; i < changed; ++i)
             actions.push_back(course_action("update_course", any_record(random_), 'b'));
+        return actions;
+    }
+
+    /// Returns the mean time of executing a block, in milliseconds.
+    double add_timed_blocks(Pages pages) {
+        std::vector<std::vector<Json>> blocks;
+        for (std::int64_t i = 0; i < kTimedBlocks; ++i) {
+            blocks.push_back(next_actions(kNewPerTimedBlock, 100 - kNewPerTimedBlock));
+            if (pages != Pages::unused) read_records_of(blocks.back());
+        }
+        std::chrono::duration<double, std::milli> time{};
+        for (const auto& actions : blocks) {
+            if (pages == Pages::unchecked) network_.tip()->state.check_files_again();
+            time += add_block(actions);
+        }
+        return time.count() / kTimedBlocks;
+    }
+
+    /// Returns the time of the first execution.
+    Clock::duration add_block(const std::vector<Json>& actions) {
         const auto entries = network_.entries_for(actions, 64);
         const auto start = Clock::now();
         const auto draft = network_.draft(entries);
@@ -72,6 +100,14 @@ class GrowingChain {
     }
 
   private:
+    void read_records_of(const std::vector<Json>& actions) const {
+        for (const auto& action : actions) {
+            const ledger::RecordKey key{"courses", *action.find("course")->find("id")->string()};
+            static_cast<void>(network_.tip()->state.get(key));
+            static_cast<void>(network_.tip()->state.path_to(key));
+        }
+    }
+
     void save() {
         const auto final = network_.chain().final();
         if (store_.saved_height() >= final->height()) return;
@@ -96,14 +132,12 @@ int main(int argc, char** argv) {
     }
     store::create_data_dir(argv[1]);
     GrowingChain chain{argv[1], std::stoll(argv[2])};
-    const std::int64_t untimed = std::stoll(argv[3]) - kTimedBlocks * kNewPerTimedBlock;
+    const std::int64_t untimed =
+        std::stoll(argv[3]) - std::ssize(kAllPages) * kTimedBlocks * kNewPerTimedBlock;
     while (chain.records() < untimed) {
-        chain.add_block(std::min(kNewPerBlock, untimed - chain.records()), 0);
+        chain.add_block(chain.next_actions(std::min(kNewPerBlock, untimed - chain.records()), 0));
         chain.write_due_base();
     }
-    std::chrono::duration<double, std::milli> time{};
-    for (std::int64_t i = 0; i < kTimedBlocks; ++i)
-        time += chain.add_block(kNewPerTimedBlock, 100 - kNewPerTimedBlock);
+    for (const auto pages : kAllPages) std::printf("%.2f\n", chain.add_timed_blocks(pages));
     chain.write_due_base();
-    std::printf("%.2f\n", time.count() / kTimedBlocks);
 }

@@ -5,7 +5,7 @@ and its page cache, if it may create a control group.  Then it measures how long
 the newest record.
 
 jotchain-bench-state must be next to JOTCHAIN.  The data directories stay there for the next run, because 10,000,000
-records take 20 minutes to make.  They need 50 GB of disk."""
+records take 30 minutes to make.  They need 50 GB of disk."""
 import contextlib
 import hashlib
 import os
@@ -22,7 +22,7 @@ from harness import JOTCHAIN, Node, fetch, wait_for
 
 SIZES = [int(size) for size in sys.argv[2:]] or [100_000, 1_000_000, 10_000_000]
 BUILD = pathlib.Path(JOTCHAIN).resolve().parent
-TIMED_RECORDS = 3_000  # that the timed blocks add
+TIMED_RECORDS = 9_000  # that the timed blocks add
 OPTIONS = ("--read-model", "off", "--api-rate", 0)
 
 
@@ -68,11 +68,11 @@ def count_records(node):
 
 
 def add_records(node, count):
-    """Returns the milliseconds per block."""
+    """Returns the milliseconds per block, for the three cases of grow_state.cpp."""
     present = count_records(node)
     output = subprocess.check_output([BUILD / "jotchain-bench-state", node.home, str(present), str(present + count)])
     (node.home / "records.txt").write_text(str(present + count))
-    return float(output)
+    return output.decode().split()
 
 
 def has_record(node, number):
@@ -98,8 +98,9 @@ def measure_restart(title, node, block_ms):
     seconds = seconds_until_answer(node, records - 1)
     assert all(has_record(node, number) for number in range(0, records, records // 1_000))
     time.sleep(3)
-    print(f"  {title}: first answer {seconds:.2f} s, RssAnon {own_megabytes(node)} MB, "
-          f"{block_ms} ms per block of 100 changes", flush=True)
+    print(f"  {title}: first answer {seconds:.2f} s, RssAnon {own_megabytes(node)} MB,",
+          "ms per block of 100 changes: {} on unused pages, {} on used ones, {} if mined here".format(*block_ms),
+          flush=True)
     node.kill(signal.SIGTERM)
 
 
@@ -123,8 +124,8 @@ def measure_newcomer(seed, *arguments):
     shutil.rmtree(newcomer.home)
 
 
-for size in SIZES:
-    node = Node(f"state-{size}")
+nodes = [Node(f"state-{size}") for size in SIZES]
+for size, node in zip(SIZES, nodes):
     node.home = BUILD / node.name
     if count_records(node) == 0:
         add_records(node, size)
@@ -138,6 +139,8 @@ for size in SIZES:
             block_ms = add_records(node, TIMED_RECORDS)
             remove_from_page_cache(node)
             measure_restart("1 GiB, cold", node, block_ms)
+for node in nodes:
+    print(f"{count_records(node):,} records")
     start_seeding(node)
     measure_newcomer(node)
     measure_newcomer(node, "--full")
