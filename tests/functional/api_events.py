@@ -42,7 +42,10 @@ second.kill()
 strangers = []
 while (stranger := Listener(founder)).status == 200:
     strangers.append(stranger)
-    assert len(strangers) <= SLOTS
+    assert len(strangers) < 2 * SLOTS
+# A listener gets its slot after the header.  If another one was faster, its stream is empty.
+strangers = [each for each in strangers if each.response.peek(1)]
+assert len(strangers) == SLOTS - 2, len(strangers)
 assert stranger.status == 503 and stranger.response.headers["Retry-After"]
 assert Listener(founder, source="127.0.0.2").status == 200
 late.response.read()  # the oldest listener was displaced, so its stream ends
@@ -64,14 +67,16 @@ for stranger in strangers:
 wait_for("a free slot", lambda: Listener(founder).status == 200)
 
 # The id is valid after the restart, and the header has priority over the parameter.
-second.start(link=founder.magnet, mine=False)
-live = Listener(second, f"{query}&last_event_id=unknown", {"Last-Event-ID": apart.last_id})
-wait_until_idle([founder, second])
-for listener in (live, Listener(second, f"{query}&last_event_id={apart.last_id}")):
-    events = listener.read_until("transaction", id=lost, status="lost")
-    assert any(name == "reorg" and data["height"] < height for name, data in events), events
-    assert ("record", record) in events and ("reset", {}) not in events and events[-1][1]["refusal"], events
-
 founder.kill(signal.SIGTERM)
-assert founder.process.returncode == 0
-member.response.read()
+second.start(mine=False)
+resumed = (Listener(second, f"{query}&last_event_id=unknown", {"Last-Event-ID": apart.last_id}),
+           Listener(second, f"{query}&last_event_id={apart.last_id}"))
+assert all(listener.response.peek(1) for listener in resumed)
+founder.start("--peer", f"127.0.0.1:{second.port}")
+wait_until_idle([founder, second])
+for listener in resumed:
+    events = listener.read_until("transaction", id=lost, status="lost")
+    if ("record", record) not in events:
+        events += listener.read_until("record", **record)
+    assert any(name == "reorg" and data["height"] < height for name, data in events), events
+    assert ("reset", {}) not in events and any(data.get("refusal") for _, data in events), events

@@ -6,7 +6,7 @@ import ssl
 import subprocess
 import time
 
-from harness import FOLDER, check_event, MEASURES_TIMES, api_description
+from harness import FOLDER, check_event
 
 FILES_MAX = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
 resource.setrlimit(resource.RLIMIT_NOFILE, (FILES_MAX, FILES_MAX))
@@ -18,13 +18,6 @@ def make_certificate():
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=events", "-addext",
                     "subjectAltName=IP:127.0.0.1", "-out", certificate, "-keyout", key], check=True, capture_output=True)
     return ("--tls-cert", certificate, "--tls-key", key), ssl.create_default_context(cafile=certificate)
-
-
-def check_event(name, data):
-    """Fails unless the OpenAPI document allows this event."""
-    if not MEASURES_TIMES:
-        schemas = api_description().document["components"]["schemas"]["EventStream"]["x-events"]
-        api_description().check_value(schemas[name], data, f"The event {name}")
 
 
 class Listener:
@@ -49,7 +42,6 @@ class Listener:
             self.last_id = fields.get("id", self.last_id)
             if "data" in fields:
                 data = json.loads(fields["data"])
-                check_event(fields["event"], data)
                 check_event(fields["event"], data)
                 events.append((fields["event"], data))
                 if fields["event"] == name and members.items() <= data.items():

@@ -86,7 +86,7 @@ alone.kill()
 
 # A node does not wait for an invalid block or its descendants.
 chain = build_final_chain(6)
-invalid = chain.block(state_root="0" * 64)
+invalid = chain.block(state_root="1" * 64)
 chain.lines += [invalid, chain.block(height=8, prev_hash=hashlib.sha256(invalid[0].encode()).hexdigest())]
 refusing = write_blocks(Node("refusing"), chain).start(mine=False)
 assert refusing.status()["height"] == 6 and not refusing.event("incomplete")
