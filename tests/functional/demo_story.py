@@ -2,6 +2,7 @@
 PyJWT verifies all tokens, sha256sum computes the printed hash, and aria2c downloads a segment."""
 import atexit
 import base64
+import contextlib
 import hashlib
 import json
 import os
@@ -105,8 +106,10 @@ def check_no_private_key(folder, output):
             number = b64(secret)
             forbidden += [secret, number.hex(), base64.b64encode(number).decode().rstrip("=")]
     places = {"the output": output.encode()}
-    places |= {str(p): p.read_bytes() for p in folder.rglob("*")
-               if p.is_file() and p.name != "wallet.jwe"}
+    for path in (folder / parent / name for parent, _, names in os.walk(folder) for name in names):
+        with contextlib.suppress(FileNotFoundError):  # The running nodes rename and delete files.
+            if path.is_file() and path.name != "wallet.jwe":
+                places[str(path)] = path.read_bytes()
     assert len(places) > 20
     for place, content in places.items():
         for secret in forbidden:

@@ -136,9 +136,10 @@ proofs = {name: node.cli("proof", *arguments) for name, arguments in {
 disclosed = node.cli("proof", "students/S002", "--disclose", "name")
 height = node.status()["height"]
 node.cli("block", "export", "0", str(height))
-segments = sorted((node.home / "segments").glob("blocks-*.txt"))
+wait_for("three segments", (node.home / "segments/blocks-000002.txt").exists)
 node.kill()
 member.kill()
+segments = sorted((node.home / "segments").glob("blocks-*.txt"))
 ours = agree(node.home / "blocks.txt")
 assert ours["height"] == height and ours["final"] >= sent["height"], ours
 assert len(segments) > 2 and result_of(*segments)["height"] == 6 * len(segments) - 1, segments

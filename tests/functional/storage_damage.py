@@ -17,6 +17,11 @@ wait_until_saved(node)
 wait_for("a base file", lambda: node.status()["storage"]["base"])
 wait_for("blocks.log to shrink", lambda: (node.home / "blocks.log").read_text().startswith("# offset"))
 node.kill()
+# Another base may be due.  A start begins that switch before it checks the files.
+node.start(*OPTIONS, mine=False)
+wait_for("the check of all files", lambda: events_since_start(node, "files_checked"))
+wait_for("the switch", lambda: not events_since_start(node, "switching") or events_since_start(node, "switched"))
+node.kill()
 INTACT = pathlib.Path(shutil.copytree(node.home, FOLDER / "intact"))
 
 
@@ -47,6 +52,9 @@ def is_intact(name):
 
 
 files = [INTACT / "blocks.log", *sorted(INTACT.glob("state/*")), *sorted(INTACT.glob("segments/blocks-000000.*"))]
+# The timing of the saves decides whether a previous base exists.  A node deletes a damaged one without a report.
+base = max(int(file.stem.removeprefix("base-")) for file in INTACT.glob("state/base-*"))
+files = [file for file in files if not file.match("base-*") or file.stem == f"base-{base}"]
 for name in (str(file.relative_to(INTACT)) for file in files if file.is_file() and file.stat().st_size):
     reset()
     damage(name)

@@ -30,7 +30,10 @@ saved_copy = second.home / "blocks.log.damaged-1"
 assert warning["file"] == str(saved_copy) and saved_copy.read_bytes() == damaged, warning
 assert second.status()["storage"]["repairs"] >= 1
 kept = log.read_bytes().split(b"\n# ")
-assert len(kept) == len(records) - 1, (len(kept), len(records))
+# At any time, the background check can add an offset and the blocks of the genesis file to the log.
+genesis = (second.home / "registration_blocks.txt").read_bytes()
+mined, remaining = (sum(record.partition(b"\n")[2] not in genesis for record in part) for part in (records, kept))
+assert remaining == mined - 1, (remaining, mined)
 assert second.status()["height"] < before["height"], second.status()
 
 founder.start("--alone")
