@@ -93,6 +93,11 @@ class GrowingChain {
         return time;
     }
 
+    /// Miners do the same before a network becomes idle.
+    void make_all_final() {
+        while (network_.chain().final()->height() < network_.tip()->last_transaction) add_block({});
+    }
+
     void write_due_base() {
         while (store_.due_base_bytes())
             if (const auto saved = store_.write_base_step()) network_.chain().use_saved(*saved);
@@ -139,5 +144,6 @@ int main(int argc, char** argv) {
         chain.write_due_base();
     }
     for (const auto pages : kAllPages) std::printf("%.2f\n", chain.add_timed_blocks(pages));
+    chain.make_all_final();
     chain.write_due_base();
 }

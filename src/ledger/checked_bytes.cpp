@@ -3,11 +3,13 @@
 
 #include <utility>
 
+#include "base/page_checksum.hpp"
 #include "ledger/state.hpp"
 
 namespace ledger {
 
 Checksum checksum_of(std::string_view bytes) {
+    if (bytes.size() == kPageBytes) return base::page_checksum(bytes);
     return stored_value<Checksum>(base::view(base::sha256(bytes)));
 }
 

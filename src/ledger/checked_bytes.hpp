@@ -12,7 +12,7 @@
 
 namespace ledger {
 
-/// The first 8 bytes of the SHA-256 hash.  It finds damage, but not forgery.
+/// base::page_checksum for a complete page, and otherwise the first 8 bytes of the SHA-256 hash.
 using Checksum = std::uint64_t;
 Checksum checksum_of(std::string_view bytes);
 

@@ -7,7 +7,8 @@
 #include <bit>
 #include <cstdint>
 #include <cstring>
-#include <span>
+
+#include "base/page_checksum.hpp"
 
 namespace read_model {
 
@@ -25,14 +26,12 @@ const sqlite3_io_methods& plain_methods(const sqlite3_file* file) {
     return *static_cast<const FileMethods*>(static_cast<const void*>(file->pMethods))->plain;
 }
 
-/// Each step is reversible, so damage within one word always changes the result.  SHA-256 would
-/// take longer than reading the page.
-std::uint64_t checksum_of_page(const PageWords& page, sqlite3_int64 offset) {
-    constexpr std::uint64_t kOddFactor = 0x9e37'79b9'7f4a'7c15;
-    auto sum = static_cast<std::uint64_t>(offset) + 1;
-    for (const auto word : std::span{page}.first(page.size() - 1))
-        sum = std::rotl((sum ^ word) * kOddFactor, 29);
-    return sum;
+/// The last word is the place of the checksum.  The offset stands in for it, so that a page at the
+/// wrong position does not match.
+std::uint64_t checksum_of_page(PageWords page, sqlite3_int64 offset) {
+    page.back() = static_cast<std::uint64_t>(offset);
+    const auto bytes = std::bit_cast<std::array<char, kSqlitePageBytes>>(page);
+    return base::page_checksum({bytes.data(), bytes.size()});
 }
 
 int read_checked_page(sqlite3_file* file, void* bytes, int size, sqlite3_int64 offset) {

@@ -4,12 +4,19 @@
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 int fdatasync(int file) {
     const char* order = getenv("DIE_AT_SYNC");
-    if (order != NULL && unlink(order) == 0) raise(SIGKILL);
+    char link[32];
+    snprintf(link, sizeof link, "/proc/self/fd/%d", file);
+    char* path = realpath(link, NULL);
+    const int is_block = path != NULL && strcmp(basename(path), "blocks.log") == 0 && gettid() == getpid();
+    free(path);
+    if (is_block && order != NULL && unlink(order) == 0) raise(SIGKILL);
     int (*sync)(int) = (int (*)(int))dlsym(RTLD_NEXT, "fdatasync");
     return sync(file);
 }
