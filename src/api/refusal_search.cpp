@@ -7,7 +7,7 @@ bool RefusalSearch::run(const chain::ValidBlock& tip, base::Time oldest,
                         const std::optional<base::WalletId>& wallet, const Visitor& visit) {
     constexpr std::size_t kReceiptsMax = 100'000;
     constexpr std::size_t kArchiveBytesMax = 32 << 20;
-    // Each note stands for at least one receipt, so no search reaches the lower ones.
+    // Each note covers at least one receipt, so no search reaches the lower ones.
     while (notes_.size() > kReceiptsMax) notes_.erase(notes_.begin());
     LimitedBlocks blocks{tip, kArchiveBytesMax};
     auto height = tip.last_transaction;

@@ -26,7 +26,7 @@ const sqlite3_io_methods& plain_methods(const sqlite3_file* file) {
     return *static_cast<const FileMethods*>(static_cast<const void*>(file->pMethods))->plain;
 }
 
-/// The last word is the place of the checksum.  The offset stands in for it, so that a page at the
+/// The last word holds the checksum.  The offset replaces it in the sum, so that a page at the
 /// wrong position does not match.
 std::uint64_t checksum_of_page(PageWords page, sqlite3_int64 offset) {
     page.back() = static_cast<std::uint64_t>(offset);
