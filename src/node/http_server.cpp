@@ -9,6 +9,8 @@
 // none here.  Calling io.stop() would leak the frames of the coroutines.
 #include "node/http_server.hpp"
 
+#include <pthread.h>
+
 #include <array>
 #include <chrono>
 #include <limits>
@@ -25,6 +27,7 @@
 #include "node/addresses.hpp"
 #include "node/http_reader_boost.hpp"
 #include "node/http_transport_boost.hpp"
+#include "node/pending_reply.hpp"
 
 namespace node {
 
@@ -65,30 +68,14 @@ std::string response_header(const Reply& response, std::uint64_t body_bytes, boo
     return out + "\r\n";
 }
 
-/// The response to one request.  The handler sets it, and the connection waits for it.
-struct PendingReply {
-    std::mutex mutex;
-    std::optional<Reply> reply;
-    std::function<void()> wake;
-
-    void set(Reply value) {
-        const std::scoped_lock lock{mutex};
-        if (reply) return;
-        reply = std::move(value);
-        std::exchange(wake, {})();  // it refers to the server, which a Respond can outlive
-    }
-    std::optional<Reply> get() {
-        const std::scoped_lock lock{mutex};
-        return reply;
-    }
-};
-
 /// All copies of one Respond share this.  Its destructor responds with 500 if no copy was called.
 struct Promise {
     std::shared_ptr<PendingReply> pending;
     explicit Promise(std::shared_ptr<PendingReply> p) : pending{std::move(p)} {}
     Promise(const Promise&) = delete;
-    ~Promise() { pending->set(problem(500)); }
+    ~Promise() {
+        if (!pending->is_set()) pending->set(problem(500));
+    }
 };
 
 /// A socket that listens on :: reports IPv4 clients as ::ffff:a.b.c.d.
@@ -109,7 +96,7 @@ struct HttpServer::Impl {
     std::vector<std::thread> threads;
     std::mutex mutex;  // guards the members below
     bool stopping = false;
-    std::set<std::shared_ptr<beast::tcp_stream>> connections;
+    std::set<std::shared_ptr<TimedSocket>> connections;
     std::set<std::shared_ptr<PendingReply>> unanswered;
     std::map<std::string, std::size_t> per_address;
     base::Buckets handshakes{options.handshakes_per_second,
@@ -131,7 +118,11 @@ struct HttpServer::Impl {
         local = listen_on_loopback();
         asio::co_spawn(io, accept(acceptor), asio::detached);
         asio::co_spawn(io, accept(local_acceptor), asio::detached);
-        for (int i = 0; i < options.threads; ++i) threads.emplace_back([this] { io.run(); });
+        for (int i = 0; i < options.threads; ++i)
+            threads.emplace_back([this] {
+                pthread_setname_np(pthread_self(), "http");
+                io.run();
+            });
     }
 
     ~Impl() {
@@ -142,7 +133,7 @@ struct HttpServer::Impl {
                 asio::post(stream->get_executor(), [stream] {
                     error_code ignored;  // the shutdown also ends reads that have not begun yet
                     stream->socket().shutdown(tcp::socket::shutdown_receive, ignored);
-                    stream->cancel();
+                    stream->socket().cancel(ignored);
                 });
             for (const auto& pending : unanswered) pending->set(closing_response());
         }
@@ -184,8 +175,7 @@ struct HttpServer::Impl {
     }
 
     /// Returns false if there are too many connections.
-    bool add_connection(const std::shared_ptr<beast::tcp_stream>& stream,
-                        const std::string& client) {
+    bool add_connection(const std::shared_ptr<TimedSocket>& stream, const std::string& client) {
         const std::scoped_lock lock{mutex};
         if (stopping || connections.size() >= api::kHttpConnectionsMax) return false;
         auto& count = per_address[client];
@@ -194,8 +184,7 @@ struct HttpServer::Impl {
         connections.insert(stream);
         return true;
     }
-    void remove_connection(const std::shared_ptr<beast::tcp_stream>& stream,
-                           const std::string& client) {
+    void remove_connection(const std::shared_ptr<TimedSocket>& stream, const std::string& client) {
         const std::scoped_lock lock{mutex};
         connections.erase(stream);
         if (--per_address[client] == 0) per_address.erase(client);
@@ -227,15 +216,14 @@ struct HttpServer::Impl {
             const auto remote = without_mapping(socket.remote_endpoint(error).address());
             if (error) continue;
             socket.set_option(tcp::no_delay(true), error);
-            const auto stream = std::make_shared<beast::tcp_stream>(std::move(socket));
+            const auto stream = std::make_shared<TimedSocket>(std::move(socket));
             const std::string client = remote.to_string();
             if (!add_connection(stream, client)) continue;
             asio::co_spawn(strand, run(stream, client, remote.is_loopback()), asio::detached);
         }
     }
 
-    awaitable<void> run(std::shared_ptr<beast::tcp_stream> stream, std::string client,
-                        bool loopback) {
+    awaitable<void> run(std::shared_ptr<TimedSocket> stream, std::string client, bool loopback) {
         try {
             HttpTransport transport{*stream};
             co_await serve(transport, client, loopback);
@@ -251,15 +239,16 @@ struct HttpServer::Impl {
         stream->expires_after(seconds{2});
         std::array<char, 8192> waste{};
         while (!error && !is_stopping())
-            co_await stream->async_read_some(asio::buffer(waste), into(error));
+            co_await stream->socket().async_read_some(asio::buffer(waste), into(error));
         remove_connection(stream, client);
     }
 
     awaitable<Reply> call_handler(HttpTransport& stream, const api::Request& request) {
-        const auto pending = std::make_shared<PendingReply>();
+        stream.expires_never();  // the handler has its own time limit
         auto wake = std::make_shared<asio::steady_timer>(stream.get_executor(),
                                                          seconds{options.response_seconds});
-        pending->wake = [wake] { asio::post(wake->get_executor(), [wake] { wake->cancel(); }); };
+        const auto pending = std::make_shared<PendingReply>(
+            [wake] { asio::post(wake->get_executor(), [wake] { wake->cancel(); }); });
         if (!add_unanswered(pending)) co_return closing_response();
         try {
             const auto promise = std::make_shared<Promise>(pending);
@@ -269,11 +258,11 @@ struct HttpServer::Impl {
             pending->set(problem(500));
         }
         error_code ignored;
-        while (!pending->get() && wake->expiry() > asio::steady_timer::clock_type::now())
+        while (!pending->is_set() && wake->expiry() > asio::steady_timer::clock_type::now())
             co_await wake->async_wait(into(ignored));
-        if (!pending->get()) pending->set(problem(504));
+        if (!pending->is_set()) pending->set(problem(504));
         remove_unanswered(pending);
-        auto reply = *pending->get();
+        auto reply = pending->take();
         try {
             reply.finish();
         } catch (const std::exception&) {

@@ -201,6 +201,19 @@ TEST(Http, disconnects_clients_that_do_not_read_and_frees_their_response) {
     EXPECT_EQ(large.use_count(), 2);  // this test and the handler
 }
 
+TEST(Http, does_not_count_the_time_of_the_handler_against_the_client) {
+    std::promise<Respond> waiting;
+    HttpServer server{{.header_seconds = 1}, [&](const api::Request&, Respond respond) {
+                          waiting.set_value(std::move(respond));
+                      }};
+    auto answer = std::async(std::launch::async, send_raw, server.port(), "GET / HTTP/1.0\r\n\r\n");
+    const auto respond = waiting.get_future().get();
+    // This client comes later, and is disconnected because its header is not complete.
+    EXPECT_EQ(send_raw(server.port(), "GET / HT"), "");
+    respond(api::Response{200, "text/plain", "late", {}});
+    EXPECT_TRUE(answer.get().ends_with("late"));
+}
+
 TEST(Http, says_that_no_node_answers_at_the_address) {
     int port = 0;
     {

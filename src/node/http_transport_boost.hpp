@@ -14,11 +14,11 @@
 #include <string_view>
 
 #include "node/detached_connection.hpp"
+#include "node/http_socket_boost.hpp"
 #include "node/http_tls.hpp"
 
 namespace node {
 
-namespace asio = boost::asio;
 namespace beast = boost::beast;
 using asio::awaitable;
 using beast::error_code;
@@ -28,10 +28,11 @@ inline auto into(error_code& error) { return asio::redirect_error(asio::use_awai
 /// The bytes to and from one client, with or without TLS.
 class HttpTransport {
   public:
-    explicit HttpTransport(beast::tcp_stream& stream) : stream_{stream} {}
+    explicit HttpTransport(TimedSocket& stream) : stream_{stream} {}
 
     /// Sets one deadline for all following reads and writes.
     void expires_after(std::chrono::seconds time) { stream_.expires_after(time); }
+    void expires_never() { stream_.expires_never(); }
     auto get_executor() { return stream_.get_executor(); }
     [[nodiscard]] bool is_encrypted() const { return tls_ != nullptr; }
 
@@ -45,7 +46,7 @@ class HttpTransport {
     awaitable<void> read(beast::flat_buffer& in, error_code& error) {
         const auto buffer = in.prepare(std::min<std::size_t>(16'384, in.max_size() - in.size()));
         if (!tls_) {
-            const auto got = co_await stream_.async_read_some(buffer, into(error));
+            const auto got = co_await stream_.socket().async_read_some(buffer, into(error));
             in.commit(got);
             co_return;
         }
@@ -61,7 +62,7 @@ class HttpTransport {
                 in.commit(static_cast<std::size_t>(decrypted));
                 co_return;
             }
-            const auto got = co_await stream_.async_read_some(buffer, into(error));
+            const auto got = co_await stream_.socket().async_read_some(buffer, into(error));
             if (error) co_return;
             tls_->add_input(bytes.first(got));
             received += got;
@@ -113,10 +114,10 @@ class HttpTransport {
     awaitable<void> send(std::string_view first, std::string_view second, error_code& error) {
         const std::array buffers{asio::buffer(first.data(), first.size()),
                                  asio::buffer(second.data(), second.size())};
-        co_await asio::async_write(stream_, buffers, into(error));
+        co_await asio::async_write(stream_.socket(), buffers, into(error));
     }
 
-    beast::tcp_stream& stream_;
+    TimedSocket& stream_;
     std::unique_ptr<TlsSession> tls_;
 };
 
