@@ -1,9 +1,9 @@
 """Records when blocks arrive and become final, and finds the transactions in them after the run."""
 import collections
-import concurrent.futures
 import math
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from . import show_progress
 from .nodes import are_idle
@@ -28,7 +28,7 @@ class Monitor:
         self.first_height = self.statuses[0]["height"] + 1
 
     def __enter__(self):
-        executor = concurrent.futures.ThreadPoolExecutor(1)
+        executor = ThreadPoolExecutor(1)
         self._polling = executor.submit(self._poll_until_stopped)
         executor.shutdown(wait=False)
         return self
