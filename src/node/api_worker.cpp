@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/api_worker.hpp"
 
+#include <pthread.h>
+
 #include <algorithm>
 #include <ctime>
 
@@ -42,6 +44,7 @@ ApiWorker::ApiWorker(std::int64_t rate)
       stranger_budget_{2 * to_worker_budget(rate), 2 * to_worker_budget(rate) * kWorkerBurstSeconds,
                        0},
       thread_{[this](const std::stop_token& stop) {
+          pthread_setname_np(pthread_self(), "api worker");
           while (const auto job = wait_for_job(stop)) job->done(run_within_budget(*job));
       }} {}
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/event_streams.hpp"
 
+#include <pthread.h>
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -66,6 +67,7 @@ Reply EventStreams::open(const api::Request& http, api::EventRequest request) {
 }
 
 void EventStreams::run(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "events");
     api::EventIndex index;
     while (!stop.stop_requested()) {
         signed_in_.begin_round();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/saver.hpp"
 
+#include <pthread.h>
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -43,6 +45,7 @@ api::StorageInfo Saver::info() const {
 }
 
 void Saver::run(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "saver");
     try {
         for (; !stop.stop_requested(); wait_for_requests(stop)) publish(tasks_.run_round());
         tasks_.record_clean_exit();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/query_thread.hpp"
 
+#include <pthread.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -65,6 +66,7 @@ void QueryThread::push(const std::string& client, api::Query query, Respond resp
 }
 
 void QueryThread::run(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "queries");
     // Validation and members come first if the processor is busy.
     if (clients_ == Clients::anonymous) setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), 5);
     while (!stop.stop_requested()) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "swarm/torrent_swarm.hpp"
 
+#include <pthread.h>
+
 #include <libtorrent/extensions/smart_ban.hpp>
 #include <libtorrent/extensions/ut_metadata.hpp>
 #include <libtorrent/extensions/ut_pex.hpp>
@@ -83,7 +85,11 @@ TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::mo
     for (const auto create :
          {lt::create_ut_pex_plugin, lt::create_ut_metadata_plugin, lt::create_smart_ban_plugin})
         session->add_extension(create);
-    poller = std::thread{[this] { poll(); }};
+    post([] { pthread_setname_np(pthread_self(), "libtorrent"); });
+    poller = std::thread{[this] {
+        pthread_setname_np(pthread_self(), "swarm");
+        poll();
+    }};
 }
 
 TorrentSwarm::Impl::~Impl() {
