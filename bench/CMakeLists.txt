@@ -10,6 +10,8 @@ target_compile_definitions(jotchain-bench PRIVATE JOT_SOURCE_DIR="${PROJECT_SOUR
 target_link_libraries(jotchain-bench PRIVATE bench_chain miner benchmark::benchmark OpenSSL::Crypto)
 add_executable(jotchain-bench-chain write_chain.cpp)
 target_link_libraries(jotchain-bench-chain PRIVATE bench_chain)
+add_executable(jotchain-bench-long-chain write_long_chain.cpp)
+target_link_libraries(jotchain-bench-long-chain PRIVATE bench_chain)
 add_executable(jotchain-bench-state grow_state.cpp)
 target_link_libraries(jotchain-bench-state PRIVATE bench_chain chain_store store)
 add_executable(jotchain-bench-ports ports.cpp)

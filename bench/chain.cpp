@@ -44,9 +44,11 @@ Json action(std::int64_t number) {
 
 }  // namespace
 
-Network::Network() {
+Network::Network(std::vector<std::unique_ptr<jose::Signer>> wallet_keys) {
     for (const char* name : {"founder", "alice", "bob", "carol", "dave"})
         keys_.push_back(test_keys::signer(name));
+    keys_.resize(std::max(keys_.size(), 1 + wallet_keys.size()));
+    std::ranges::move(wallet_keys, keys_.begin() + 1);
     seqs_.resize(keys_.size());
     std::vector<Json> functions;
     for (const auto& payload : programs::contract_payloads()) {

@@ -14,7 +14,8 @@ namespace bench {
 /// low, so that mining takes next to no time.  Wallet 0 is the founder, wallets 1 to 4 are miners.
 class Network {
   public:
-    Network();
+    /// `wallet_keys` replace the keys of the wallets from 1 on.
+    explicit Network(std::vector<std::unique_ptr<jose::Signer>> wallet_keys = {});
 
     /// Returns signed transactions for the next block.  They call the four built-in actions in
     /// turn, and wallets 1 to 4 sign them in turn.

@@ -34,7 +34,14 @@ std::string read_text(const std::string& path) {
     errno = 0;
     std::ifstream in{path == "-" ? "/dev/stdin" : path, std::ios::binary};
     if (!in) throw UsageError{path + " cannot be read: " + std::strerror(errno) + '.'};
-    return {std::istreambuf_iterator<char>{in}, {}};
+    std::string text;
+    if (std::filesystem::is_regular_file(path)) text.reserve(std::filesystem::file_size(path));
+    in.exceptions(std::ios::badbit);
+    for (std::string piece(64 * 1024, '\0'); in;) {
+        in.read(piece.data(), std::ssize(piece));
+        text.append(piece, 0, static_cast<std::size_t>(in.gcount()));
+    }
+    return text;
 }
 
 base::Json parse_user_json(std::string_view text, const std::string& name) {

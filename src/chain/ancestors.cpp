@@ -111,6 +111,14 @@ bool ValidBlock::contains(const BlockSummary& block) const {
     return block.height() <= height() && id_at(block.height()) == block.id();
 }
 
+std::shared_ptr<ValidBlock> copy_block(const ValidBlock& block, ValidBlockPtr parent,
+                                       ledger::State state) {
+    auto copy = std::make_shared<ValidBlock>(block, std::move(parent), std::move(state));
+    copy->entries = block.entries;
+    copy->digests = block.digests;
+    return copy;
+}
+
 const ValidBlock& common_ancestor(const ValidBlock& a, const ValidBlock& b) {
     for (const auto* block = &a; block != nullptr; block = block->parent.get())
         if (b.contains(*block)) return *block;

@@ -16,6 +16,7 @@
 #include <functional>
 
 #include "base/assert.hpp"
+#include "chain/draft.hpp"
 
 namespace chain {
 
@@ -25,14 +26,8 @@ using base::Refusal;
 namespace {
 
 constexpr std::size_t kRefusedMax = 10'000;  // ids of refused blocks
-
-std::shared_ptr<ValidBlock> copy_block(const ValidBlock& block, ValidBlockPtr parent,
-                                       ledger::State state) {
-    auto copy = std::make_shared<ValidBlock>(block, std::move(parent), std::move(state));
-    copy->entries = block.entries;
-    copy->digests = block.digests;
-    return copy;
-}
+/// The miner can find a nonce for one draft while the next one is being made.
+constexpr std::size_t kKeptDraftsMax = 2;
 
 }  // namespace
 
@@ -96,6 +91,19 @@ ValidBlockPtr Chain::find(const base::BlockId& id) const {
     return block == nullptr ? nullptr : *block;
 }
 
+void Chain::keep_draft(Draft& draft) {
+    if (drafts_.size() == kKeptDraftsMax) drafts_.erase(drafts_.begin());
+    drafts_.push_back({draft.header, std::move(draft.execution)});
+}
+
+const ExecutionResult* Chain::find_draft(const Header& header) const {
+    for (const auto& [drafted, execution] : drafts_)
+        if (drafted.prev == header.prev && drafted.iat == header.iat &&
+            drafted.entries_root == header.entries_root)
+            return execution.get();
+    return nullptr;
+}
+
 base::RuleResult<ValidBlockPtr> Chain::add(Block block, base::Time now,
                                            ledger::ValidationCache& cache) {
     if (auto known = find(block.token.id)) return known;
@@ -108,7 +116,8 @@ base::RuleResult<ValidBlockPtr> Chain::add(Block block, base::Time now,
     if (replaces_pinned || parent == nullptr || !parent->contains(*final_))
         return Refusal{Fault::below_final, "block " + std::to_string(header.height.value)};
     const auto id = block.token.id;
-    auto added = validate_block(parent, std::move(block), now, cache);
+    const EarlierWork earlier{.draft = find_draft(header)};
+    auto added = validate_block(parent, std::move(block), now, cache, earlier);
     if (!added) {
         if (is_proven_by_id(added.fault())) {
             if (refused_.size() >= kRefusedMax) refused_.erase(refused_.begin());
@@ -122,6 +131,7 @@ base::RuleResult<ValidBlockPtr> Chain::add(Block block, base::Time now,
     if (is_preferred(**added, *tip_)) tip_ = *added;
     add_votes_of(**added, cache);
     update_final();
+    std::erase_if(drafts_, [&](const auto& draft) { return draft.header.prev != tip_->id(); });
     return added;
 }
 

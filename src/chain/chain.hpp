@@ -11,6 +11,8 @@
 
 namespace chain {
 
+struct Draft;
+
 /// Returns true if the chain that ends with `a` has more work than that of `b`.  If the work is
 /// equal, the chain with the lower work hash has priority, then the one with the lower id.  The
 /// order in which the blocks arrived does not matter.
@@ -38,6 +40,10 @@ class Chain {
     /// later block was given before.
     void use_saved(const SavedBlock& saved);
 
+    /// Takes the execution out of a draft.  If the next block is made from one of the last two
+    /// drafts, `add` checks all other rules but does not execute the entries again.  Requires: the
+    /// draft is as `draft_block` has returned it.
+    void keep_draft(Draft& draft);
     /// Validates and adds a block.  Returns it, also if it is already in memory.  Refuses with
     /// `unknown_parent`, with `below_final` if its chain does not contain the last final block or
     /// the pinned one, and with the rules of validate_block.
@@ -84,6 +90,12 @@ class Chain {
     }
 
   private:
+    struct ExecutedDraft {
+        Header header;
+        std::shared_ptr<const ExecutionResult> execution;
+    };
+
+    [[nodiscard]] const ExecutionResult* find_draft(const Header& header) const;
     void add_votes_of(const ValidBlock& block, ledger::ValidationCache& cache);
     void update_justified(const ValidBlockPtr& target);
     void update_tip();
@@ -98,6 +110,7 @@ class Chain {
     bool has_conflict_ = false;
     ledger::Trie<ValidBlockPtr> blocks_;
     std::set<base::BlockId> refused_;
+    std::vector<ExecutedDraft> drafts_;  // oldest first
     std::map<base::BlockId, ValidBlockPtr> leaves_;
     std::map<base::EntryId, ValidVote> votes_;
     std::map<base::BlockId, std::set<base::KeyId>> votes_by_target_;

@@ -353,4 +353,30 @@ TEST(Verify, refuses_a_file_with_any_changed_byte) {
     }
 }
 
+TEST(Drafts, a_block_reuses_only_the_execution_of_its_own_draft) {
+    TestNetwork net;
+    const auto draft = draft_block(net.chain->tip(), {net.tx("bob", 1, {note("x")})},
+                                   net.next_time(), net.key("alice").id(), net.cache);
+    auto kept = draft;
+    net.chain->keep_draft(kept);
+    const auto add = [&](const Header& header, const std::vector<std::string>& entries) {
+        return net.add(net.make_block(header, entries, "alice"));
+    };
+    EXPECT_EQ(add(draft.header, {"other"}).fault(), base::Fault::wrong_entries_root);
+    auto header = draft.header;
+    header.entries_root = merkle_root({"other"});
+    EXPECT_EQ(add(header, {"other"}).fault(), base::Fault::token_parts);
+    header = draft.header;
+    header.iat.seconds += 700;
+    EXPECT_EQ(add(header, draft.entries).fault(), base::Fault::token_expired);
+    header = draft.header;
+    header.state_root = {};
+    EXPECT_EQ(add(header, draft.entries).fault(), base::Fault::wrong_state_root);
+
+    net.cache.transactions.clear();
+    const auto signatures = net.cache.verifier.count();
+    ASSERT_TRUE(add(draft.header, draft.entries).has_value());
+    EXPECT_EQ(net.cache.verifier.count(), signatures + 1);  // only that of the block
+}
+
 }  // namespace chain

@@ -9,12 +9,13 @@ namespace chain {
 Draft draft_block(const ValidBlockPtr& parent, const std::vector<std::string>& entries,
                   base::Time time, const base::KeyId& miner, ledger::ValidationCache& cache) {
     JOT_ASSERT(time > parent->header().iat);
+    // The miner signs these roots, and nothing computes them a second time.  So they must not come
+    // from a page that was damaged after its last check.
+    ledger::check_files_again(parent->state, cache);
     auto executed = execute(parent, time, entries, OnFault::skip, cache);
     JOT_ASSERT(executed.has_value());
-    std::vector<std::string> receipts;
-    for (const auto& receipt : executed->receipts)
-        receipts.push_back(ledger::receipt_line(receipt));
-    Draft draft{parent->id(), miner, {}, std::move(executed->entries)};
+    Draft draft{parent->id(), miner, {}, {}};
+    for (const auto index : executed->applied) draft.entries.push_back(entries[index]);
     draft.header.height = parent->height().next();
     draft.header.prev = parent->id();
     draft.header.iat = time;
@@ -22,11 +23,12 @@ Draft draft_block(const ValidBlockPtr& parent, const std::vector<std::string>& e
     draft.header.work = parent->work() + static_cast<std::uint64_t>(draft.header.difficulty);
     draft.header.entries_count = static_cast<std::int64_t>(draft.entries.size());
     draft.header.entries_root = merkle_root(draft.entries);
-    draft.header.receipts_root = merkle_root(receipts);
+    draft.header.receipts_root = executed->receipts_root;
     draft.header.state_root = executed->state.state_root();
     draft.header.ledger_root = executed->state.ledger_root();
     draft.header.history_root = parent->history.root();
     if (const auto due = due_segment(*parent)) draft.header.segment = due->id;
+    draft.execution = std::make_shared<const ExecutionResult>(std::move(*executed));
     return draft;
 }
 

@@ -14,6 +14,7 @@ struct Draft {
     base::KeyId miner;
     Header header;  // without nonce
     std::vector<std::string> entries;
+    std::shared_ptr<const ExecutionResult> execution = nullptr;  // for Chain::keep_draft
 };
 
 /// Makes a draft with those entries that are valid and fit, in their order.  Requires: `time` is

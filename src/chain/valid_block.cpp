@@ -11,6 +11,7 @@
 #include "base/assert.hpp"
 #include "base/work.hpp"
 #include "chain/difficulty.hpp"
+#include "chain/prepared_entries.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
 
@@ -72,10 +73,7 @@ base::RuleResult<void> validate_entries(const Block& block) {
 
 base::RuleResult<void> validate_roots(const Header& header, const ExecutionResult& executed,
                                       const MerkleList& history) {
-    std::vector<std::string> receipts;
-    receipts.reserve(executed.receipts.size());
-    for (const auto& receipt : executed.receipts) receipts.push_back(ledger::receipt_line(receipt));
-    if (header.receipts_root != merkle_root(receipts)) return Fault::wrong_receipts_root;
+    if (header.receipts_root != executed.receipts_root) return Fault::wrong_receipts_root;
     if (header.state_root != executed.state.state_root()) return Fault::wrong_state_root;
     if (header.ledger_root != executed.state.ledger_root()) return Fault::wrong_ledger_root;
     if (header.history_root != history.root()) return Fault::wrong_history_root;
@@ -119,14 +117,34 @@ ValidBlockPtr make_valid_block(const ValidBlockPtr& parent, Block block, Executi
 }
 
 base::RuleResult<ExecutionResult> execute_and_compare(const ValidBlockPtr& parent,
-                                                      const Block& block,
+                                                      const Block& block, PreparedEntries& prepared,
                                                       ledger::ValidationCache& cache) {
     const Header& header = block.token.header;
-    auto executed = execute(parent, header.iat, block.entries, OnFault::stop, cache);
+    auto executed = execute(parent, header.iat, block.entries, OnFault::stop, cache, &prepared);
     if (!executed) return executed;
     if (const auto valid = validate_roots(header, *executed, parent->history); !valid)
         return valid.error();
     return executed;
+}
+
+/// Returns the result of the entries if it has the roots that the header states.  Requires: all
+/// cheaper checks have passed, so that only a miner can make the verifiers work.
+base::RuleResult<ExecutionResult> validate_execution(const ValidBlockPtr& parent,
+                                                     const Block& block, const EarlierWork& earlier,
+                                                     ledger::ValidationCache& cache) {
+    if (earlier.draft && validate_roots(block.token.header, *earlier.draft, parent->history)) {
+        auto executed = *earlier.draft;
+        // The parent may have been replaced by its saved copy since the draft was made.
+        executed.state = executed.state.moved_onto(parent->state);
+        return executed;
+    }
+    std::optional<PreparedEntries> own;
+    auto& prepared =
+        earlier.entries ? *earlier.entries : own.emplace(block.entries, parent->state, cache);
+    auto executed = execute_and_compare(parent, block, prepared, cache);
+    if (executed || !ledger::check_files_again(parent->state, cache)) return executed;
+    // A file may have been damaged since its last check.  Then the second attempt throws.
+    return execute_and_compare(parent, block, prepared, cache);
 }
 
 }  // namespace
@@ -207,75 +225,9 @@ bool is_proven_by_id(Fault fault) {
            fault != Fault::wrong_entries_root;
 }
 
-namespace {
-
-/// Applies one entry of a block, which is a transaction or a vote.
-base::RuleResult<ledger::Receipt> apply_entry(const std::string& entry,
-                                              const ledger::TxContext& context,
-                                              const ValidBlock& parent, ledger::Overlay& changes,
-                                              ledger::ValidationCache& cache) {
-    const auto jws = jose::parse_jws(entry);
-    if (jws && jws->typ == jose::Typ::vote) {
-        const auto vote = ledger::parse_vote(entry);
-        if (!vote) return vote.error();
-        return apply_vote(*vote, parent, changes, cache);
-    }
-    const auto tx = ledger::verify_tx(entry, parent.state, cache);
-    if (!tx) return tx.error();
-    return ledger::apply_tx(*tx, context, changes, cache);
-}
-
-/// Checks whether more entries fit into the block that a miner makes.
-class BlockSpace {
-  public:
-    explicit BlockSpace(const ledger::Params& params) : params_{params} {}
-    /// Counts another entry.  Returns false if it does not fit after those that were applied.
-    bool add(const std::string& entry, const ExecutionResult& applied) {
-        bytes_ += static_cast<std::int64_t>(entry.size()) + 1;
-        return bytes_ <= params_.block_bytes_max &&
-               static_cast<std::int64_t>(applied.entries.size()) < params_.block_entries_max &&
-               applied.gas + params_.tx_gas_max <= params_.block_gas_max;
-    }
-
-  private:
-    const ledger::Params& params_;
-    std::int64_t bytes_ = static_cast<std::int64_t>(ledger::kHeaderBytesMax);
-};
-
-}  // namespace
-
-base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Time time,
-                                          const std::vector<std::string>& entries, OnFault on_fault,
-                                          ledger::ValidationCache& cache) {
-    const auto& params = parent->params();
-    const ledger::TxContext context{
-        parent->network, parent->height().next(), time,
-        params,          parent->state,           next_difficulty(header_parent(*parent), params)};
-    ledger::Overlay changes{&parent->state};
-    ledger::activate_planned_rules(changes, context.height);
-    ExecutionResult result;
-    BlockSpace space{params};
-    for (std::size_t i = 0; i < entries.size(); ++i) {
-        const auto in_entry = [&](const Refusal& why) {
-            const std::string entry = "entry " + std::to_string(i);
-            return Refusal{why.fault, why.detail.empty() ? entry : why.detail + " (" + entry + ")"};
-        };
-        if (on_fault == OnFault::skip && !space.add(entries[i], result)) break;
-        auto receipt = apply_entry(entries[i], context, *parent, changes, cache);
-        if (!receipt && on_fault == OnFault::skip) continue;
-        if (!receipt) return in_entry(receipt.error());
-        result.gas += receipt->gas;
-        if (result.gas > params.block_gas_max) return in_entry(Fault::block_gas);
-        result.entries.push_back(entries[i]);
-        result.receipts.push_back(std::move(*receipt));
-    }
-    ledger::update_witnesses(changes, context.height, params);
-    result.state = parent->state.with(changes.diff());
-    return result;
-}
-
 base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Block block,
-                                               base::Time now, ledger::ValidationCache& cache) {
+                                               base::Time now, ledger::ValidationCache& cache,
+                                               const EarlierWork& earlier) {
     const Header& header = block.token.header;
     const auto& params = parent->params();
     const auto in_block = [&](const Refusal& why) {
@@ -294,13 +246,11 @@ base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Bloc
     if (const auto valid = validate_time(header_before, header, params, now); !valid)
         return in_block(valid.error());
     if (const auto valid = validate_entries(block); !valid) return in_block(valid.error());
-    auto executed = execute_and_compare(parent, block, cache);
-    // A file may have been damaged since its last check.  Then the second attempt throws.
-    if (!executed && parent->state.check_files_again())
-        executed = execute_and_compare(parent, block, cache);
+    auto executed = validate_execution(parent, block, earlier, cache);
     if (!executed) return in_block(executed.error());
     if (const auto valid = validate_segment(*parent, header); !valid)
         return in_block(valid.error());
+    for (const auto& receipt : executed->receipts) cache.transactions.mark_in_block(receipt.id);
     return make_valid_block(parent, std::move(block), std::move(*executed), *miner);
 }
 

@@ -57,6 +57,11 @@ struct ValidBlock : ExecutedBlock {
     }
 };
 
+/// Returns the same block with another copy of its parent, or with none, and another copy of its
+/// state.
+std::shared_ptr<ValidBlock> copy_block(const ValidBlock& block, ValidBlockPtr parent,
+                                       ledger::State state);
+
 /// The newest block that both chains contain.  It may be in the memory of only one of them.
 /// Requires: both chains begin with the same block 0, and their saved blocks do not conflict.
 const ValidBlock& common_ancestor(const ValidBlock& a, const ValidBlock& b);
@@ -123,25 +128,40 @@ bool may_pass_later(base::Fault fault);
 /// entries were compared with the root.
 bool is_proven_by_id(base::Fault fault);
 
+struct ExecutionResult;
+class PreparedEntries;
+
+/// Work on a block that was done before its validation.  Both members may be null.
+struct EarlierWork {
+    /// Requires: the parent, the time and the entries root of the draft are those in the header.
+    const ExecutionResult* draft = nullptr;
+    /// Requires: it was made from the entries of the block.
+    PreparedEntries* entries = nullptr;
+};
+
 /// Validates a block and executes it.  Returns the block with the state after it, or the first rule
 /// that it breaks.  This function contains all consensus rules for blocks above block 0.
 base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Block block,
-                                               base::Time now, ledger::ValidationCache& cache);
+                                               base::Time now, ledger::ValidationCache& cache,
+                                               const EarlierWork& earlier = {});
 
 /// The result of executing entries on a parent block.
 struct ExecutionResult {
     ledger::State state;
     std::vector<ledger::Receipt> receipts;
-    std::vector<std::string> entries;  // those that were applied
+    base::Hash receipts_root{};
+    std::vector<std::size_t> applied;  // indexes of the entries that have a receipt
     std::int64_t gas = 0;
 };
 enum class OnFault {
     stop,  // return the fault: for validation
     skip,  // leave the entry out: for miners, who choose the entries
 };
-/// Applies entries in order to the state of `parent`.
+/// Applies entries in order to the state of `parent`.  Requires: `prepared` is null, or was made
+/// from these entries.
 base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Time time,
                                           const std::vector<std::string>& entries, OnFault on_fault,
-                                          ledger::ValidationCache& cache);
+                                          ledger::ValidationCache& cache,
+                                          PreparedEntries* prepared = nullptr);
 
 }  // namespace chain

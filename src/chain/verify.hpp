@@ -18,9 +18,17 @@ struct FileSummary {
     std::int64_t gas = 0;
 };
 
+enum class Ancestors {
+    in_memory,
+    /// Old blocks leave the memory.  `text_at` of the tip then needs the text of the file, and
+    /// `block_at` returns no receipts.
+    in_file,
+};
+
 /// Validates a file that contains a chain from block 0 on.  The detail of a refusal contains the
-/// height.
+/// height.  If the cache has verifiers, they work one block ahead.
 base::RuleResult<FileSummary> verify_file(std::string_view text, base::Time now,
-                                          ledger::ValidationCache& cache);
+                                          ledger::ValidationCache& cache,
+                                          Ancestors ancestors = Ancestors::in_memory);
 
 }  // namespace chain

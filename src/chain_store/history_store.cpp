@@ -23,8 +23,9 @@ std::size_t estimate_block_memory(const chain::ExecutedBlock& block) {
 }  // namespace
 
 HistoryStore::HistoryStore(disk::Disk& disk, const chain::ValidBlockPtr& genesis,
-                           const StoreOptions& options)
+                           const StoreOptions& options, ledger::TxVerifiers* verifiers)
     : store_{disk, "", genesis, options}, last_{store_.take_saved()} {
+    cache_.verifiers = verifiers;
     if (last_ == nullptr) last_ = genesis;
     while (store_.next_to_replay()) continue;
 }
@@ -65,10 +66,8 @@ bool HistoryStore::write_base_step(std::int64_t free_bytes) {
 
 void HistoryStore::use(const chain::SavedBlock& saved) {
     JOT_ASSERT(saved.id == last_->id());
-    auto copy = std::make_shared<chain::ValidBlock>(*last_, nullptr, saved.state);
+    auto copy = chain::copy_block(*last_, nullptr, saved.state);
     copy->archive = saved.archive;
-    copy->entries = last_->entries;
-    copy->digests = last_->digests;
     last_ = std::move(copy);
 }
 

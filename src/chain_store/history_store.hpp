@@ -12,8 +12,8 @@ class HistoryStore {
   public:
     /// Continues after the last saved block.  It ignores later blocks in `blocks.log`, because
     /// `keep` may have written them, and then they need not be final.
-    HistoryStore(disk::Disk& disk, const chain::ValidBlockPtr& genesis,
-                 const StoreOptions& options);
+    HistoryStore(disk::Disk& disk, const chain::ValidBlockPtr& genesis, const StoreOptions& options,
+                 ledger::TxVerifiers* verifiers = nullptr);
 
     /// The newest valid block.
     [[nodiscard]] const chain::BlockSummary& last() const { return *last_; }

@@ -131,6 +131,33 @@ TEST_F(DiskEvents, checks_the_state_again_before_it_accepts_its_own_block) {
     EXPECT_THROW(node.mine_block(), ledger::DamagedFile);
 }
 
+// Threat: damaged-state
+TEST_F(DiskEvents, checks_the_state_again_before_it_makes_a_draft) {
+    const auto index = add_saved_node();
+    auto& node = nodes.node(index);
+    const auto tip = node.view().tip;
+    const std::string sums = "state/log-0.sums";
+    const auto size = disk::read_file(node.disk, sums, 1 << 20).value().size();
+    const auto tx = net.tx("bob", 2, {chain::note("pending")});
+    net.block_on(tip, {tx});
+    for (std::size_t offset = 0; offset < size; ++offset) node.disk.damage(sums, offset);
+    EXPECT_THROW(net.block_on(tip, {tx}), ledger::DamagedFile);
+}
+
+TEST_F(DiskEvents, uses_a_draft_whose_parent_was_replaced_by_a_copy) {
+    nodes.alone = true;
+    const auto index = nodes.add_node("alice");
+    nodes.restore_blocks(index, 3);
+    auto& node = nodes.node(index);
+    node.handle(TokenSubmitted{1, net.tx("bob", 2, {chain::note("drafted")})});
+    node.save();
+    ASSERT_TRUE(node.draft.has_value());
+    node.mine_block();
+    const auto& state = node.view().tip->state;
+    EXPECT_EQ(state.get({"notes", "k"}), R"("drafted")");
+    EXPECT_TRUE(state.check_files_again());  // it reads the saved files
+}
+
 TEST_F(DiskEvents, leaves_out_a_damaged_block_and_goes_on) {
     const auto node = add_saved_node();
     nodes.node(node).disk.damage("segments/" + chain::segment_name(1), 10);

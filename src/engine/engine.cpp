@@ -61,6 +61,7 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
       miner_{options.miner, options.alone},
       pauses_{std::move(options.pauses)},
       exchange_{std::move(options.exchange)} {
+    cache_.verifiers = options.verifiers;
     if (options.saved) chain_.resume_at(options.saved);
 }
 
@@ -143,7 +144,7 @@ void Engine::on(BlockMined event) {
     if (pauses_.any()) return;  // the miner found the nonce before it was stopped
     // The roots of our own block come from the same files, so they cannot reveal damage.
     if (const auto parent = chain_.find(event.block.token.header.prev))
-        parent->state.check_files_again();
+        ledger::check_files_again(parent->state, cache_);
     const auto added = add_block(std::move(event.block), {});
     if (!added)
         remember_refusal(added.error(), "our own " + name);
@@ -164,8 +165,9 @@ void Engine::on(const DraftAllowed& event) {
     auto entries = chain_.votes_for_next_block(*tip);
     std::ranges::move(pool_.transactions_for_next_block(event.gas_max),
                       std::back_inserter(entries));
-    effects_.push_back(
-        StartMining{miner_.draft(tip, entries, now_situation, event.gas_max, now_, cache_)});
+    auto draft = miner_.draft(tip, entries, now_situation, event.gas_max, now_, cache_);
+    chain_.keep_draft(draft);
+    effects_.push_back(StartMining{std::move(draft)});
 }
 
 void Engine::on(const Tick&) {

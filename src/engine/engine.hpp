@@ -41,6 +41,8 @@ struct Options {
     /// The final block at which the chain continues: see chain::Chain::resume_at.  Null: block 0.
     chain::ValidBlockPtr saved = nullptr;
     Pauses pauses = {};  // that apply from the first event on
+    /// Verifies the transactions of large blocks.  It may be null, and must outlive the engine.
+    ledger::TxVerifiers* verifiers = nullptr;
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,

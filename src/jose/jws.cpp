@@ -89,9 +89,10 @@ namespace {
 
 base::Result<Jws> parse_jws(std::string_view token, std::size_t bytes_max) {
     if (token.size() > bytes_max) return Fault::token_too_large;
-    if (std::ranges::count(token, '.') != 2) return Fault::token_parts;
     const auto first = token.find('.');
-    const auto second = token.rfind('.');
+    const auto second = token.find('.', first + 1);
+    if (second == std::string_view::npos || token.substr(second + 1).contains('.'))
+        return Fault::token_parts;
     const std::array parts{token.substr(0, first), token.substr(first + 1, second - first - 1),
                            token.substr(second + 1)};
     if (std::ranges::any_of(parts, &std::string_view::empty)) return Fault::token_parts;
@@ -119,6 +120,14 @@ base::Result<Jws> parse_jws(std::string_view token, Typ typ) {
     auto jws = parse_jws(token, typ == Typ::proof ? kProofBytesMax : kTokenBytesMax);
     if (jws && jws->typ != typ) return Fault::wrong_typ;
     return jws;
+}
+
+base::Result<ProtectedHeader> peek_header(std::string_view token) {
+    const auto text = base::base64url_decode(token.substr(0, token.find('.')));
+    if (!text) return Fault::bad_base64url;
+    const auto header = read_jws_header(*text);
+    if (!header) return header.fault();
+    return ProtectedHeader{*header->typ, *header->kid};
 }
 
 std::string protected_header(Typ typ, const base::KeyId& kid) {

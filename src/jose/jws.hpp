@@ -47,6 +47,13 @@ base::Result<Jws> parse_jws(std::string_view token);
 /// have more than kTokenBytesMax.
 base::Result<Jws> parse_jws(std::string_view token, Typ typ);
 
+struct ProtectedHeader {
+    Typ typ;
+    base::KeyId kid;
+};
+/// Reads only the first part of a token.  It succeeds for every token that `parse_jws` accepts.
+base::Result<ProtectedHeader> peek_header(std::string_view token);
+
 /// Returns the header as this program writes it: {"alg":"RS256","kid":"<43>","typ":"…"}.
 std::string protected_header(Typ typ, const base::KeyId& kid);
 /// Returns base64url(header) + "." + base64url(payload).
@@ -69,6 +76,8 @@ class Verifier {
 
     /// How many signatures it has checked so far.
     [[nodiscard]] std::int64_t count() const { return count_; }
+    /// Counts signatures that other threads check in its place.
+    void add_to_count(std::int64_t signatures) { count_ += signatures; }
 
   private:
     std::int64_t count_ = 0;

@@ -103,7 +103,7 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
             return {};
         }
         find_digest_changes(tx.actions[i], changes, result.diff, receipt.digests);
-        changes.apply(result.diff);
+        changes.apply(std::move(result.diff));
         for (auto& event : result.events) {
             event.action = static_cast<int>(i);
             receipt.events.push_back(std::move(event));
@@ -131,12 +131,35 @@ Json to_json(const Receipt& receipt) {
     return json;
 }
 
-std::string receipt_line(const Receipt& receipt) { return base::write_json(to_json(receipt)); }
+std::string receipt_line(const Receipt& receipt) {
+    if (receipt.status != Status::applied) return base::write_json(to_json(receipt));
+    // The usual receipt is written directly, because `to_json` copies the data of all events.
+    std::string line{R"({"events":[)"};
+    for (const auto& event : receipt.events) {
+        if (line.back() != '[') line += ',';
+        line.append(R"({"action":)").append(std::to_string(event.action));
+        line.append(R"(,"data":)").append(base::write_json(event.data));
+        line.append(R"(,"text":)").append(base::quote_json(event.text)).append("}");
+    }
+    line.append(R"(],"gas":)").append(std::to_string(receipt.gas));
+    line.append(R"(,"id":")").append(receipt.id.hex()).append(R"(","status":0})");
+    return line;
+}
+
+bool check_files_again(const State& state, ValidationCache& cache) {
+    cache.wallets.forget_lookups();
+    cache.recent_functions.clear();
+    return state.check_files_again();
+}
 
 base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const State& before,
                                        ValidationCache& cache) {
     if (token.size() > kEntryBytesMax) return Fault::token_too_large;
-    const base::EntryId id{base::sha256(token)};
+    return verify_tx(token, {base::sha256(token)}, before, cache);
+}
+
+base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const base::EntryId& id,
+                                       const State& before, ValidationCache& cache) {
     if (const auto* cached = cache.transactions.find(id)) return *cached;
     auto tx = parse_tx(token);
     if (!tx) return tx.error();
@@ -185,8 +208,7 @@ base::RuleResult<Receipt> apply_unsigned_tx(const Transaction& tx, const TxConte
     receipt.sender = sender->id;
     receipt.first_action = *tx.actions.front().find("action")->string();
     receipt.actions = static_cast<int>(tx.actions.size());
-    changes.put({"seqs", base::text(sender->id)},
-                Json::object({{"height", context.height.value}, {"seq", tx.seq}}));
+    put_last_seq(changes, sender->id, {tx.seq, context.height.value});
     return receipt;
 }
 

@@ -16,6 +16,8 @@
 
 namespace ledger {
 
+class TxVerifiers;
+
 /// A decoded function, and the texts of the two records from which it was read.  If a state has the
 /// same texts, it has the same function.
 struct CachedFunction {
@@ -31,8 +33,12 @@ struct ValidationCache {
     VerifiedTxCache transactions;
     std::set<base::EntryId> votes;                                 // with a valid signature
     std::map<std::string, CachedFunction, std::less<>> functions;  // by name
+    RecentLookups<std::string, contract::Function> recent_functions;
     WalletCache wallets;
+    TxVerifiers* verifiers = nullptr;  // if it is null, the caller's thread verifies everything
 };
+/// Calls State::check_files_again, and makes the cache read wallets and functions again.
+bool check_files_again(const State& state, ValidationCache& cache);
 /// Limits the number of votes in the cache.
 inline constexpr std::size_t kCacheMax = 20'000;
 
@@ -82,6 +88,9 @@ base::Json to_json(const Receipt& receipt);
 /// Parses the transaction and verifies its signature with the wallet's key in `before`.
 base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const State& before,
                                        ValidationCache& cache);
+/// Does the same for a caller that has the id.  Requires: `id` is the SHA-256 hash of the token.
+base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const base::EntryId& id,
+                                       const State& before, ValidationCache& cache);
 
 /// Applies the transaction to `changes`.  If it breaks a rule, it changes nothing and returns the
 /// rule.  If a contract refuses it, this is a result like any other: the transaction uses up its

@@ -141,6 +141,19 @@ TEST(Transactions, the_cache_of_verified_transactions_limits_the_bytes_of_their_
         ASSERT_NE(cached.find({base::sha256(newest)}), nullptr);
     }
     EXPECT_GT(cached.bytes(), VerifiedTxCache::kBytesMax - kEntryBytesMax);
+
+    const base::EntryId in_block{base::sha256(newest)};
+    net.cache.transactions.mark_in_block(in_block);
+    add(301);
+    EXPECT_EQ(cached.find(in_block), nullptr);
+}
+
+TEST(Transactions, the_line_of_a_receipt_is_its_canonical_json) {
+    TestNetwork net;
+    const auto block = net.mine({net.tx("bob", 1, {note("\"é\\"), note("second")})});
+    const auto& receipt = block.value()->receipts.at(0);
+    ASSERT_EQ(receipt.events.size(), 2U);
+    EXPECT_EQ(receipt_line(receipt), base::write_json(to_json(receipt)));
 }
 
 TEST(Transactions, registers_a_wallet_only_with_a_token_signed_by_its_key) {

@@ -70,6 +70,13 @@ std::shared_ptr<const contract::Function> find_function(const contract::RecordVi
     return function;
 }
 
+std::shared_ptr<const contract::Function> find_function(const State& state, std::string_view name,
+                                                        ValidationCache& cache) {
+    const contract::RecordView& records = state;
+    return cache.recent_functions.find(state.ledger_root(), name,
+                                       [&] { return find_function(records, name, cache); });
+}
+
 std::string describe_unknown_function(const contract::RecordView& state, const std::string& name) {
     const auto record = contract::is_name(name) ? state.get(name_key(name)) : std::nullopt;
     if (!record) return name;

@@ -13,6 +13,9 @@ namespace ledger {
 std::shared_ptr<const contract::Function> find_function(const contract::RecordView& state,
                                                         std::string_view name,
                                                         ValidationCache& cache);
+/// Does the same, but reads no records if it has just found the function in this state.
+std::shared_ptr<const contract::Function> find_function(const State& state, std::string_view name,
+                                                        ValidationCache& cache);
 
 /// The detail of `unknown_action` for a function that find_function does not find: its name, and
 /// the block in which it was retired.

@@ -2,6 +2,7 @@
 #include "ledger/state.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "base/assert.hpp"
 #include "ledger/state_version.hpp"
@@ -17,6 +18,23 @@ base::Json parse_record(std::string_view text) {
     auto json = base::parse_json(text);
     JOT_ASSERT(json.has_value());
     return std::move(*json);
+}
+
+// A record of the collection `seqs` is {"height":H,"seq":S}.  Every transaction reads and writes
+// one, so that happens without a Json value.
+constexpr const char* kBeforeHeight = R"({"height":)";
+constexpr const char* kBeforeSeq = R"(,"seq":)";
+
+/// Removes `prefix` and the following number from the beginning of a record, and returns the
+/// number.
+std::int64_t take_number_after(std::string_view prefix, std::string_view& record) {
+    JOT_ASSERT(record.starts_with(prefix));
+    std::int64_t number = 0;
+    const char* end = record.data() + record.size();
+    const auto read = std::from_chars(record.data() + prefix.size(), end, number);
+    JOT_ASSERT(read.ec == std::errc{});
+    record = {read.ptr, end};
+    return number;
 }
 
 Wallet read_wallet(const base::WalletId& id, std::string_view record) {
@@ -150,6 +168,11 @@ void Overlay::apply(const RecordDiff& diff) {
     for (const auto& [key, text] : diff) diff_[key] = text;
 }
 
+void Overlay::apply(RecordDiff&& diff) {
+    diff_.merge(diff);  // it leaves the keys that both have
+    for (auto& [key, text] : diff) diff_[key] = std::move(text);
+}
+
 bool Wallet::has_role(std::string_view role) const {
     return std::ranges::find(roles, role) != roles.end();
 }
@@ -184,11 +207,21 @@ std::shared_ptr<const Wallet> WalletCache::find_by_key(const contract::RecordVie
     return wallet;
 }
 
+std::shared_ptr<const Wallet> WalletCache::find_by_key(const State& state, const base::KeyId& key) {
+    const contract::RecordView& records = state;
+    return recent_.find(state.ledger_root(), key, [&] { return find_by_key(records, key); });
+}
+
 LastSeq last_seq(const contract::RecordView& state, const base::WalletId& id) {
-    const auto record = state.get({"seqs", base::text(id)});
+    auto record = state.get({"seqs", base::text(id)});
     if (!record) return {};
-    const auto json = parse_record(*record);
-    return {*json.find("seq")->integer(), *json.find("height")->integer()};
+    const auto height = take_number_after(kBeforeHeight, *record);
+    return {take_number_after(kBeforeSeq, *record), height};
+}
+
+void put_last_seq(Overlay& changes, const base::WalletId& id, const LastSeq& last) {
+    changes.put_text({"seqs", base::text(id)}, kBeforeHeight + std::to_string(last.height) +
+                                                   kBeforeSeq + std::to_string(last.seq) + '}');
 }
 
 }  // namespace ledger

@@ -15,6 +15,7 @@
 #include "contract/contract.hpp"
 #include "jose/key.hpp"
 #include "ledger/params.hpp"
+#include "ledger/recent_lookups.hpp"
 #include "ledger/trie.hpp"
 
 namespace ledger {
@@ -114,8 +115,11 @@ class Overlay final : public contract::RecordView {
     Overlay& operator=(const Overlay&) = delete;
     [[nodiscard]] std::optional<std::string_view> get(const RecordKey& key) const override;
     void put(const RecordKey& key, const base::Json& value);
+    /// Requires: the text is canonical JSON.
+    void put_text(RecordKey key, std::string text) { diff_[std::move(key)] = std::move(text); }
     void erase(const RecordKey& key) { diff_[key] = std::nullopt; }
     void apply(const RecordDiff& diff);
+    void apply(RecordDiff&& diff);
     [[nodiscard]] const RecordDiff& diff() const { return diff_; }
     [[nodiscard]] RecordDiff take_diff() && { return std::move(diff_); }
 
@@ -145,6 +149,10 @@ class WalletCache {
     /// Like find_wallet_by_key.  Returns null if there is no such wallet.
     std::shared_ptr<const Wallet> find_by_key(const contract::RecordView& state,
                                               const base::KeyId& key);
+    /// Does the same, but reads no records if it has just found the wallet in this state.
+    std::shared_ptr<const Wallet> find_by_key(const State& state, const base::KeyId& key);
+    /// Makes later calls read the records again.
+    void forget_lookups() { recent_.clear(); }
 
   private:
     struct CachedWallet {
@@ -153,6 +161,7 @@ class WalletCache {
         std::shared_ptr<const Wallet> wallet;
     };
     std::map<base::KeyId, CachedWallet> wallets_;
+    RecentLookups<base::KeyId, Wallet> recent_;
 };
 
 /// The last `seq` that a wallet has used, and the height of the block.  Both are 0 before the
@@ -162,5 +171,6 @@ struct LastSeq {
     std::int64_t height = 0;
 };
 LastSeq last_seq(const contract::RecordView& state, const base::WalletId& id);
+void put_last_seq(Overlay& changes, const base::WalletId& id, const LastSeq& last);
 
 }  // namespace ledger

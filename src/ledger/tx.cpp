@@ -2,6 +2,7 @@
 #include "ledger/tx.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "ledger/limits.hpp"
 
@@ -63,26 +64,38 @@ base::Result<VerifiedTx> VerifiedTx::verify(Transaction tx, const jose::PublicKe
     if (key.id() != tx.jws.kid) return Fault::unknown_key;
     const auto verified = verifier.verify(tx.jws, key);
     if (!verified) return verified.fault();
-    tx.jws = {{}, 0, tx.jws.typ, tx.jws.kid, {}, {}, {}};
+    // An assignment alone would keep the capacity of the strings.
+    const auto whole = std::move(tx.jws);
+    tx.jws = {{}, 0, whole.typ, whole.kid, {}, {}, {}};
     return VerifiedTx{std::move(tx)};
 }
 
 const VerifiedTx* VerifiedTxCache::find(const base::EntryId& id) const {
     const auto found = transactions_.find(id);
-    return found == transactions_.end() ? nullptr : &found->second;
+    return found == transactions_.end() ? nullptr : &*found->second.tx;
 }
 
 void VerifiedTxCache::add(const VerifiedTx& tx) {
     while (!transactions_.empty() && bytes_ + tx->bytes > kBytesMax) {
-        bytes_ -= transactions_.begin()->second->bytes;
-        transactions_.erase(transactions_.begin());
+        auto& list = in_blocks_.empty() ? pending_ : in_blocks_;
+        bytes_ -= list.front()->bytes;
+        transactions_.erase(list.front()->id);
+        list.pop_front();
     }
-    transactions_.emplace(tx->id, tx);
+    transactions_.emplace(tx->id, Position{pending_.insert(pending_.end(), tx)});
     bytes_ += tx->bytes;
+}
+
+void VerifiedTxCache::mark_in_block(const base::EntryId& id) {
+    const auto found = transactions_.find(id);
+    if (found != transactions_.end() && !std::exchange(found->second.is_in_block, true))
+        in_blocks_.splice(in_blocks_.end(), pending_, found->second.tx);
 }
 
 void VerifiedTxCache::clear() {
     transactions_.clear();
+    pending_.clear();
+    in_blocks_.clear();
     bytes_ = 0;
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <list>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -28,22 +30,23 @@ struct Transaction {
 /// Parses a token.  Refuses with rules of chapters 1 and 2.
 base::RuleResult<Transaction> parse_tx(std::string_view token);
 
-/// A transaction with a valid signature.  Only `verify` creates objects of this type.
+/// A transaction with a valid signature.  Only `verify` creates objects of this type.  Copies
+/// share the transaction, and any thread may read it.
 ///
 /// Of `jws`, only `kid` remains.  The rest would need much memory, because VerifiedTxCache contains
 /// thousands of transactions.
 class VerifiedTx {
   public:
-    [[nodiscard]] const Transaction& operator*() const { return tx_; }
-    [[nodiscard]] const Transaction* operator->() const { return &tx_; }
+    [[nodiscard]] const Transaction& operator*() const { return *tx_; }
+    [[nodiscard]] const Transaction* operator->() const { return tx_.get(); }
 
     /// Refuses with `unknown_key` if `kid` names another key, or with `bad_signature`.
     static base::Result<VerifiedTx> verify(Transaction tx, const jose::PublicKey& key,
                                            jose::Verifier& verifier);
 
   private:
-    explicit VerifiedTx(Transaction tx) : tx_{std::move(tx)} {}
-    Transaction tx_;
+    explicit VerifiedTx(Transaction tx) : tx_{std::make_shared<const Transaction>(std::move(tx))} {}
+    std::shared_ptr<const Transaction> tx_;
 };
 
 /// Transactions that were verified lately.  Any registered wallet can fill it, also with
@@ -53,15 +56,29 @@ class VerifiedTxCache {
   public:
     static constexpr std::size_t kBytesMax = 16 << 20;  // about 20,000 usual transactions
 
+    VerifiedTxCache() = default;
+    // A copy would contain iterators of the original.
+    VerifiedTxCache(VerifiedTxCache&&) = default;
+    VerifiedTxCache& operator=(VerifiedTxCache&&) = default;
+
     /// Returns null if the cache does not contain the transaction.
     [[nodiscard]] const VerifiedTx* find(const base::EntryId& id) const;
-    /// Adds a transaction that the cache does not contain.  Removes others if necessary.
+    /// Adds a transaction that the cache does not contain.  If necessary, removes those that are
+    /// in blocks, and then the oldest of the others.
     void add(const VerifiedTx& tx);
+    /// Notes that a block contains the transaction.  Only a competing block can need it again.
+    void mark_in_block(const base::EntryId& id);
     void clear();
     [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
   private:
-    std::map<base::EntryId, VerifiedTx> transactions_;
+    struct Position {
+        std::list<VerifiedTx>::iterator tx;
+        bool is_in_block = false;
+    };
+    std::list<VerifiedTx> pending_;    // oldest first
+    std::list<VerifiedTx> in_blocks_;  // oldest first
+    std::map<base::EntryId, Position> transactions_;
     std::size_t bytes_ = 0;
 };
 

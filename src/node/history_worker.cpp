@@ -73,7 +73,7 @@ HistoryWorker::Report HistoryWorker::with_store(const std::function<Report()>& j
     try {
         if (store_ == nullptr)
             store_ = std::make_unique<chain_store::HistoryStore>(disk_, options_.genesis,
-                                                                 options_.store);
+                                                                 options_.store, &verifiers_);
         auto report = job();
         report.last = store_->last();
         return report;

@@ -9,6 +9,7 @@
 
 #include "api/node_info.hpp"
 #include "chain_store/history_store.hpp"
+#include "node/verifier_threads.hpp"
 
 namespace node {
 
@@ -54,6 +55,7 @@ class HistoryWorker {
 
     disk::Disk& disk_;
     const Options options_;
+    VerifierThreads verifiers_;                         // they inherit the low priority
     std::unique_ptr<chain_store::HistoryStore> store_;  // the thread owns it during a job
     std::atomic<std::int64_t> validated_ = 0;
     std::future<Report> report_;

@@ -53,6 +53,7 @@ engine::Options Loop::engine_options() {
     engine::Options to;
     to.saved = storage_.take_saved();
     to.pauses.set(Pause::unvalidated_history, true);
+    to.verifiers = &verifiers_;
     to.alone = options.alone;
     to.pinned = PinnedBlock{node_.dir, network}.read();
     if (to.saved != nullptr && to.saved->first_height().value > 0) {

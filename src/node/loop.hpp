@@ -22,6 +22,7 @@
 #include "node/segment_repair.hpp"
 #include "node/signers.hpp"
 #include "node/storage.hpp"
+#include "node/verifier_threads.hpp"
 
 namespace node {
 
@@ -105,6 +106,7 @@ class Loop final : engine::Host {
     std::optional<HistoryValidation> history_;   // set if the store is provisional
     std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
     LostFile lost_file_{node_.dir};
+    VerifierThreads verifiers_;
     ResourceMonitor resources_;
     miner::Miner miner_;
     MinerJobs jobs_;

@@ -10,6 +10,7 @@
 #include "api/request.hpp"
 #include "chain/block.hpp"
 #include "chain/verify.hpp"
+#include "node/verifier_threads.hpp"
 #include "programs/jotchain/disclosed_values.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -311,21 +312,30 @@ std::string explain_foreign_blocks(const chain::ValidBlock& tip, const TrustedBl
     const auto network = tip.network.hex();
     if (trusted.network && tip.network != *trusted.network)
         return "the blocks are of network " + network + ", not of " + trusted.network->hex() + '.';
-    const auto* pinned = trusted.pin ? tip.ancestor(trusted.pin->height) : nullptr;
-    if (pinned != nullptr && pinned->id() != trusted.pin->id)
+    const bool reaches_pin =
+        trusted.pin && trusted.pin->height.value >= 0 && trusted.pin->height <= tip.height();
+    if (reaches_pin && tip.id_at(trusted.pin->height) != trusted.pin->id)
         return fmt::format("the file contains another block {} than the one that you trust.",
                            trusted.pin->height.value);
-    if (trusted.network || pinned != nullptr) return {};
+    if (trusted.network || reaches_pin) return {};
     return fmt::format("the {} blocks are valid, but it is not known whether their network, {}, is "
                        "yours. {}",
                        tip.height().value + 1, network,
                        trusted.pin ? "They end below the block that you trust." : kHowToTrust);
 }
 
+/// The process ends soon, and the kernel frees a large state faster than its destructors do.
+/// Blocks contain no secrets.  The pointer stays reachable, so it is not reported as a leak.
+void keep_until_exit(const chain::ValidBlockPtr& tip) {
+    [[gnu::used]] static const auto* kept = new chain::ValidBlockPtr{tip};
+}
+
 void verify_blocks(const VerifyOptions& options, std::string_view text) {
     const auto trusted = read_trusted_blocks(options);
+    node::VerifierThreads verifiers;
     ledger::ValidationCache cache;
-    const auto file = chain::verify_file(text, now(), cache);
+    cache.verifiers = &verifiers;
+    const auto file = chain::verify_file(text, now(), cache, chain::Ancestors::in_file);
     if (!file) {
         const auto first = chain::parse_block_token(text.substr(0, text.find('\n')));
         if (first || first.error().fault != file.error().fault)
@@ -334,6 +344,7 @@ void verify_blocks(const VerifyOptions& options, std::string_view text) {
                                     "block token. {}",
                                     options.file, RefusedError{first.error()}.what()));
     }
+    keep_until_exit(file->tip);
     const auto network = file->tip->network.hex();
     const auto head = file->tip->id().hex();
     const auto state_root = base::hex(file->tip->state.state_root());

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "chain/prepared_entries.hpp"
+
+#include <utility>
+
+namespace chain {
+
+namespace {
+
+/// For fewer transactions, waking a thread saves too little.
+constexpr std::size_t kBatchJobsMin = 16;
+
+}  // namespace
+
+PreparedEntries::PreparedEntries(const std::vector<std::string>& entries, const ledger::State& keys,
+                                 ledger::ValidationCache& cache) {
+    entries_.reserve(entries.size());
+    std::vector<ledger::VerificationJob> jobs;
+    for (const auto& token : entries) {
+        auto& entry = entries_.emplace_back(Entry{{base::sha256(token)}});
+        if (cache.verifiers == nullptr || cache.transactions.find(entry.id) != nullptr) continue;
+        const auto header = jose::peek_header(token);
+        if (!header || header->typ != jose::Typ::transaction) continue;
+        auto sender = cache.wallets.find_by_key(keys, header->kid);
+        if (sender == nullptr) continue;
+        entry.job = jobs.size();
+        jobs.push_back({token, std::move(sender)});
+    }
+    if (jobs.size() < kBatchJobsMin) return;
+    cache.verifier.add_to_count(std::ssize(jobs));
+    batch_ = cache.verifiers->start(std::move(jobs));
+}
+
+std::optional<ledger::VerifiedTx> PreparedEntries::take(std::size_t index,
+                                                        const ledger::State& before,
+                                                        ledger::ValidationCache& cache) {
+    const auto job = entries_.at(index).job;
+    auto tx = job && batch_ != nullptr ? batch_->take(*job) : std::nullopt;
+    if (!tx) return std::nullopt;
+    const auto sender = cache.wallets.find_by_key(before, (*tx)->jws.kid);
+    if (sender == nullptr || sender->revoked) return std::nullopt;
+    return tx;
+}
+
+}  // namespace chain
