@@ -1,4 +1,5 @@
 find_package(benchmark REQUIRED)
+set(CMAKE_UNITY_BUILD OFF)  # only the modules are built that way
 
 add_library(bench_chain STATIC chain.cpp)
 target_include_directories(bench_chain PUBLIC ${PROJECT_SOURCE_DIR})
@@ -16,8 +17,15 @@ add_executable(jotchain-bench-state grow_state.cpp)
 target_link_libraries(jotchain-bench-state PRIVATE bench_chain chain_store store)
 add_executable(jotchain-bench-ports ports.cpp)
 target_link_libraries(jotchain-bench-ports PRIVATE chain)
+add_executable(jotchain-bench-kernels kernels.cpp)
+target_link_libraries(jotchain-bench-kernels PRIVATE miner fmt::fmt)
 add_executable(jotchain-bench-traces traces.cpp)
 target_link_libraries(jotchain-bench-traces PRIVATE oisc)
 add_executable(jotchain-bench-difficulty difficulty/main.cpp difficulty/chart.cpp difficulty/study.cpp)
 target_include_directories(jotchain-bench-difficulty PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(jotchain-bench-difficulty PRIVATE sim fmt::fmt)
+
+# The target `benchmarks` builds all programs above.
+get_directory_property(programs BUILDSYSTEM_TARGETS)
+add_custom_target(benchmarks)
+add_dependencies(benchmarks ${programs})

@@ -17,6 +17,7 @@
 #include "bench/chain.hpp"
 #include "contract/contract.hpp"
 #include "ledger/functions.hpp"
+#include "miner/kernel_choice.hpp"
 #include "miner/search.hpp"
 #include "oisc/machine.hpp"
 
@@ -104,13 +105,13 @@ BENCHMARK(token_check_evp);
 // Proof of work: attempts per second on one core.
 
 void work_search(State& state) {
-    const std::string head(400, 'a');
-    const std::string front(300, 'b');
-    const miner::NonceSearch search{{1, head + ".", front, std::int64_t{1} << 53U}};
-    constexpr std::uint64_t kAttempts = 10'000;
-    std::uint64_t from = 0;
-    for (auto _ : state) DoNotOptimize(search.run(from += kAttempts, kAttempts));
-    rate(state, static_cast<double>(kAttempts));
+    const std::string header(115, 'a');  // both have the lengths of a usual block
+    const std::string payload(607, 'b');
+    const miner::NonceSearch search{{1, header, payload, std::int64_t{1} << 53U},
+                                    miner::kernel_choice().kernel};
+    std::uint64_t batch = 0;
+    for (auto _ : state) DoNotOptimize(search.run(batch++));
+    rate(state, static_cast<double>(search.batch_size()));
 }
 BENCHMARK(work_search);
 

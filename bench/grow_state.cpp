@@ -2,7 +2,7 @@
 // jotchain-bench-state HOME PRESENT WANTED adds final blocks to the data directory of a node, until
 // it has WANTED courses of 300 bytes instead of PRESENT.  The last 300 blocks have 100 changes
 // each, 30 of them new records.  It prints the mean milliseconds of executing one of these, for
-// each value of `Pages`.  bench/state.py runs this program.
+// each value of `Pages`.  bench/stored_state.py runs this program.
 #include <algorithm>
 #include <array>
 #include <chrono>

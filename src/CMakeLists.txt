@@ -30,6 +30,8 @@ jot_module(node               USES base jose ledger chain wire private_data engi
                               disk chain_store
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 
+# The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
+set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)

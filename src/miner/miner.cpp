@@ -1,35 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "miner/miner.hpp"
 
+#include <pthread.h>
 #include <sched.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
 #include <condition_variable>
-#include <ctime>
 #include <mutex>
 #include <thread>
 #include <vector>
+
+#include "miner/kernel_choice.hpp"
 
 namespace miner {
 
 namespace {
 
-constexpr std::uint64_t kBatch = 8'192;  // attempts between checks for a new job: a few ms
-
-/// Makes this a batch thread.  It gets the same share of the CPU as other threads, but does not
-/// delay threads that wake up for a short task.
-void set_batch_priority() {
-    sched_param none{};
+/// Lowers the priority of the calling thread, so that validation gets two thirds of a core that
+/// both need.  With the lowest priority, anyone who keeps the machine busy could stop the miner.
+void lower_priority() {
+    constexpr int kNiceIncrement = 3;
+    const sched_param none{};
     sched_setscheduler(0, SCHED_BATCH, &none);
+    const auto thread = static_cast<id_t>(gettid());
+    setpriority(PRIO_PROCESS, thread, getpriority(PRIO_PROCESS, thread) + kNiceIncrement);
 }
 
-/// Returns the CPU time that the calling thread has used.
-double cpu_seconds() {
-    timespec used{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
-    return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) * 1e-9;
-}
+/// A job whose batches the mining threads share.  The first of these threads prepares the search,
+/// so the caller of `Miner::start` does not wait for that.
+class SharedJob {
+  public:
+    explicit SharedJob(Job job) : job_{std::move(job)} {}
+
+    const NonceSearch& search() {
+        std::call_once(prepared_, [this] { search_.emplace(job_, kernel_choice().kernel); });
+        return *search_;
+    }
+    std::uint64_t take_batch() { return next_batch_++; }
+
+  private:
+    Job job_;
+    std::once_flag prepared_;
+    std::optional<NonceSearch> search_;
+    std::atomic<std::uint64_t> next_batch_ = 0;
+};
 
 }  // namespace
 
@@ -37,32 +54,33 @@ struct Miner::Shared {
     std::function<void(Solution)> on_solution;
     std::mutex mutex;
     std::condition_variable changed;
-    std::shared_ptr<const NonceSearch> search;  // null if there is no job
-    std::uint64_t number = 0;                   // of the job
-    std::uint64_t next = 0;                     // first counter of the next batch
+    std::shared_ptr<SharedJob> job;  // null if there is none
     bool stopping = false;
     std::atomic<std::uint64_t> done = 0;
     std::vector<std::thread> threads;
 
-    void work() {
-        set_batch_priority();
+    /// Returns null if the miner stops.
+    std::shared_ptr<SharedJob> wait_for_job() {
         std::unique_lock lock{mutex};
-        while (true) {
-            changed.wait(lock, [this] { return stopping || search != nullptr; });
-            if (stopping) return;
-            const auto current = search;
-            const auto current_number = number;
-            const auto from = next;
-            next += kBatch;
-            lock.unlock();
-            const auto counter = current->run(from, kBatch);
-            done += kBatch;
-            lock.lock();
-            if (!counter) continue;
-            if (search == current) search.reset();
-            lock.unlock();
-            on_solution({current_number, current->nonce(*counter), current->work_hash(*counter)});
-            lock.lock();
+        changed.wait(lock, [this] { return stopping || job != nullptr; });
+        return stopping ? nullptr : job;
+    }
+
+    void finish(const std::shared_ptr<SharedJob>& solved) {
+        const std::scoped_lock lock{mutex};
+        if (job == solved) job.reset();
+    }
+
+    void work() {
+        pthread_setname_np(pthread_self(), "miner");
+        lower_priority();
+        while (const auto current = wait_for_job()) {
+            const auto& search = current->search();
+            auto solution = search.run(current->take_batch());
+            done += search.batch_size();
+            if (!solution) continue;
+            finish(current);
+            on_solution(std::move(*solution));
         }
     }
 };
@@ -84,42 +102,27 @@ Miner::~Miner() {
 }
 
 void Miner::start(const Job& job) {
-    auto search = std::make_shared<const NonceSearch>(job);
+    auto next = std::make_shared<SharedJob>(job);
     {
         const std::scoped_lock lock{shared_->mutex};
-        shared_->search = std::move(search);
-        shared_->number = job.number;
-        shared_->next = 0;
+        shared_->job = std::move(next);
     }
     shared_->changed.notify_all();
 }
 
 void Miner::pause() {
     const std::scoped_lock lock{shared_->mutex};
-    shared_->search.reset();
+    shared_->job.reset();
 }
 
 std::uint64_t Miner::hashes_done() const { return shared_->done; }
 
 Solution find_nonce(const Job& job) {
-    const NonceSearch search{job};
-    for (std::uint64_t from = 0;; from += kBatch)
-        if (const auto counter = search.run(from, kBatch))
-            return {job.number, search.nonce(*counter), search.work_hash(*counter)};
+    const NonceSearch search{job, portable_kernel()};
+    for (std::uint64_t batch = 0;; ++batch)
+        if (auto solution = search.run(batch)) return std::move(*solution);
 }
 
-double measure_hash_rate() {
-    constexpr double kMeasured = 0.1;  // seconds
-    const NonceSearch search{{0, "head.", "{\"nonce\":\"", (std::int64_t{1} << 53) - 1}};
-    const double start = cpu_seconds();
-    std::uint64_t attempts = 0;
-    double took = 0;
-    while (took < kMeasured) {
-        (void)search.run(attempts, kBatch);
-        attempts += kBatch;
-        took = cpu_seconds() - start;
-    }
-    return static_cast<double>(attempts) / took;
-}
+double measure_hash_rate() { return measure_kernel(kernel_choice().kernel, 0.1); }
 
 }  // namespace miner

@@ -5,9 +5,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/hash.hpp"
-#include "miner/sha256.hpp"
+#include "miner/kernels.hpp"
 
 namespace miner {
 
@@ -27,30 +28,61 @@ struct Solution {
     base::Hash work_hash{};
 };
 
-/// Searches for the nonce of one job with one SHA-256 compression per attempt: it chooses a length
-/// of the nonce with which only the last chunk depends on the counter (see search.cpp).
-class NonceSearch {
+/// Chooses the length of the nonce for a job, and the places of its two counters.  The lane counter
+/// changes only the chunk before the last one.  The schedule counter changes only the last chunk.
+class NonceLayout {
   public:
-    explicit NonceSearch(const Job& job);
+    /// The last two chunks of the hashed text, with the padding of SHA-256.
+    using Tail = std::array<std::uint8_t, 2 * kChunk>;
+    struct Counters {
+        std::uint64_t lane = 0;      // 36 bits count
+        std::uint64_t schedule = 0;  // 12 bits count
+    };
 
-    /// Tries `count` counters, beginning with `from`.  Returns the first that meets the difficulty.
-    [[nodiscard]] std::optional<std::uint64_t> run(std::uint64_t from, std::uint64_t count) const;
-    [[nodiscard]] std::string nonce(std::uint64_t counter) const;
-    [[nodiscard]] base::Hash work_hash(std::uint64_t counter) const;
+    explicit NonceLayout(const Job& job);
+
+    [[nodiscard]] std::string nonce(Counters counters) const;
+    [[nodiscard]] Tail tail(Counters counters) const;
+    /// Returns the state of SHA-256 before the last chunk.
+    [[nodiscard]] Midstate midstate(std::uint64_t lane) const;
+    /// Returns an even number of rounds of the last chunk that precede the schedule counter.
+    [[nodiscard]] std::size_t shared_rounds() const { return shared_rounds_; }
 
   private:
-    // Nine characters of the nonce count.  Each represents six bits, so the counter has 54 bits.
-    static constexpr std::size_t kCounterDigits = 9;
+    void hash_up_to_tail(std::string_view text);
 
-    void put_counter(std::array<std::uint8_t, kChunk>& chunk, std::uint64_t counter) const;
+    std::string group_start_;  // the payload before the nonce, from the last multiple of 3 bytes
+    std::size_t length_ = 0;   // of the nonce
+    std::size_t lane_counter_end_ = 0;  // position in the nonce
+    std::size_t shared_rounds_ = 0;
+    Midstate before_tail_ = initial_state();
+    Tail tail_{};
+    std::size_t text_end_ = 0;  // position in the tail
+};
 
-    std::string before_counter_;  // the part of the nonce before the counter
-    std::string after_counter_;   // the part of the nonce after the counter
-    Midstate midstate_{};
-    std::array<std::uint8_t, kChunk> last_chunk_{};  // with the padding of SHA-256
-    std::size_t counter_offset_ = 0;                 // position of the counter in the last chunk
+/// Searches for the nonce of one job.  An attempt costs less than one compression of SHA-256 (see
+/// search.cpp).  Several threads may use the same object.
+class NonceSearch {
+  public:
+    /// Takes a few milliseconds and 1 MiB if the difficulty is high.
+    NonceSearch(const Job& job, Kernel kernel);
+
+    /// Tries the nonces of one batch, and returns the first that meets the difficulty.  The batches
+    /// from 0 to 2^31 - 1 have different nonces.
+    [[nodiscard]] std::optional<Solution> run(std::uint64_t batch) const;
+    /// Returns the number of attempts in a batch.  They take at most a few milliseconds.
+    [[nodiscard]] std::uint64_t batch_size() const { return kLanes * schedules_.size(); }
+
+  private:
+    /// Computes the whole hashes for one schedule of a batch, without the kernel.
+    [[nodiscard]] std::optional<Solution> check_lanes(std::uint64_t batch,
+                                                      std::size_t schedule) const;
+
+    std::uint64_t number_;
     std::int64_t difficulty_;
-    std::uint32_t first_word_max_ = 0;  // limit for the first 32 bits of the hash
+    Kernel kernel_;
+    NonceLayout layout_;
+    std::vector<Schedule> schedules_;  // for each value of the schedule counter
 };
 
 }  // namespace miner

@@ -24,8 +24,8 @@ Midstate initial_state() {
             0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19};
 }
 
-void compress(Midstate& state, const std::uint8_t* chunk) {
-    std::array<std::uint32_t, 64> w{};
+Schedule expand_chunk(const std::uint8_t* chunk) {
+    Schedule w{};
     for (std::size_t i = 0; i < 16; ++i)
         w[i] = std::uint32_t{chunk[4 * i]} << 24U | std::uint32_t{chunk[(4 * i) + 1]} << 16U |
                std::uint32_t{chunk[(4 * i) + 2]} << 8U | std::uint32_t{chunk[(4 * i) + 3]};
@@ -34,22 +34,17 @@ void compress(Midstate& state, const std::uint8_t* chunk) {
         const auto s1 = std::rotr(w[i - 2], 17) ^ std::rotr(w[i - 2], 19) ^ (w[i - 2] >> 10U);
         w[i] = w[i - 16] + s0 + w[i - 7] + s1;
     }
-    auto [a, b, c, d, e, f, g, h] = state;
-    for (std::size_t i = 0; i < 64; ++i) {
-        const auto s1 = std::rotr(e, 6) ^ std::rotr(e, 11) ^ std::rotr(e, 25);
-        const auto t1 = h + s1 + ((e & f) ^ (~e & g)) + kRound[i] + w[i];
-        const auto s0 = std::rotr(a, 2) ^ std::rotr(a, 13) ^ std::rotr(a, 22);
-        const auto t2 = s0 + ((a & b) ^ (a & c) ^ (b & c));
-        h = g;
-        g = f;
-        f = e;
-        e = d + t1;
-        d = c;
-        c = b;
-        b = a;
-        a = t1 + t2;
-    }
-    const Midstate delta{a, b, c, d, e, f, g, h};
+    for (std::size_t i = 0; i < kRounds; ++i) w[i] += kRound[i];
+    return w;
+}
+
+Midstate run_rounds(Midstate state, const Schedule& schedule, std::size_t count) {
+    for (std::size_t i = 0; i < count; ++i) run_round(state, schedule[i]);
+    return state;
+}
+
+void compress(Midstate& state, const std::uint8_t* chunk) {
+    const auto delta = run_rounds(state, expand_chunk(chunk), kRounds);
     for (std::size_t i = 0; i < 8; ++i) state[i] += delta[i];
 }
 

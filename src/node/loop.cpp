@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "node/mining_log.hpp"
 #include "node/no_space.hpp"
 #include "node/pending_file.hpp"
 #include "node/pinned_block.hpp"
@@ -307,7 +308,10 @@ void Loop::perform(const engine::ShareFile& file) {
     if (node_.api.is_open()) refresh_info();  // the API offers the torrent at once
 }
 
-void Loop::perform(engine::StartMining what) { miner_.start(jobs_.add(std::move(what.draft))); }
+void Loop::perform(engine::StartMining what) {
+    if (!std::exchange(has_mined_, true)) log_kernel_choice(miner::kernel_choice(), node_.log);
+    miner_.start(jobs_.add(std::move(what.draft)));
+}
 
 void Loop::perform(const engine::StopMining&) {
     miner_.pause();

@@ -115,6 +115,7 @@ class Loop final : engine::Host {
     std::map<engine::Ticket, std::function<void(engine::Answer)>> tickets_;  // open API commands
     bool is_disk_full_ = false;
     bool has_export_failed_ = false;  // the next ExportResult is not true
+    bool has_mined_ = false;
     bool reopen_ = false;
     engine::Driver driver_;
     Replay replay_{node_.options.home, storage_, driver_, node_.log};

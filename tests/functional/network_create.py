@@ -13,5 +13,7 @@ lowest = blocks[0]["network"]["params"]["difficulty_min"]
 assert lowest > 100 * 256, lowest
 
 founder.start("--alone")
-founder.cli("submit", student(1))
+founder.cli("submit", "--wait", 110, student(1))  # on a busy machine, the miner gets little CPU time
 assert founder.get("/v1/blocks/3")["difficulty"] == lowest
+assert founder.event("mining_kernel")["kernel"] in ("AVX-512", "SHA-NI", "AVX2", "portable")
+assert not founder.event("mining_kernel_failed")
