@@ -199,10 +199,9 @@ Json collection_document(const ledger::State& state, std::string_view name) {
 }
 
 Json wallet_document(const engine::View& view, const ledger::Wallet& wallet) {
-    const auto waiting = view.next_seq.find(wallet.id);
-    const auto next = waiting != view.next_seq.end()
-                          ? waiting->second
-                          : ledger::last_seq(view.tip->state, wallet.id).seq + 1;
+    const auto* waiting = view.next_seq.find(wallet.id.hash);
+    const auto next =
+        waiting != nullptr ? *waiting : ledger::last_seq(view.tip->state, wallet.id).seq + 1;
     auto document =
         Json::object({{"id", base::text(wallet.id)},
                       {"jwk", jose::to_jwk(wallet.key)},

@@ -55,7 +55,7 @@ auto stored_members(MaybeConst<chain::BlockBody> auto& body) {
 }
 auto stored_members(MaybeConst<ledger::Receipt> auto& receipt) {
     auto& [id, status, gas, action, pc, message, trap, events, digests, changes, sender,
-           first_action, actions] = receipt;
+           first_action, actions, has_read_block] = receipt;  // only the pool needs the last one
     return std::tie(id.hash, status, gas, action, pc, message, trap, events, digests, changes,
                     sender.hash, first_action, actions);
 }

@@ -37,6 +37,7 @@ CallResult run(const Function& function, const Call& call, const RecordView& rec
     PortHandler ports{function, call, records, memory};
     const auto run = machine(memory, image.entry, gas, ports);
     result.pc = run.pc;
+    result.has_read_block = ports.has_read_block;
     result.gas = call.gas - gas;
     switch (run.halt) {
         case oisc::Halt::done:

@@ -104,6 +104,8 @@ struct CallResult {
     std::string trap;      // the cause of a trap, for people; receipts do not contain it
     std::vector<Event> events;
     RecordDiff diff;  // empty unless the status is `applied`
+    /// The program has read the height or the time, so its result may differ in another block.
+    bool has_read_block = false;
 };
 
 /// Runs the program of a function.  The result depends only on the arguments, so it is the same on

@@ -51,8 +51,8 @@ class PortHandler {
                 return oisc::PortAnswer::ok;
             case Port::ARGS: value = args_; return oisc::PortAnswer::ok;
             case Port::CALLER: value = caller_; return oisc::PortAnswer::ok;
-            case Port::HEIGHT: value = call_.height.value; return oisc::PortAnswer::ok;
-            case Port::TIME: value = call_.time.seconds; return oisc::PortAnswer::ok;
+            case Port::HEIGHT: return read_block(call_.height.value, value);
+            case Port::TIME: return read_block(call_.time.seconds, value);
             default: return read(port, value, gas);
         }
     }
@@ -81,8 +81,14 @@ class PortHandler {
     std::string trap_reason;  // empty unless a port trapped
     std::vector<Event> events;
     RecordDiff diff;
+    bool has_read_block = false;  // the program has read HEIGHT or TIME
 
   private:
+    oisc::PortAnswer read_block(Word property, Word& value) {
+        has_read_block = true;
+        value = property;
+        return oisc::PortAnswer::ok;
+    }
     [[nodiscard]] std::int64_t count_bytes(ChargedBytes charged, Word v) const;
     [[nodiscard]] bool in_memory(std::int64_t first) const {
         return pointer_ >= first && static_cast<std::size_t>(pointer_) < memory_.cells.size();

@@ -121,9 +121,11 @@ void Engine::on(const TokenSubmitted& event) {
         else
             replies_.push_back(Reply{event.ticket, Acceptance{added->id, warning}});
         if (!added->is_new) return;
-        if (const auto tx = ledger::verify_tx(event.token, chain_.tip()->state, cache_))
-            lost_.transaction_seen(**tx, pool_.find(added->id)->wallet);
-        log("transaction " + added->id.hex() + " is pending");
+        if (const auto& wallet = pool_.find(added->id)->wallet; lost_.has_wallet(wallet))
+            if (const auto tx = ledger::verify_tx(event.token, chain_.tip()->state, cache_))
+                lost_.transaction_seen(**tx, wallet);
+        effects_.push_back(
+            LogLine{.text = "transaction " + added->id.hex() + " is pending", .is_debug = true});
         send_all(wire::Inv{{added->id}});
     } else if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome)) {
         replies_.push_back(
@@ -287,7 +289,7 @@ void Engine::tip_changed(const chain::ValidBlockPtr& old_tip, const Source& sour
         log("reorganisation: replaced " +
             std::to_string(old_tip->height().value - common.height().value) +
             " blocks from block " + std::to_string(common.height().value + 1) + " on");
-    miner_.tip_changed(now_);
+    miner_.tip_changed(common, *tip, now_);
     keep_lost(pool_.set_tip(tip, reverted, now_, cache_), *old_tip);
     lost_.chain_changed(common, *tip, now_, cache_);
     for (auto& voter : voters_) voter.tip_changed(common, *tip);

@@ -237,6 +237,7 @@ struct PublishView {
 /// Write a line to the log.
 struct LogLine {
     std::string text;
+    bool is_debug = false;  // the line is too frequent for the normal log
 };
 using Effect = std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile,
                             ShareFile, RequestDraft, StartMining, StopMining, SignVote, StoreBlock,

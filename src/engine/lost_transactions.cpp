@@ -26,10 +26,24 @@ base::Hash hash_of_actions(const ledger::Transaction& tx) {
 
 void LostTransactions::replace(LostList list) {
     count_by_wallet_.clear();
-    bytes_ = 0;
+    ids_.clear();
+    unsent_actions_.clear();
+    std::size_t bytes = 0;
     for (const auto& lost : list) {
         ++count_by_wallet_[lost->wallet];
-        bytes_ += lost->token.size();
+        bytes += lost->token.size();
+    }
+    while (list.size() > kLostMax || bytes > kLostBytesMax) {
+        const auto most = std::ranges::max_element(count_by_wallet_, {},
+                                                   [](const auto& entry) { return entry.second; });
+        const auto oldest = std::ranges::find(list, most->first, &LostTransaction::wallet);
+        bytes -= (*oldest)->token.size();
+        list.erase(oldest);
+        if (--most->second == 0) count_by_wallet_.erase(most);
+    }
+    for (const auto& lost : list) {
+        ids_.insert(lost->id);
+        if (!lost->sent_again) unsent_actions_.emplace(lost->wallet, lost->actions);
     }
     list_ = std::make_shared<const LostList>(std::move(list));
 }
@@ -39,26 +53,24 @@ void LostTransactions::block_reverted(const base::EntryId& id, base::Height heig
 }
 
 void LostTransactions::add(LostTransaction lost) {
-    reverted_.erase(lost.id);
     LostList list = *list_;
-    std::erase_if(list, [&](const auto& other) { return other->id == lost.id; });
-    list.push_back(std::make_shared<const LostTransaction>(std::move(lost)));
+    append(std::move(lost), list);
     replace(std::move(list));
-    while (list_->size() > kLostMax || bytes_ > kLostBytesMax) {
-        const auto most =
-            std::ranges::max_element(count_by_wallet_, {}, [](const auto& wallet_and_count) {
-                return wallet_and_count.second;
-            });
-        list = *list_;
-        list.erase(std::ranges::find(list, most->first, &LostTransaction::wallet));
-        replace(std::move(list));
-    }
+}
+
+void LostTransactions::append(LostTransaction lost, LostList& list) {
+    reverted_.erase(lost.id);
+    if (!ids_.insert(lost.id).second)
+        std::erase_if(list, [&](const auto& other) { return other->id == lost.id; });
+    list.push_back(std::make_shared<const LostTransaction>(std::move(lost)));
 }
 
 std::vector<std::string> LostTransactions::add_removed(std::vector<RemovedTransaction> removed,
                                                        const chain::ValidBlock& before,
                                                        const chain::ValidBlock& tip,
                                                        ledger::ValidationCache& cache) {
+    if (removed.empty()) return {};
+    LostList list = *list_;
     std::vector<std::string> lines;
     for (auto& [token, why] : removed) {
         const auto tx = ledger::parse_tx(token);
@@ -85,8 +97,9 @@ std::vector<std::string> LostTransactions::add_removed(std::vector<RemovedTransa
             "transaction " + tx->id.hex() + " is lost" +
             (lost.height ? "; it was in block " + std::to_string(lost.height->value) : "") + ": " +
             describe(lost.why));
-        add(std::move(lost));
+        append(std::move(lost), list);
     }
+    replace(std::move(list));
     return lines;
 }
 
@@ -96,23 +109,24 @@ void LostTransactions::chain_changed(const chain::ValidBlock& common, const chai
     if (empty()) return;
     for (const auto* block = &tip; block != &common; block = block->parent.get())
         for (std::size_t i = 0; i < block->receipts.size(); ++i) {
-            if (!ledger::is_transaction(block->receipts[i])) continue;
+            const auto& receipt = block->receipts[i];
+            if (!ledger::is_transaction(receipt) || !has_wallet(receipt.sender)) continue;
             const auto& before = block->parent->state;
             const auto tx = ledger::verify_tx(block->content.entries[i], before, cache);
-            const auto sender = tx ? cache.wallets.find_by_key(before, (*tx)->jws.kid) : nullptr;
-            if (sender != nullptr) transaction_seen(**tx, sender->id);
+            if (tx) transaction_seen(**tx, receipt.sender);
         }
 }
 
 void LostTransactions::transaction_seen(const ledger::Transaction& tx,
                                         const base::WalletId& wallet) {
-    if (!count_by_wallet_.contains(wallet)) return;
+    if (!has_wallet(wallet)) return;
+    const auto actions = hash_of_actions(tx);
+    if (!ids_.contains(tx.id) && !unsent_actions_.contains({wallet, actions})) return;
     LostList list = *list_;
     if (std::erase_if(list, [&](const auto& lost) { return lost->id == tx.id; }) > 0)
         return replace(std::move(list));
     if (std::ranges::any_of(list, [&](const auto& lost) { return lost->sent_again == tx.id; }))
         return;
-    const auto actions = hash_of_actions(tx);
     const auto same = std::ranges::find_if(list, [&](const auto& lost) {
         return lost->wallet == wallet && lost->actions == actions && !lost->sent_again;
     });

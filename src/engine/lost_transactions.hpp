@@ -5,7 +5,9 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -69,16 +71,24 @@ class LostTransactions {
     void clean_up(const chain::ValidBlock& tip, base::Time now);
 
     [[nodiscard]] bool empty() const { return list_->empty(); }
+    /// Returns true if a transaction of this wallet is lost.
+    [[nodiscard]] bool has_wallet(const base::WalletId& wallet) const {
+        return count_by_wallet_.contains(wallet);
+    }
     /// Oldest first.  The list is immutable, so all threads may read it.
     [[nodiscard]] const std::shared_ptr<const LostList>& all() const { return list_; }
 
   private:
+    void append(LostTransaction lost, LostList& list);
+    /// Shortens the list to the limits, indexes it and publishes it.
     void replace(LostList list);
 
     std::shared_ptr<const LostList> list_ = std::make_shared<const LostList>();
     std::map<base::EntryId, base::Height> reverted_;  // pending transactions of reverted blocks
     std::map<base::WalletId, std::size_t> count_by_wallet_;  // in the list
-    std::size_t bytes_ = 0;                                  // of all tokens in the list
+    std::set<base::EntryId> ids_;                            // in the list
+    /// The wallets and actions of the lost transactions that were not sent again.
+    std::set<std::pair<base::WalletId, base::Hash>> unsent_actions_;
 };
 
 /// Returns the SHA-256 hash of the canonical JSON of a transaction's actions.

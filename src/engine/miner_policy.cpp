@@ -30,6 +30,12 @@ const MinerPolicy::Permission& MinerPolicy::permission(const chain::ValidBlock& 
     return permission_;
 }
 
+void MinerPolicy::tip_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip,
+                              base::Time now) {
+    tip_changed_at_ = now;
+    if (key_) turns_.tip_changed(common, tip, *key_, now);
+}
+
 bool MinerPolicy::clock_allows_block(const chain::ValidBlock& tip, base::Time now) const {
     // With a low difficulty, one miner finds more than one block per second.  It waits for its
     // clock, otherwise the time of its chain would run ahead.  After a block of another miner it
@@ -43,6 +49,7 @@ bool MinerPolicy::wants_block(const chain::ValidBlock& tip, const Situation& sit
     if (!key_ || situation.is_paused || situation.is_catching_up || situation.clock_is_wrong ||
         tip.rules.version != ledger::kProtocolVersion)
         return false;
+    if (situation.has_peers && turns_.must_wait(now)) return false;
     if (situation.pending_gas == 0) {
         const bool is_idle = now.seconds < tip.header().iat.seconds + kIdleSeconds;
         // Otherwise, new parameters would take hours to apply in a network without transactions.

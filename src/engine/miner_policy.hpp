@@ -10,6 +10,7 @@
 
 #include "chain/chain.hpp"
 #include "engine/event.hpp"
+#include "engine/miner_turns.hpp"
 
 namespace engine {
 
@@ -53,7 +54,8 @@ class MinerPolicy {
                        const Situation& situation, std::int64_t gas_max, base::Time now,
                        ledger::ValidationCache& cache);
 
-    void tip_changed(base::Time now) { tip_changed_at_ = now; }
+    /// Call this when the chain has new blocks above `common`.
+    void tip_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip, base::Time now);
     /// The miner has found a block, so it needs a new draft.
     void block_mined() { searching_on_.reset(); }
 
@@ -75,6 +77,7 @@ class MinerPolicy {
 
     std::optional<base::KeyId> key_;
     bool alone_;
+    MinerTurns turns_;
     Permission permission_;     // of the last tip for which it was read
     base::Time permission_at_;  // when it was read
     base::Time tip_changed_at_;

@@ -32,6 +32,25 @@ struct MinerPolicyTest : testing::Test {
     MinerPolicy::Situation situation{.has_peers = true};
 };
 
+/// The founder and alice are the miners.  The policy is that of the founder.
+struct MinerTurnsTest : MinerPolicyTest {
+    MinerTurnsTest() { situation.pending_gas = 15'000; }
+    void receive_block(const std::string& miner, std::size_t transactions = 0) {
+        std::vector<std::string> entries;
+        while (entries.size() < transactions)
+            entries.push_back(net.tx("bob", std::ssize(entries) + 1, {note("x")}));
+        const auto parent = net.chain->tip();
+        const auto after = std::max<std::int64_t>(1, now.seconds - parent->header().iat.seconds);
+        policy.tip_changed(*parent, **net.add(net.block_on(parent, entries, miner, after)), now);
+    }
+    /// Advances the clock until the founder mines, and returns the seconds.
+    std::int64_t wait_for_turn() {
+        const auto begun = now.seconds;
+        while (!requests_draft() && now.seconds < begun + 100) ++now.seconds;
+        return now.seconds - begun;
+    }
+};
+
 }  // namespace
 
 TEST_F(MinerPolicyTest, mines_only_while_there_is_something_to_do) {
@@ -83,6 +102,36 @@ TEST_F(MinerPolicyTest, a_wallet_without_the_role_does_not_mine) {
     policy = MinerPolicy{net.key("bob").id(), true};
     EXPECT_FALSE(requests_draft());
     EXPECT_FALSE(policy.permission(*net.chain->tip(), now, net.cache).may_sign);
+}
+
+TEST_F(MinerTurnsTest, miners_take_turns_only_in_a_busy_network) {
+    receive_block("founder");
+    receive_block("alice");
+    EXPECT_EQ(wait_for_turn(), 0);
+    receive_block("founder", MinerTurns::kBusyEntries);
+    receive_block("alice");
+    EXPECT_EQ(wait_for_turn(), 1);
+}
+
+TEST_F(MinerTurnsTest, a_miner_that_has_stopped_delays_the_other_once) {
+    receive_block("alice", MinerTurns::kBusyEntries);
+    now.seconds += 1;
+    receive_block("founder");
+    EXPECT_EQ(wait_for_turn(), 1 + MinerTurns::kTurnSeconds);
+    receive_block("founder");
+    EXPECT_EQ(wait_for_turn(), 1);
+}
+
+// Threat: ignored-turns
+TEST_F(MinerTurnsTest, a_miner_that_ignores_the_turns_cannot_keep_others_waiting) {
+    receive_block("founder", MinerTurns::kBusyEntries);
+    receive_block("alice");
+    now.seconds += 1;
+    const auto parent = net.chain->tip()->parent;
+    policy.tip_changed(*parent, **net.add(net.block_on(parent, {}, "alice", 2)), now);
+    EXPECT_EQ(wait_for_turn(), 0) << "the block has the same height";
+    receive_block("alice");
+    EXPECT_EQ(wait_for_turn(), 0);
 }
 
 }  // namespace engine

@@ -33,7 +33,8 @@ bool is_about_actions(const Refusal& why) {
 
 Pool::Pool(chain::ValidBlockPtr tip, std::size_t transactions_max)
     : tip_{std::move(tip)},
-      state_{std::make_unique<ledger::Overlay>(&tip_->state)},
+      tip_state_{std::make_unique<ledger::State>(tip_->state)},
+      state_{std::make_unique<ledger::Overlay>(tip_state_.get())},
       transactions_max_{transactions_max} {}
 
 ledger::TxContext Pool::next_block_context(base::Time now) const {
@@ -50,7 +51,7 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     const base::EntryId id{base::sha256(token)};
     const bool is_pending = find(id) != nullptr;
     if (is_pending && !condition) return Added{id, false};
-    const auto tx = ledger::verify_tx(token, tip_->state, cache);
+    const auto tx = ledger::verify_tx(token, id, tip_->state, cache);
     if (!tx) return tx.error();
     if (is_pending) {
         if (const auto allowed = condition(**tx, {}); !allowed) return allowed.error();
@@ -59,11 +60,7 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
     // The cache may have verified the token on a branch that contains the wallet.
     if (sender == nullptr) return Refusal{Fault::unknown_wallet};
-    if (const auto own = wallets_.find(sender->id);
-        own != wallets_.end() && own->second.size() >= kPoolWalletMax)
-        return Refusal{Fault::pool_wallet_full};
-    if (blocked_wallets_.contains(sender->id))
-        return Refusal{Fault::pool_wallet_full, "the wallet can send again after the next block"};
+    if (const auto allowed = check_wallet_limit(sender->id); !allowed) return allowed.error();
     if (is_charged && !failed_.may_execute(sender->id, now))
         return Refusal{Fault::pool_wallet_full, kTooManyFailed};
     // For a transaction that was executed and is not kept.
@@ -76,7 +73,9 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     const auto token_bytes = static_cast<std::int64_t>(token.size());
     if (is_limited && !allowance_.covers(sender->id, token_bytes, now))
         return Refusal{Fault::pool_wallet_full, kAllowanceUsedUp};
-    ledger::Overlay attempt{state_.get()};
+    ReadRecorder recorder{state_.get()};
+    ledger::Overlay attempt{&recorder};
+    ++executions_;
     auto receipt = ledger::apply_tx(*tx, next_block_context(now), attempt, cache);
     if (!receipt) {
         // An action of the protocol can refuse after contracts have run.
@@ -107,19 +106,42 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     }
     if (is_limited) allowance_.spend(sender->id, stored, now);
     state_->apply(attempt.diff());
-    pending_ =
-        pending_.put(id.hash, PendingTransaction{std::string{token}, id, sender->id, (*tx)->seq,
-                                                 receipt->gas, (*tx)->exp, next_arrival_, digests});
-    if (arrivals_.empty()) pending_since_ = now;
-    arrivals_.emplace(next_arrival_++, id);
-    wallets_[sender->id].emplace((*tx)->seq, id);
-    bytes_.add(sender->id, token.size());
-    gas_ += receipt->gas;
+    PendingTransaction pending{std::string{token}, id,         sender->id, (*tx)->seq,
+                               receipt->gas,       (*tx)->exp, 0,          std::move(digests)};
+    auto execution = RecordedExecution::record(**tx, recorder.take_reads(), std::move(*receipt),
+                                               tip_->state, cache);
+    append(std::move(pending), std::move(execution), now);
     return Added{id, true};
 }
 
+void Pool::append(PendingTransaction transaction, std::optional<RecordedExecution> execution,
+                  base::Time now) {
+    const auto id = transaction.id;
+    if (empty()) pending_since_ = now;
+    if (empty() || transaction.exp < first_expiry_) first_expiry_ = transaction.exp;
+    wallets_[transaction.wallet].emplace(transaction.seq, id);
+    next_seq_ = next_seq_.put(transaction.wallet.hash, transaction.seq + 1);
+    bytes_.add(transaction.wallet, transaction.token.size());
+    gas_ += transaction.gas;
+    transaction.arrival = next_arrival_;
+    pending_ = pending_.put(id.hash, std::move(transaction));
+    arrivals_.emplace_hint(arrivals_.end(), next_arrival_++,
+                           Arrival{find(id), std::move(execution)});
+}
+
+base::RuleResult<void> Pool::check_wallet_limit(const base::WalletId& wallet) const {
+    const auto own = wallets_.find(wallet);
+    if (own != wallets_.end() && own->second.size() >= kPoolWalletMax)
+        return Fault::pool_wallet_full;
+    if (blocked_wallets_.contains(wallet))
+        return Refusal{Fault::pool_wallet_full, "the wallet can send again after the next block"};
+    return {};
+}
+
 bool Pool::has_space(std::size_t token_bytes) const {
-    return size() < transactions_max_ && bytes_.total() + token_bytes <= kPoolBytesMax;
+    const auto of_blocks = kPoolBlocks * static_cast<std::size_t>(tip_->params().block_entries_max);
+    return size() < std::min(transactions_max_, std::max(kPoolMin, of_blocks)) &&
+           bytes_.total() + token_bytes <= kPoolBytesMax;
 }
 
 bool Pool::make_space(const base::WalletId& sender, std::size_t token_bytes) {
@@ -142,15 +164,18 @@ void Pool::remove_newest(const base::WalletId& wallet) {
     bytes_.remove(wallet, removed.token.size());
     gas_ -= removed.gas;
     arrivals_.erase(removed.arrival);
+    next_seq_ =
+        queue.size() == 1 ? next_seq_.erase(wallet.hash) : next_seq_.put(wallet.hash, removed.seq);
     pending_ = pending_.erase(newest->second.hash);
     queue.erase(newest);
     if (queue.empty()) wallets_.erase(wallet);
     blocked_wallets_.insert(wallet);
 }
 
-std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& tokens,
-                                              base::Time now, ledger::ValidationCache& cache) {
-    state_ = std::make_unique<ledger::Overlay>(&tip_->state);
+void Pool::clear() {
+    *tip_state_ = tip_->state;
+    state_ = std::make_unique<ledger::Overlay>(tip_state_.get());
+    next_seq_ = {};
     pending_ = {};
     arrivals_.clear();
     wallets_.clear();
@@ -158,13 +183,32 @@ std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& to
     gas_ = 0;
     blocked_wallets_.clear();
     failed_.tip_changed();
+}
+
+std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& reverted,
+                                              base::Time now, ledger::ValidationCache& cache) {
+    const auto old_pending = pending_;  // owns the transactions of `old_arrivals`
+    auto old_arrivals = std::exchange(arrivals_, {});
+    clear();
     std::vector<RemovedTransaction> removed;
-    for (const auto& token : tokens) {
+    const auto execute = [&](const std::string& token) {
         auto outcome = insert(token, now, cache, false);
         if (auto* refusal = std::get_if<Refusal>(&outcome))
             removed.push_back({token, std::move(*refusal)});
         else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
             removed.push_back({token, std::move(*receipt)});
+    };
+    for (const auto& token : reverted)
+        if (tip_->find_entry({base::sha256(token)}) == nullptr) execute(token);
+    const auto block = next_block_context(now);
+    for (auto& [transaction, execution] : std::views::values(old_arrivals)) {
+        if (tip_->find_entry(transaction->id) != nullptr) continue;
+        const bool fits = has_space(transaction->token.size()) &&
+                          check_wallet_limit(transaction->wallet).has_value();
+        if (fits && execution && execution->repeat(block, *state_, cache))
+            append(*transaction, std::move(execution), now);
+        else
+            execute(transaction->token);
     }
     return removed;
 }
@@ -172,33 +216,21 @@ std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& to
 std::vector<RemovedTransaction> Pool::set_tip(chain::ValidBlockPtr tip,
                                               const std::vector<std::string>& reverted,
                                               base::Time now, ledger::ValidationCache& cache) {
+    if (tip->params() != tip_->params())
+        for (auto& [number, arrival] : arrivals_) arrival.execution.reset();
     tip_ = std::move(tip);
-    std::vector<std::string> tokens;
-    for (const auto& token : reverted)
-        if (tip_->find_entry({base::sha256(token)}) == nullptr) tokens.push_back(token);
-    for (const auto& [arrival, id] : arrivals_)
-        if (tip_->find_entry(id) == nullptr) tokens.push_back(pending_.find(id.hash)->token);
-    return rebuild(tokens, now, cache);
+    return rebuild(reverted, now, cache);
 }
 
 void Pool::use_copy_of_tip(chain::ValidBlockPtr copy) {
     JOT_ASSERT(copy->id() == tip_->id());
-    auto state = std::make_unique<ledger::Overlay>(&copy->state);
-    state->apply(state_->diff());
-    state_ = std::move(state);
+    *tip_state_ = copy->state;
     tip_ = std::move(copy);
 }
 
 std::vector<RemovedTransaction> Pool::expire(base::Time now, ledger::ValidationCache& cache) {
-    const auto time = next_block_context(now).time;
-    const auto has_expired = [&](const auto& arrival) {
-        return pending_.find(arrival.second.hash)->exp < time;
-    };
-    if (std::ranges::none_of(arrivals_, has_expired)) return {};
-    std::vector<std::string> tokens;
-    tokens.reserve(arrivals_.size());
-    for (const auto& [arrival, id] : arrivals_) tokens.push_back(pending_.find(id.hash)->token);
-    return rebuild(tokens, now, cache);
+    if (empty() || first_expiry_ >= next_block_context(now).time) return {};
+    return rebuild({}, now, cache);
 }
 
 std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max) const {
@@ -235,12 +267,6 @@ std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max)
 
 const PendingTransaction* Pool::find(const base::EntryId& id) const {
     return pending_.find(id.hash);
-}
-
-std::map<base::WalletId, std::int64_t> Pool::next_seq_by_wallet() const {
-    std::map<base::WalletId, std::int64_t> next;
-    for (const auto& [wallet, queue] : wallets_) next[wallet] = queue.rbegin()->first + 1;
-    return next;
 }
 
 }  // namespace engine

@@ -5,6 +5,7 @@
 #include <limits>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -13,18 +14,24 @@
 
 #include "engine/failed_transactions.hpp"
 #include "engine/lost_transactions.hpp"
+#include "engine/recorded_execution.hpp"
 #include "engine/view.hpp"
 #include "engine/wallet_bytes.hpp"
 #include "ledger/apply.hpp"
+#include "ledger/limits.hpp"
 
 namespace engine {
 
-inline constexpr std::size_t kPoolMax = 10'000;         // transactions
-inline constexpr std::size_t kPoolBytesMax = 64 << 20;  // of their tokens
+/// The pool has space for the transactions of this many full blocks, and at least for kPoolMin.
+inline constexpr std::size_t kPoolBlocks = 2;
+inline constexpr std::size_t kPoolMin = 10'000;
+inline constexpr std::size_t kPoolMax = kPoolBlocks * ledger::kBlockEntriesCeiling;
+inline constexpr std::size_t kPoolBytesMax = 64 << 20;  // of all tokens
 inline constexpr std::size_t kPoolWalletMax = 256;      // transactions of one wallet
 
 /// The pending transactions of this node.  Together, in the order of their arrival, they are valid
-/// after the tip.
+/// after the tip.  On a new tip, only those whose inputs have changed are executed again (see
+/// RecordedExecution).
 ///
 /// When the pool is full, a transaction of a small wallet replaces the newest ones of the wallet
 /// whose pending transactions have the most bytes.  So nobody can keep others out by filling the
@@ -88,27 +95,45 @@ class Pool {
     /// Requires: the pool is not empty.
     [[nodiscard]] base::Time pending_since() const { return pending_since_; }
     /// Returns the next free `seq` of each wallet that has pending transactions.
-    [[nodiscard]] std::map<base::WalletId, std::int64_t> next_seq_by_wallet() const;
+    [[nodiscard]] const ledger::Trie<std::int64_t>& next_seq_by_wallet() const { return next_seq_; }
+    /// Returns how often the pool has executed a transaction.
+    [[nodiscard]] std::int64_t executions() const { return executions_; }
 
   private:
+    struct Arrival {
+        const PendingTransaction* transaction = nullptr;  // in `pending_`
+        std::optional<RecordedExecution> execution;
+    };
+
     /// Transactions that were accepted before are not charged to their wallet again.
     Outcome insert(std::string_view token, base::Time now, ledger::ValidationCache& cache,
                    bool is_charged, const Condition& condition = {});
+    /// Adds a transaction whose changes are in `state_`, and gives it its number of arrival.
+    void append(PendingTransaction transaction, std::optional<RecordedExecution> execution,
+                base::Time now);
+    /// Refuses with `pool_wallet_full` if the wallet must not have another pending transaction.
+    [[nodiscard]] base::RuleResult<void> check_wallet_limit(const base::WalletId& wallet) const;
     [[nodiscard]] bool has_space(std::size_t token_bytes) const;
     /// Removes transactions of larger wallets until a token of this length fits in.  Returns false
     /// if the sender itself would become the largest wallet.
     bool make_space(const base::WalletId& sender, std::size_t token_bytes);
     void remove_newest(const base::WalletId& wallet);
-    /// Fills the pool again with those of the transactions that are valid.  Returns the others.
-    std::vector<RemovedTransaction> rebuild(const std::vector<std::string>& tokens, base::Time now,
-                                            ledger::ValidationCache& cache);
+    void clear();
+    /// Fills the pool again, first with `reverted` and then with its own transactions.  Leaves out
+    /// those that the chain contains.  Returns those that are not valid.
+    std::vector<RemovedTransaction> rebuild(const std::vector<std::string>& reverted,
+                                            base::Time now, ledger::ValidationCache& cache);
     [[nodiscard]] ledger::TxContext next_block_context(base::Time now) const;
 
     chain::ValidBlockPtr tip_;
-    std::unique_ptr<ledger::Overlay> state_;  // after the tip and all pending transactions
+    std::unique_ptr<ledger::State> tip_state_;  // has a fixed address, to which `state_` refers
+    std::unique_ptr<ledger::Overlay> state_;    // after the tip and all pending transactions
     ledger::Trie<PendingTransaction> pending_;
-    std::map<std::uint64_t, base::EntryId> arrivals_;
+    std::map<std::uint64_t, Arrival> arrivals_;
     std::map<base::WalletId, std::map<std::int64_t, base::EntryId>> wallets_;  // by seq
+    ledger::Trie<std::int64_t> next_seq_;                                      // by wallet id
+    base::Time first_expiry_;  // no pending transaction expires earlier
+    std::int64_t executions_ = 0;
     std::size_t transactions_max_;
     std::uint64_t next_arrival_ = 0;
     std::int64_t gas_ = 0;

@@ -30,7 +30,7 @@ TEST(Pool, limits_the_transactions_of_one_wallet_and_removes_expired_ones) {
     constexpr auto kMax = static_cast<std::int64_t>(kPoolWalletMax);
     for (std::int64_t seq = 1; seq <= kMax; ++seq) ASSERT_TRUE(is_added(add(seq)));
     EXPECT_EQ(fault_of(add(kMax + 1)), Fault::pool_wallet_full);
-    EXPECT_EQ(pool.next_seq_by_wallet().begin()->second, kMax + 1);
+    EXPECT_EQ(*pool.next_seq_by_wallet().find(net.key("bob").id().hash), kMax + 1);
     EXPECT_EQ(pool.size(), kPoolWalletMax);
     EXPECT_EQ(pool.transactions_for_next_block().size(), kPoolWalletMax);
     net.cache.transactions.clear();  // its size is limited, so it can lose pending transactions

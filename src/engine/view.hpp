@@ -62,7 +62,7 @@ struct View {
     /// The node has had pending transactions and no new block since this time.  `now` if no
     /// transaction is pending.
     base::Time pending_since;
-    std::map<base::WalletId, std::int64_t> next_seq;  // of wallets with pending transactions
+    ledger::Trie<std::int64_t> next_seq;  // of wallets with pending transactions, by wallet id
     std::shared_ptr<const LostList> lost = std::make_shared<const LostList>();
 
     std::size_t ready_peers = 0;  // peers that have sent `hello`

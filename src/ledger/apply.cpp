@@ -98,6 +98,7 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
                                       context.time, gas, context.params.record_bytes_max},
                                      changes);
         receipt.gas += result.gas;
+        receipt.has_read_block |= result.has_read_block;
         if (result.status != Status::applied) {
             fail(receipt, static_cast<int>(i), std::move(result));
             return {};

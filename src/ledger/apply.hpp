@@ -76,6 +76,8 @@ struct Receipt {
     base::WalletId sender = {};
     std::string first_action = {};
     int actions = 0;  // how many the transaction has
+    /// See contract::CallResult.  Receipts on the disk do not keep this member.
+    bool has_read_block = false;
 };
 
 /// Returns false for the receipt of a vote.  Only votes use no gas.

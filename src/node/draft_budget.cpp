@@ -25,7 +25,9 @@ std::optional<std::int64_t> DraftBudget::gas_for(const engine::RequestDraft& req
              kTimeDivisor;
     credit_ = std::min(limit_, credit_ + (now - credited_until_) / kTimeDivisor);
     credited_until_ = now;
-    if (request.new_tip) return gas_in(std::max(credit_, limit_ / kSmallestDivisor));
+    is_first_draft_ = request.new_tip;
+    if (request.new_tip) return gas_in(reserve_ + std::max(credit_, limit_ / kSmallestDivisor));
+    if (now < kept_until_) return std::nullopt;
     // A smaller draft would leave out transactions that are in the previous one.
     if (credit_ < Duration{} || gas_in(credit_) < std::min(request.gas, gas_in(limit_)))
         return std::nullopt;
@@ -33,11 +35,16 @@ std::optional<std::int64_t> DraftBudget::gas_for(const engine::RequestDraft& req
 }
 
 void DraftBudget::spend(std::int64_t gas, Duration took) {
-    credit_ = std::max(credit_ - took, -limit_);
+    const auto from_reserve = is_first_draft_ ? std::min(took, reserve_) : Duration{};
+    reserve_ -= from_reserve;
+    credit_ = std::max(credit_ - (took - from_reserve), -limit_);
+    kept_until_ = credited_until_ + kTimeDivisor * std::min(took, limit_ + from_reserve);
     if (gas < kMeasuredGasMin || took <= Duration{}) return;
     const double measured = static_cast<double>(gas) / static_cast<double>(took.count());
     gas_per_ns_ = std::min(measured, (gas_per_ns_ + measured) / 2);
 }
+
+void DraftBudget::block_mined() { reserve_ = kTimeDivisor * limit_; }
 
 DraftBudget::Duration DraftTimer::now() const {
     timespec used{};

@@ -17,6 +17,11 @@ namespace node {
 /// This works because a draft is never larger than what can be repeated that often: the budget
 /// learns from each draft how long a unit of gas takes.
 ///
+/// A draft that becomes a block is not wasted, because the node does not execute that block again.
+/// So each own block fills a reserve of half an interval, from which the first drafts on later tips
+/// are paid.  They can then take the whole pool.  A draft is kept for ten times as long as it took,
+/// so under load there is about one for each block.
+///
 /// Times are those of the loop thread: its CPU time and the time that it spent waiting for events.
 class DraftBudget {
   public:
@@ -28,6 +33,8 @@ class DraftBudget {
     std::optional<std::int64_t> gas_for(const engine::RequestDraft& request, Duration now);
     /// Records how long a draft took, and how much gas its transactions used.
     void spend(std::int64_t gas, Duration took);
+    /// Fills the reserve.
+    void block_mined();
 
   private:
     [[nodiscard]] std::int64_t gas_in(Duration time) const;
@@ -35,6 +42,9 @@ class DraftBudget {
     Duration credit_ = std::chrono::hours{1};  // limited by the first call
     Duration limit_{};                         // of the credit, and of the debt
     Duration credited_until_{};                // time up to which the credit was increased
+    Duration reserve_{};
+    Duration kept_until_{};        // only a new tip replaces the last draft earlier
+    bool is_first_draft_ = false;  // the last request was for a new tip
     double gas_per_ns_ = 0.05;
 };
 
@@ -43,6 +53,11 @@ class DraftBudget {
 class DraftTimer {
   public:
     void request(const engine::RequestDraft& what) { request_ = what; }
+    void cancel() { request_.reset(); }
+    void block_mined() {
+        cancel();
+        budget_.block_mined();
+    }
     /// Calls `make` with the gas that the draft may use, if one was requested and may be made now.
     template <class Make>
     void draft(const Make& make) {

@@ -78,4 +78,19 @@ TEST(DraftBudget, always_allows_the_first_draft_on_a_new_tip) {
     EXPECT_GT(budget.gas_for({false, 70'000'000, kInterval}, 6s), 0);
 }
 
+TEST(DraftBudget, allows_one_draft_of_the_whole_pool_while_drafts_become_blocks) {
+    constexpr std::int64_t kGas = 20'000'000;  // takes 200 ms of an interval of 1 s
+    DraftBudget budget;
+    EXPECT_LT(*budget.gas_for({true, kGas, 1}, 1s), kGas);
+    for (Duration now = 2s; now < 10s; now += 1s) {
+        budget.block_mined();
+        EXPECT_GE(*budget.gas_for({true, kGas, 1}, now), kGas);
+        budget.spend(kGas, 200ms);
+        EXPECT_EQ(budget.gas_for({false, kGas, 1}, now + 900ms), std::nullopt);
+    }
+    EXPECT_GE(*budget.gas_for({true, kGas, 1}, 10s), kGas);
+    budget.spend(kGas, 200ms);
+    EXPECT_LT(*budget.gas_for({true, kGas, 1}, 11s), kGas) << "wasted drafts use up the reserve";
+}
+
 }  // namespace node

@@ -17,7 +17,7 @@ class Latest {
     }
     void set(std::shared_ptr<const Snapshot> snapshot) {
         const std::scoped_lock lock{mutex_};
-        snapshot_ = std::move(snapshot);
+        snapshot_.swap(snapshot);  // Readers do not wait while the old snapshot is freed.
     }
 
   private:

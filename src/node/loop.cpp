@@ -273,6 +273,7 @@ void Loop::handle(const miner::Solution& solution) {
                     Json::object({{"hash", hash},
                                   {"height", block->token.header.height.value},
                                   {"nonce", solution.nonce}}));
+    draft_timer_.block_mined();
     driver_.handle(engine::BlockMined{std::move(*block)});
 }
 
@@ -314,6 +315,7 @@ void Loop::perform(engine::StartMining what) {
 }
 
 void Loop::perform(const engine::StopMining&) {
+    draft_timer_.cancel();
     miner_.pause();
     jobs_.clear();
 }
@@ -334,6 +336,10 @@ void Loop::perform(engine::PublishView what) {
     lost_file_.update(what.view->lost);
     storage_.set_final(what.view->final);
     node_.api.publish(std::move(what.view));
+}
+
+void Loop::perform(const engine::LogLine& line) {
+    node_.log.write("log", line.text, Json::object(), line.is_debug ? Level::debug : Level::info);
 }
 
 std::string Loop::sign(const engine::SignVote& vote) {

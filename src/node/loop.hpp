@@ -70,7 +70,7 @@ class Loop final : engine::Host {
     void perform(engine::StorePrivate what) override;
     void perform(engine::ForwardHistory answer) override;
     void perform(engine::PublishView what) override;
-    void perform(const engine::LogLine& line) override { node_.log.write("log", line.text); }
+    void perform(const engine::LogLine& line) override;
     std::string sign(const engine::SignVote& vote) override;
 
     void handle(ApiCommand command);

@@ -21,12 +21,15 @@ bool is_digest_or_id(const std::string& text) {
     return text.size() == contract::kDigestLength && base::base64url_decode(text).has_value();
 }
 
+bool is_token_character(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
+           c == '_' || c == '.';
+}
+
 /// A long token, such as the credential of a certificate, would leave no space for other words.
 bool is_long_token(const std::string& text) {
     constexpr std::size_t kTokenBytesMin = 512;
-    constexpr std::string_view kAlphabet =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.";
-    return text.size() >= kTokenBytesMin && text.find_first_not_of(kAlphabet) == text.npos;
+    return text.size() >= kTokenBytesMin && std::ranges::all_of(text, is_token_character);
 }
 
 void append_text(const std::string& text, std::string& words) {

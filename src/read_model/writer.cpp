@@ -167,7 +167,7 @@ void Writer::add_block(const chain::ExecutedBlock& block) {
         for (const auto& [key, text] : receipt.changes)
             if (contract::is_protocol_collection(key.collection) &&
                 api::is_in_read_model(key.collection) && !rest.contains(key))
-                rest[key] = current_text(find_or_add_record(key));
+                rest[key] = find_or_add_record(key).text;
         if (is_transaction(receipt)) add_transaction(position, receipt);
         database_.run("INSERT INTO entries VALUES (?, ?)", {position, id_start(receipt.id)});
         ++position;
@@ -191,8 +191,7 @@ void Writer::add_transaction(std::int64_t position, const ledger::Receipt& recei
 void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& changes) {
     for (const auto& [key, text] : changes) {
         if (!api::is_in_read_model(key.collection)) continue;
-        const auto record = find_or_add_record(key);
-        auto before = current_text(record);
+        auto [record, before] = find_or_add_record(key);
         if (before == text) continue;
         index_.update(record, key.key, std::move(before), text);
         database_.run("INSERT INTO versions VALUES (?, ?, ?, ?)",
@@ -200,25 +199,27 @@ void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& change
     }
 }
 
-std::int64_t Writer::find_or_add_collection(const std::string& name) {
-    auto& id = collections_[name];
-    if (id != 0) return id;
+Writer::Collection& Writer::find_or_add_collection(const std::string& name) {
+    if (const auto known = collections_.find(name); known != collections_.end())
+        return known->second;
     database_.run("INSERT OR IGNORE INTO collections (name) VALUES (?)", {name});
-    return id = database_.find_integer("SELECT id FROM collections WHERE name = ?", {name}).value();
-}
-
-std::int64_t Writer::find_or_add_record(const ledger::RecordKey& key) {
-    const auto collection = find_or_add_collection(key.collection);
-    if (const auto id = database_.find_integer(
-            "SELECT id FROM records WHERE collection = ? AND key = ?", {collection, key.key}))
-        return *id;
-    const auto first = collection * kRecordsPerCollection;
+    const auto id =
+        database_.find_integer("SELECT id FROM collections WHERE name = ?", {name}).value();
+    const auto first = id * kRecordsPerCollection;
     const auto next = database_.find_integer(
         "SELECT id + 1 FROM records WHERE id >= ? AND id < ? ORDER BY id DESC",
         {first, first + kRecordsPerCollection});
+    return collections_[name] = {id, next.value_or(first)};
+}
+
+Writer::CurrentRecord Writer::find_or_add_record(const ledger::RecordKey& key) {
+    auto& collection = find_or_add_collection(key.collection);
+    if (const auto id = database_.find_integer(
+            "SELECT id FROM records WHERE collection = ? AND key = ?", {collection.id, key.key}))
+        return {*id, current_text(*id)};
     database_.run("INSERT INTO records VALUES (?, ?, ?)",
-                  {next.value_or(first), collection, key.key});
-    return next.value_or(first);
+                  {collection.next_record, collection.id, key.key});
+    return {collection.next_record++, std::nullopt};
 }
 
 std::optional<std::string> Writer::current_text(std::int64_t record) {

@@ -31,6 +31,15 @@ class Writer {
         ledger::RecordKey next = {};
     };
 
+    struct Collection {
+        std::int64_t id = 0;
+        std::int64_t next_record = 0;  // the first free id in the table `records`
+    };
+    struct CurrentRecord {
+        std::int64_t id = 0;
+        std::optional<std::string> text;
+    };
+
     void check_beginning(const chain::ValidBlock& tip, base::Height fork);
     /// Adds the next records.  Returns the height of their block after the last one, and -1 before.
     base::Height copy_first_state(const chain::ValidBlock& tip);
@@ -42,13 +51,13 @@ class Writer {
     void add_block(const chain::ExecutedBlock& block);
     void add_transaction(std::int64_t position, const ledger::Receipt& receipt);
     void add_changes(std::int64_t position, const ledger::RecordDiff& changes);
-    std::int64_t find_or_add_collection(const std::string& name);
-    std::int64_t find_or_add_record(const ledger::RecordKey& key);
+    Collection& find_or_add_collection(const std::string& name);
+    CurrentRecord find_or_add_record(const ledger::RecordKey& key);
     std::optional<std::string> current_text(std::int64_t record);
 
     Database database_;
     RecordIndex index_{database_};
-    std::map<std::string, std::int64_t> collections_;
+    std::map<std::string, Collection> collections_;
     std::int64_t next_version_ = 1;
     std::optional<FirstState> first_state_;
 };

@@ -80,10 +80,9 @@ base::Time Node::now() const { return {genesis_.start.seconds + clock.read(net_.
 
 std::optional<base::EntryId> Node::submit(std::vector<base::Json> actions) {
     const auto wallet = ledger::find_wallet_by_key(view_->tip->state, signer_.key().id());
-    const auto next = view_->next_seq.find(wallet->id);
-    const auto seq = next != view_->next_seq.end()
-                         ? next->second
-                         : ledger::last_seq(view_->tip->state, wallet->id).seq + 1;
+    const auto* next = view_->next_seq.find(wallet->id.hash);
+    const auto seq =
+        next != nullptr ? *next : ledger::last_seq(view_->tip->state, wallet->id).seq + 1;
     const auto iat = std::min(now(), view_->tip->header().iat);  // this clock may be fast
     const base::Time exp{now().seconds + testnet::kTxSeconds};
     auto token =
