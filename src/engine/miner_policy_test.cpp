@@ -108,13 +108,13 @@ TEST_F(MinerTurnsTest, miners_take_turns_only_in_a_busy_network) {
     receive_block("founder");
     receive_block("alice");
     EXPECT_EQ(wait_for_turn(), 0);
-    receive_block("founder", MinerTurns::kBusyEntries);
+    receive_block("founder", MinerTurns::kBusyTransactions);
     receive_block("alice");
     EXPECT_EQ(wait_for_turn(), 1);
 }
 
 TEST_F(MinerTurnsTest, a_miner_that_has_stopped_delays_the_other_once) {
-    receive_block("alice", MinerTurns::kBusyEntries);
+    receive_block("alice", MinerTurns::kBusyTransactions);
     now.seconds += 1;
     receive_block("founder");
     EXPECT_EQ(wait_for_turn(), 1 + MinerTurns::kTurnSeconds);
@@ -124,7 +124,7 @@ TEST_F(MinerTurnsTest, a_miner_that_has_stopped_delays_the_other_once) {
 
 // Threat: ignored-turns
 TEST_F(MinerTurnsTest, a_miner_that_ignores_the_turns_cannot_keep_others_waiting) {
-    receive_block("founder", MinerTurns::kBusyEntries);
+    receive_block("founder", MinerTurns::kBusyTransactions);
     receive_block("alice");
     now.seconds += 1;
     const auto parent = net.chain->tip()->parent;

@@ -10,6 +10,17 @@
 
 namespace engine {
 
+namespace {
+
+bool shows_busy_network(const chain::ValidBlock& tip, base::Time now) {
+    const auto ahead = tip.header().iat.seconds - now.seconds;
+    const auto transactions = std::ranges::count_if(tip.receipts, ledger::is_transaction);
+    return transactions >= MinerTurns::kBusyTransactions ||
+           ahead > tip.params().future_seconds_max * 3 / 4;
+}
+
+}  // namespace
+
 void MinerTurns::tip_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip,
                              const base::KeyId& own_key, base::Time now) {
     begins_at_ = {};
@@ -26,8 +37,7 @@ void MinerTurns::tip_changed(const chain::ValidBlock& common, const chain::Valid
     while (miners_.size() > count) miners_.erase(miners_.begin());
 
     const auto iat = tip.header().iat;
-    if (tip.receipts.size() >= kBusyEntries || iat.seconds >= now.seconds + kBusyAheadSeconds)
-        busy_until_ = {iat.seconds + kBusySeconds};
+    if (shows_busy_network(tip, now)) busy_until_ = {iat.seconds + kBusySeconds};
     const auto turns = count_earlier(own_key);
     if (!turns || now >= busy_until_) return;
     const auto since = *turns == 0 ? std::min(grew_at_, iat) : grew_at_;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 
@@ -23,10 +23,9 @@ class MinerTurns {
   public:
     static constexpr std::int64_t kTurnSeconds = 2;
     static constexpr std::int64_t kTurnsMax = 3;  // for which a miner waits
-    /// A network is busy for kBusySeconds after a block that has this many entries, or whose time
-    /// is this far ahead.  In other networks, turns would only delay transactions.
-    static constexpr std::size_t kBusyEntries = 32;
-    static constexpr std::int64_t kBusyAheadSeconds = 10;
+    /// A network is busy for kBusySeconds after a block that has this many transactions, or whose
+    /// time is almost too far ahead.  In other networks, turns would only delay transactions.
+    static constexpr std::int64_t kBusyTransactions = 32;
     static constexpr std::int64_t kBusySeconds = 60;
 
     /// Call this when the chain has new blocks above `common`.
