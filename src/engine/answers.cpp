@@ -94,23 +94,32 @@ wire::Head announcement_of(const chain::ValidBlock& block) {
     return head;
 }
 
+std::vector<wire::Entries> pack_entries(const std::vector<std::string_view>& tokens) {
+    std::vector<wire::Entries> messages;
+    std::size_t bytes = wire::kLinesBytesMax;  // of the last message; the first one begins below
+    for (const auto token : tokens) {
+        if (bytes + token.size() + 8 > wire::kLinesBytesMax ||
+            messages.back().tokens.size() == wire::kIdsMax) {
+            messages.emplace_back();
+            bytes = 0;
+        }
+        bytes += token.size() + 8;
+        messages.back().tokens.emplace_back(token);
+    }
+    return messages;
+}
+
 std::vector<wire::Entries> answer(const wire::Get& question, const Pool& pool,
                                   const chain::Chain& chain) {
-    std::vector<wire::Entries> answers;
-    std::size_t bytes = wire::kLinesBytesMax;  // of the last message; the first one begins below
+    std::vector<std::string_view> tokens;
     std::size_t total = 0;
     for (const auto& id : question.ids) {
         const std::string* token = find_entry(id, pool, chain);
         if (token == nullptr) continue;
         if ((total += token->size()) > kEntriesBytesMax) break;
-        if (bytes + token->size() + 8 > wire::kLinesBytesMax) {
-            answers.emplace_back();
-            bytes = 0;
-        }
-        bytes += token->size() + 8;
-        answers.back().tokens.push_back(*token);
+        tokens.emplace_back(*token);
     }
-    return answers;
+    return pack_entries(tokens);
 }
 
 wire::Headers answer(const wire::GetHeaders& question, const chain::Chain& chain, Work& work) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "chain/chain.hpp"
@@ -19,6 +20,8 @@ const std::string* find_entry(const base::EntryId& id, const Pool& pool, const c
 wire::Inv list_entries(const Pool& pool, const chain::Chain& chain);
 /// The compact form of a block, as nodes announce it.
 wire::Head announcement_of(const chain::ValidBlock& block);
+/// Divides tokens into messages that are within the limits.
+std::vector<wire::Entries> pack_entries(const std::vector<std::string_view>& tokens);
 
 // Answers to the questions of peers.  Each message is within the size limit.
 std::vector<wire::Entries> answer(const wire::Get& question, const Pool& pool,

@@ -33,7 +33,11 @@ void combine_syncs(Effects& effects) {
 
 }  // namespace
 
-void Driver::handle(Event event) { perform(engine_.step(std::move(event), host_.now())); }
+void Driver::handle(Event event) {
+    perform(engine_.step(std::move(event), host_.now()));
+    if (engine_.has_forwarded_block()) handle(BlockForwarded{});
+    send_due_gossip();
+}
 
 void Driver::handle_all(std::vector<Event> events) {
     Effects all;
@@ -48,7 +52,7 @@ void Driver::receive(wire::SwarmEvent event) {
     std::visit(Overloaded{
                    [this](wire::PeerUp& up) {
                        scheduler_.add_peer(up.peer, std::move(up.address_group));
-                       handle(PeerUp{up.peer, up.tls_key});
+                       handle(PeerUp{up.peer, up.tls_key, up.knows_new_block});
                    },
                    [this](wire::PeerDown& down) {
                        scheduler_.remove_peer(down.peer);
@@ -63,6 +67,7 @@ void Driver::receive(wire::SwarmEvent event) {
 }
 
 std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from) {
+    send_due_gossip();
     const auto received = scheduler_.pop(from, host_.steady_ms());
     if (!received) return std::nullopt;
     const auto peer = received->peer;
@@ -75,9 +80,33 @@ std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from
     for (const auto& effect : effects)
         if (const auto* sent = std::get_if<SendMessage>(&effect); sent && sent->peer == peer)
             work.sent_bytes += std::ssize(sent->bytes);
-    scheduler_.charge(work.price(), host_.steady_ms());
     perform(std::move(effects));
+    execute_forwarded_block(work);
+    scheduler_.charge(work.price(), host_.steady_ms());
+    send_due_gossip();
     return MessageReport{peer, work};
+}
+
+void Driver::execute_forwarded_block(Work& work) {
+    if (!engine_.has_forwarded_block()) return;
+    auto effects = engine_.step(BlockForwarded{}, host_.now());
+    work.signatures += engine_.last_work().signatures;
+    work.useful_bytes += engine_.last_work().useful_bytes;
+    perform(std::move(effects));
+}
+
+void Driver::send_due_gossip() {
+    if (!engine_.has_gossip() || host_.steady_ms() < next_gossip_ms_) return;
+    next_gossip_ms_ = host_.steady_ms() + host_.gossip_interval_ms();
+    perform(engine_.take_gossip());
+}
+
+std::optional<std::int64_t> Driver::wait_ms() {
+    const auto now_ms = host_.steady_ms();
+    const auto message = scheduler_.wait_ms(now_ms);
+    if (!engine_.has_gossip()) return message;
+    const auto gossip = std::max<std::int64_t>(next_gossip_ms_ - now_ms, 0);
+    return std::min(message.value_or(gossip), gossip);
 }
 
 void Driver::perform(Effects effects) {

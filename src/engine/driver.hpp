@@ -9,6 +9,10 @@
 
 namespace engine {
 
+/// The shortest time between two batches of new transactions.  The first transaction after a quiet
+/// time leaves at once.  Under load, a message costs more than the transaction in it.
+inline constexpr std::int64_t kGossipIntervalMs = 25;
+
 /// Performs the effects of an engine.  The node, the simulator and the tests have one
 /// implementation each. The compiler finds an effect that an implementation forgets.
 class Host {
@@ -38,6 +42,8 @@ class Host {
     virtual std::string sign(const SignVote& vote) = 0;
 
     // Hooks, for the simulator and for tests.
+    /// A host whose clock stands still returns 0.
+    [[nodiscard]] virtual std::int64_t gossip_interval_ms() const { return kGossipIntervalMs; }
     /// Called before each effect.  If it returns false, this effect and the rest are not performed:
     /// the computer has lost its power.
     virtual bool may_continue() { return true; }
@@ -66,18 +72,23 @@ class Driver {
         Work work;
     };
     /// Handles the message that the Scheduler chooses.  Returns nullopt if all must wait.
+    /// In both cases, it sends a batch of new transactions that is due.
     std::optional<MessageReport> handle_message(Scheduler::From from = Scheduler::From::anyone);
-    /// Returns the milliseconds until there is a message to handle, or nullopt if none waits.
-    std::optional<std::int64_t> wait_ms() { return scheduler_.wait_ms(host_.steady_ms()); }
+    /// Returns the milliseconds until `handle_message` has work, or nullopt if nothing waits.
+    std::optional<std::int64_t> wait_ms();
     [[nodiscard]] const Engine& engine() const { return engine_; }
     [[nodiscard]] const Scheduler& scheduler() const { return scheduler_; }
 
   private:
     void perform(Effects effects);
+    /// Executes the block that the last step has forwarded, if any, and adds the cost to `work`.
+    void execute_forwarded_block(Work& work);
+    void send_due_gossip();
 
     Engine engine_;
     Scheduler scheduler_;
     Host& host_;
+    std::int64_t next_gossip_ms_ = 0;
     std::vector<std::string> votes_;  // signed, but not yet given to the engine
 };
 

@@ -114,6 +114,8 @@ void Engine::on(const TokenSubmitted& event) {
     const auto outcome = pool_.add(event.token, now_, cache_, check_disclosures);
     const auto warning = describe_clock_error(clock_.error());
     if (const auto* added = std::get_if<Pool::Added>(&outcome)) {
+        // Readers get this transaction at once, and need the earlier ones of its wallet first.
+        if (!event.disclosures.empty()) send_batch(chain_.tip()->id());
         // The values are on the disk before any peer hears of their transaction.
         if (!event.disclosures.empty())
             perform(exchange_->submit(event.ticket, event.token, event.disclosures,
@@ -126,7 +128,7 @@ void Engine::on(const TokenSubmitted& event) {
                 lost_.transaction_seen(**tx, wallet);
         effects_.push_back(
             LogLine{.text = "transaction " + added->id.hex() + " is pending", .is_debug = true});
-        send_all(wire::Inv{{added->id}});
+        gossip_submitted(added->id, event);
     } else if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome)) {
         replies_.push_back(
             Reply{event.ticket, ContractRefusal{chain_.tip(), event.token, *receipt}});
@@ -176,6 +178,8 @@ void Engine::on(const Tick&) {
     keep_lost(pool_.expire(now_, cache_), *chain_.tip());
     lost_.clean_up(*chain_.tip(), now_);
     sync_.check_speed(now_);
+    early_transactions_.expire(now_);
+    failed_miners_.expire(now_);
     for (const auto peer : peers_.all()) update_wallet(peer);  // link tokens expire
     // A chain that is only partly restored must not decide which private values are deleted.
     if (exchange_ && !pauses_.has(Pause::unvalidated_history))
@@ -298,10 +302,8 @@ void Engine::tip_changed(const chain::ValidBlockPtr& old_tip, const Source& sour
             std::to_string(tip->content.entries.size()) + " entries");
     // Peers compare their clocks with announced blocks, so a node that is catching up announces
     // only the last one.
-    if (is_reading_file_ || !source.announce) return;
-    send_all(announcement_of(*tip), source.peer);
-    // The sender has the entries.  It learns that its block is in our chain.
-    if (source.peer) send(*source.peer, wire::Head{tip->content.token.jws.token, {}});
+    if (!is_reading_file_ && source.announce) announce_tip(*old_tip, source.peer);
+    add_early_transactions_after_block();
 }
 
 MinerPolicy::Situation Engine::situation() {

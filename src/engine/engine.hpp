@@ -7,9 +7,12 @@
 #include "chain/chain.hpp"
 #include "engine/clock_check.hpp"
 #include "engine/detached_blocks.hpp"
+#include "engine/early_transactions.hpp"
 #include "engine/early_votes.hpp"
 #include "engine/event.hpp"
+#include "engine/failed_miners.hpp"
 #include "engine/files.hpp"
+#include "engine/gossip_batch.hpp"
 #include "engine/lost_transactions.hpp"
 #include "engine/miner_policy.hpp"
 #include "engine/peer_fault.hpp"
@@ -56,7 +59,7 @@ class Engine {
     Engine(Options options, chain::ValidBlockPtr genesis);
 
     /// Handles one event.  The effects must be performed in order: a block is on the disk before
-    /// any peer hears of it, and a client that gets a reply finds the change in the view.
+    /// `head` announces it, and a client that gets a reply finds the change in the view.
     ///
     /// Throws ledger::DamagedFile if the state or the index of blocks is damaged.  The engine must
     /// not be used after that.  A damaged block that a peer asks for is only left out.
@@ -67,6 +70,14 @@ class Engine {
     [[nodiscard]] std::int64_t download_bytes() const { return sync_.bytes() + relay_.bytes(); }
     [[nodiscard]] const chain::Chain& chain() const { return chain_; }
 
+    /// If this is true after a step, the caller must perform the effects, and then send
+    /// BlockForwarded before any other message of a peer.
+    [[nodiscard]] bool has_forwarded_block() const { return forwarded_.has_value(); }
+    /// Returns true if new transactions wait for `take_gossip`.
+    [[nodiscard]] bool has_gossip() const { return !batch_.empty(); }
+    /// Returns the messages that tell the peers of new transactions.
+    Effects take_gossip();
+
   private:
     void on(const TokenSubmitted& event);
     void on(BlockMined event);
@@ -74,6 +85,7 @@ class Engine {
     void on(LinkSigned event);
     void on(PeerMessage event);
     void on(const wire::MessageProgress& event);
+    void on(const BlockForwarded& event);
     void on(const InvalidMessage& event);
     void on(const PeerUp& event);
     void on(const PeerDown& event);
@@ -99,6 +111,8 @@ class Engine {
     void on_message(wire::PeerId from, const wire::Get& message);
     void on_message(wire::PeerId from, wire::Entries message);
     void on_message(wire::PeerId from, wire::Head message);
+    void on_message(wire::PeerId from, wire::NewBlock message);
+    void on_message(wire::PeerId from, wire::NewBlockEntries message);
     void on_message(wire::PeerId from, const wire::GetHeaders& message);
     void on_message(wire::PeerId from, const wire::Headers& message);
     void on_message(wire::PeerId from, const wire::GetBlocks& message);
@@ -129,18 +143,49 @@ class Engine {
     [[nodiscard]] private_data::Situation private_situation();
     void perform(private_data::Output output);
     void seed_saved_segments(const chain::ValidBlock& saved);
-    void complete_block(wire::PeerId from);
     void continue_sync();
     void end_failed_file();
     /// Ends the download without consequences for its peer.
     void cancel_file();
     void refuse_file(const base::Refusal& why);
+
+    // gossip_entries.cpp
+    /// The peers with this head that get tokens without a request, in the order of their ids.
+    [[nodiscard]] std::vector<wire::PeerId> push_targets(const base::BlockId& head) const;
+    void send_batch(const base::BlockId& head);
+    void gossip_submitted(const base::EntryId& id, const TokenSubmitted& event);
+    /// These two return a refusal only if the peer is to blame.
+    base::RuleResult<void> add_entry_of_peer(const base::EntryId& id, const std::string& token,
+                                             wire::PeerId from,
+                                             std::vector<base::EntryId>& new_votes);
+    base::RuleResult<void> add_transaction_of_peer(const std::string& token, wire::PeerId from);
+    void keep_early_transaction(const std::string& token, wire::PeerId from);
+    /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
+    void add_early_transactions(base::WalletId wallet, std::int64_t seq);
+    void add_early_transactions_after_block();
+
+    // gossip_blocks.cpp
+    [[nodiscard]] bool has_relay_space(wire::PeerId peer) const;
+    [[nodiscard]] bool is_new_block(const chain::BlockToken& block) const;
+    /// Returns true if the node may forward this block before it has executed it, and execute it
+    /// although no peer has called it valid.
+    [[nodiscard]] bool may_forward(const chain::BlockToken& block) const;
+    /// Validates the header, and collects the entries that the node has.
+    Relay::Next begin_block(wire::PeerId from, chain::BlockToken token,
+                            std::vector<base::EntryId> ids, Relay::Claim claim);
+    /// Forwards or executes the block of this peer, if no entry is missing.
+    void complete_block(wire::PeerId from);
+    [[nodiscard]] std::vector<wire::PeerId> forward_targets(
+        const Relay::Announcement& complete) const;
+    void execute_block(Relay::Announcement complete);
+    void announce_tip(const chain::ValidBlock& old_tip, std::optional<wire::PeerId> source);
     /// Returns false if the block's signature is forged.  Then the peer is disconnected.
     bool check_clock(wire::PeerId from, const chain::BlockToken& block);
 
     void send_hello(wire::PeerId peer);
     void seed(ShareFile file, std::int64_t bytes);
     void send(wire::PeerId peer, const wire::Message& message);
+    void send_each(const std::vector<wire::PeerId>& peers, const wire::Message& message);
     void send_all(const wire::Message& message, std::optional<wire::PeerId> except = std::nullopt);
     void send_ids(std::vector<base::EntryId> ids,
                   std::optional<wire::PeerId> except = std::nullopt);
@@ -161,7 +206,11 @@ class Engine {
     LostTransactions lost_;
     Peers peers_;
     PeerWallets wallets_;
+    GossipBatch batch_;
+    EarlyTransactions early_transactions_;
     Relay relay_;
+    FailedMiners failed_miners_;
+    std::optional<Relay::Announcement> forwarded_;  // it waits for BlockForwarded
     Sync sync_;
     Files files_;
     FileCheck file_check_;  // of the download, or of a file from the disk at start

@@ -111,9 +111,11 @@ class TestNode final : public Host {
     disk::MemoryDisk disk;
     std::optional<chain::Draft> draft;  // for which the miner searches a nonce
     std::int64_t received_bytes = 0;    // of messages from the swarm
+    std::int64_t batch_ms = 0;          // see kGossipIntervalMs
 
     [[nodiscard]] base::Time now() const override { return now_; }
     [[nodiscard]] std::int64_t steady_ms() const override { return now_.seconds * 1'000; }
+    [[nodiscard]] std::int64_t gossip_interval_ms() const override { return batch_ms; }
     void perform(Reply effect) override { keep(std::move(effect)); }
     void perform(SendMessage effect) override {
         swarm_.send(effect.peer, effect.bytes);

@@ -45,6 +45,9 @@ struct PeerMessage {
     wire::PeerId peer;
     wire::Message message;
 };
+/// The node has sent the messages that forward a block, so the engine can execute it now.  See
+/// Engine::has_forwarded_block.
+struct BlockForwarded {};
 /// A peer has sent bytes that are not a message.
 struct InvalidMessage {
     wire::PeerId peer;
@@ -53,6 +56,7 @@ struct InvalidMessage {
 struct PeerUp {
     wire::PeerId peer;
     base::Hash tls_key = {};  // see wire::PeerUp
+    bool knows_new_block = false;
 };
 /// The connection to a peer is closed.
 struct PeerDown {
@@ -124,7 +128,7 @@ using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, P
                            wire::MessageProgress, InvalidMessage, PeerUp, PeerDown,
                            DownloadProgress, DownloadFailed, FileBlock, FileEnd, BlockRestored,
                            TransactionRestored, SegmentsRestored, BlockSaved, PauseChanged,
-                           ExportRequested, DraftAllowed, SnapshotsShared, Tick>;
+                           ExportRequested, DraftAllowed, SnapshotsShared, BlockForwarded, Tick>;
 
 // Answers to requests.
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What peers say, and what follows for them.
+// What peers say, and what follows for them.  New transactions and new blocks are in
+// gossip_entries.cpp and gossip_blocks.cpp.
 //
 // A peer that sends something that no honest node sends is disconnected.  Some faults can happen to
 // an honest node: a parent that we lack, a different clock, a transaction that another block has
@@ -7,11 +8,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/work.hpp"
 #include "engine/answers.hpp"
 #include "engine/engine.hpp"
 #include "engine/history_answers.hpp"
-#include "engine/known_blocks.hpp"
 #include "private_data/exchange.hpp"
 
 namespace engine {
@@ -19,37 +18,9 @@ namespace engine {
 using base::Fault;
 using base::Refusal;
 
-namespace {
-
-/// If incomplete new blocks need this much memory, those of strangers are left to Sync.
-constexpr std::int64_t kRelayBytesMax = 16 << 20;
-
-/// Returns true if no honest node sends a token that breaks this rule.
-bool is_hostile(Fault fault) {
-    const auto& rule = base::rule(fault);
-    return rule.retry == base::Retry::never && rule.chapter <= base::Chapter::blocks;
-}
-
-/// Returns true if the time of this new block may show that our clock is wrong.  A miner can sign
-/// any time, so the header must be valid apart from rule 3.13.
-bool may_show_clock_error(const chain::BlockToken& block, const chain::Chain& chain,
-                          base::Time now) {
-    const auto& header = block.header;
-    if (const auto parent = chain.find(header.prev))
-        return parent->contains(*chain.final()) &&
-               chain::validate_header(chain::header_parent(*parent), block, parent->params(),
-                                      header.iat)
-                   .has_value();
-    // If our clock is behind, this node refuses new blocks, so it does not know the parents of
-    // later ones.
-    return header.iat > now && header.difficulty >= chain.tip()->params().difficulty_min &&
-           base::meets_difficulty(block.work_hash, header.difficulty);
-}
-
-}  // namespace
-
 void Engine::on(const PeerUp& event) {
     peers_.add(event.peer, now_);
+    peers_.set_handshake(event.peer, event.tls_key, event.knows_new_block);
     sync_.add_peer(event.peer);
     relay_.remove_peer(event.peer);
     wallets_.add_peer(event.peer, event.tls_key);
@@ -157,9 +128,18 @@ void Engine::send(wire::PeerId peer, const wire::Message& message) {
     effects_.push_back(SendMessage{peer, wire::encode(message)});
 }
 
+void Engine::send_each(const std::vector<wire::PeerId>& peers, const wire::Message& message) {
+    if (peers.empty()) return;
+    auto bytes = wire::encode(message);
+    for (std::size_t i = 0; i + 1 < peers.size(); ++i)
+        effects_.push_back(SendMessage{peers[i], bytes});
+    effects_.push_back(SendMessage{peers.back(), std::move(bytes)});
+}
+
 void Engine::send_all(const wire::Message& message, std::optional<wire::PeerId> except) {
-    for (const auto peer : peers_.ready())
-        if (peer != except) send(peer, message);
+    auto peers = peers_.ready();
+    if (except) std::erase(peers, *except);
+    send_each(peers, message);
 }
 
 void Engine::send_ids(std::vector<base::EntryId> ids, std::optional<wire::PeerId> except) {
@@ -189,115 +169,12 @@ void Engine::on_message(wire::PeerId from, wire::Hello message) {
     sync_.consider(from);
 }
 
-bool Engine::check_clock(wire::PeerId from, const chain::BlockToken& block) {
-    const auto& miner = block.jws.kid;
-    const auto& header = block.header;
-    if (miner_.key() == miner || sync_.is_catching_up(now_) || !clock_.is_new(miner, header.iat) ||
-        !may_show_clock_error(block, chain_, now_))
-        return true;
-    const auto& tip = *chain_.tip();
-    const auto wallet = cache_.wallets.find_by_key(tip.state, miner);
-    if (wallet == nullptr || wallet->revoked || !wallet->has_role("miner")) return true;
-    if (!cache_.verifier.verify(block.jws, wallet->key))
-        return disconnect(from, Fault::block_signature), false;
-    clock_.add(miner, header.iat, tip.params());
-    return true;
-}
-
-void Engine::on_message(wire::PeerId from, wire::Head message) {
-    auto token = chain::parse_block_token(message.token);
-    if (!token) return disconnect(from, token.error());
-    const auto height = token->header.height;
-    peers_.set_head(from, height, token->id);
-    if (is_known(chain_, *token) || is_before_snapshot(chain_, height) ||
-        chain_.was_refused(token->id))
-        return;
-    if (pauses_.stops_downloads()) return sync_.want_parents(from);
-    if (!check_clock(from, *token)) return;
-    if (!wallets_.wallet_of(from) && relay_.bytes() >= kRelayBytesMax)
-        return sync_.want_headers(from);
-    auto result =
-        relay_.receive_head(from, std::move(*token), message.entries, chain_, now_, cache_);
-    if (result.refusal) {
-        if (result.refusal->fault == Fault::time_in_future)
-            remember_refusal(*result.refusal, "block " + std::to_string(height.value));
-        if (!chain::may_pass_later(result.refusal->fault)) disconnect(from, *result.refusal);
-        return;
-    }
-    switch (result.next) {
-        case Relay::Next::nothing: return;
-        case Relay::Next::parents: return sync_.want_parents(from);
-        case Relay::Next::headers: return sync_.want_headers(from);
-        case Relay::Next::entries: break;
-    }
-    for (const auto& id : message.entries) {
-        const auto* entry = find_entry(id, pool_, chain_);
-        if (entry == nullptr) continue;
-        work_.sent_bytes += std::ssize(*entry);  // the copy costs as much as an answer
-        if (!relay_.add_entry(from, id, *entry)) return disconnect(from, Fault::block_too_large);
-    }
-    if (auto missing = relay_.missing(from); !missing.empty())
-        return send(from, wire::Get{std::move(missing)});
-    complete_block(from);
-}
-
-void Engine::complete_block(wire::PeerId from) {
-    auto block = relay_.take_complete(from);
-    if (!block) return;
-    if (pauses_.stops_downloads()) return sync_.want_parents(from);
-    static_cast<void>(add_block_of_peer(std::move(*block), from, true));
-}
-
 base::RuleResult<void> Engine::add_block_of_peer(chain::Block block, wire::PeerId from,
                                                  bool announce) {
     const auto added = add_block(std::move(block), {.peer = from, .announce = announce});
     if (added) return {};
     if (!chain::may_pass_later(added.fault())) disconnect(from, added.error());
     return added.error();
-}
-
-void Engine::on_message(wire::PeerId from, const wire::Inv& message) {
-    wire::Get wanted;
-    for (const auto& id : message.ids)
-        if (find_entry(id, pool_, chain_) == nullptr && chain_.tip()->find_entry(id) == nullptr &&
-            !pool_.has_failed(id, now_))
-            wanted.ids.push_back(id);
-    if (!wanted.ids.empty()) send(from, wanted);
-}
-
-void Engine::on_message(wire::PeerId from, const wire::Get& message) {
-    for (const auto& part : answer(message, pool_, chain_)) send(from, part);
-}
-
-void Engine::on_message(wire::PeerId from, wire::Entries message) {
-    if (!wallets_.wallet_of(from) && relay_.bytes() >= kRelayBytesMax) {
-        relay_.remove_peer(from);
-        sync_.want_headers(from);
-    }
-    std::vector<base::EntryId> fresh;
-    for (const auto& token : message.tokens) {
-        const base::EntryId id{base::sha256(token)};
-        if (!relay_.add_entry(from, id, token)) return disconnect(from, Fault::block_too_large);
-        if (pool_.has_failed(id, now_)) continue;
-        if (const auto jws = jose::parse_jws(token); jws && jws->typ == jose::Typ::vote) {
-            const auto is_new = add_vote(token);
-            if (!is_new && base::rule(is_new.fault()).retry == base::Retry::never)
-                return disconnect(from, is_new.error());
-            if (!is_new || !*is_new) continue;
-            fresh.push_back(id);
-            work_.useful_bytes += std::ssize(token);
-            continue;
-        }
-        const auto outcome = pool_.add(token, now_, cache_);
-        if (const auto* why = std::get_if<Refusal>(&outcome); why && is_hostile(why->fault))
-            return disconnect(from, *why);
-        const auto* added = std::get_if<Pool::Added>(&outcome);
-        if (added == nullptr || !added->is_new) continue;
-        fresh.push_back(id);
-        work_.useful_bytes += std::ssize(token);
-    }
-    send_ids(std::move(fresh), from);
-    complete_block(from);
 }
 
 void Engine::on_message(wire::PeerId from, const wire::GetHeaders& message) {

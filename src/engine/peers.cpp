@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/peers.hpp"
 
+#include <set>
 #include <utility>
 
 namespace engine {
@@ -8,6 +9,11 @@ namespace engine {
 void Peers::add(wire::PeerId peer, base::Time now) {
     peers_[peer] = {};
     peers_[peer].since = now;
+}
+
+void Peers::set_handshake(wire::PeerId peer, const base::Hash& tls_key, bool knows_new_block) {
+    peers_.at(peer).tls_key = tls_key;
+    peers_.at(peer).knows_new_block = knows_new_block;
 }
 
 bool Peers::remove(wire::PeerId peer) { return peers_.erase(peer) > 0; }
@@ -22,6 +28,15 @@ std::vector<wire::PeerId> Peers::ready() const {
     std::vector<wire::PeerId> ids;
     for (const auto& [id, peer] : peers_)
         if (peer.hello) ids.push_back(id);
+    return ids;
+}
+
+std::vector<wire::PeerId> Peers::with_head(const base::BlockId& head) const {
+    std::vector<wire::PeerId> ids;
+    std::set<base::Hash> nodes;
+    for (const auto& [id, peer] : peers_)
+        if (peer.hello && peer.hello->head == head && nodes.insert(peer.tls_key).second)
+            ids.push_back(id);
     return ids;
 }
 

@@ -22,6 +22,10 @@ inline constexpr std::int64_t kListSeconds = 10;  // between two lists of all pe
 class Peers {
   public:
     void add(wire::PeerId peer, base::Time now);
+    void set_handshake(wire::PeerId peer, const base::Hash& tls_key, bool knows_new_block);
+    [[nodiscard]] bool knows_new_block(wire::PeerId peer) const {
+        return peers_.at(peer).knows_new_block;
+    }
     /// Returns false if the peer was not there.
     bool remove(wire::PeerId peer);
     [[nodiscard]] bool contains(wire::PeerId peer) const { return peers_.contains(peer); }
@@ -30,6 +34,9 @@ class Peers {
     [[nodiscard]] std::vector<wire::PeerId> all() const;
     /// The peers that have sent `hello`.
     [[nodiscard]] std::vector<wire::PeerId> ready() const;
+    /// The peers whose last block is this one, the oldest connection first.  Of two connections to
+    /// the same node, the list contains only one.
+    [[nodiscard]] std::vector<wire::PeerId> with_head(const base::BlockId& head) const;
 
     /// The last `hello` of this peer, or null.
     [[nodiscard]] const wire::Hello* hello(wire::PeerId peer) const;
@@ -61,6 +68,8 @@ class Peers {
         base::Time listed;
         std::int64_t offered_segment = -1;
         int faults = 0;
+        base::Hash tls_key = {};
+        bool knows_new_block = false;
     };
     std::map<wire::PeerId, Peer> peers_;
 };

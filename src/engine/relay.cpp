@@ -7,53 +7,79 @@ namespace engine {
 
 Relay::HeadResult Relay::receive_head(wire::PeerId peer, chain::BlockToken token,
                                       std::vector<base::EntryId> ids, const chain::Chain& chain,
-                                      base::Time now, ledger::ValidationCache& cache) {
+                                      base::Time now, ledger::ValidationCache& cache, Claim claim) {
     const auto known = announced_.find(peer);
-    if (known != announced_.end() && known->second.token.id == token.id) return {};
+    if (known != announced_.end() && known->second.content.block.token.id == token.id) {
+        auto& download = known->second;
+        if (claim != Claim::valid || download.content.claim == Claim::valid) return {};
+        download.content.claim = claim;
+        download.since = now;
+        return {Next::entries, {}};
+    }
     const auto parent = chain.find(token.header.prev);
     if (parent == nullptr) return {Next::parents, {}};
     if (const auto valid = chain::validate_signed_header(*parent, token, now, cache); !valid)
         return {Next::nothing, valid.error()};
     if (static_cast<std::int64_t>(ids.size()) != token.header.entries_count)
         return {Next::headers, {}};
-    std::set<base::EntryId> missing{ids.begin(), ids.end()};
-    const auto bytes_max =
-        parent->params().block_bytes_max - static_cast<std::int64_t>(token.jws.token.size()) - 1;
+    const auto bytes_max = parent->params().block_bytes_max - std::ssize(token.jws.token) - 1;
+    chain::Block block{std::move(token), std::vector<std::string>(ids.size())};
     announced_.insert_or_assign(
-        peer, Announced{std::move(token), std::move(ids), std::move(missing), {}, now, bytes_max});
+        peer, Download{{peer, claim, std::move(block), std::move(ids)}, {}, now, bytes_max});
     return {Next::entries, {}};
 }
 
-bool Relay::add_entry(wire::PeerId peer, const base::EntryId& id, const std::string& token) {
-    const auto block = announced_.find(peer);
-    if (block == announced_.end() || block->second.missing.erase(id) == 0) return true;
-    block->second.bytes += static_cast<std::int64_t>(token.size()) + 1;
-    if (block->second.bytes > block->second.bytes_max) {
-        announced_.erase(block);
-        return false;
+const Relay::Announcement* Relay::find(wire::PeerId peer) const {
+    const auto found = announced_.find(peer);
+    return found == announced_.end() ? nullptr : &found->second.content;
+}
+
+bool Relay::Download::put(std::size_t position, std::string token) {
+    bytes += std::ssize(token) + 1;
+    missing.erase(content.ids[position]);
+    content.block.entries[position] = std::move(token);
+    return bytes <= bytes_max;
+}
+
+bool Relay::add_known_entries(wire::PeerId peer, const FindEntry& find_entry) {
+    auto& download = announced_.at(peer);
+    const auto& ids = download.content.ids;
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+        if (!download.content.block.entries[i].empty()) continue;
+        if (const auto* token = find_entry(ids[i]); token == nullptr)
+            download.missing.emplace(ids[i], i);
+        else if (!download.put(i, *token))
+            return remove_peer(peer), false;
     }
-    block->second.entries.emplace(id, token);
+    return true;
+}
+
+bool Relay::lacks(wire::PeerId peer, const base::EntryId& id) const {
+    const auto found = announced_.find(peer);
+    return found != announced_.end() && found->second.missing.contains(id);
+}
+
+bool Relay::add_entry(wire::PeerId peer, const base::EntryId& id, std::string token) {
+    if (!lacks(peer, id)) return true;
+    auto& download = announced_.at(peer);
+    const auto position = download.missing.at(id);
+    download.content.received.push_back(position);
+    if (!download.put(position, std::move(token))) return remove_peer(peer), false;
     return true;
 }
 
 std::vector<base::EntryId> Relay::missing(wire::PeerId peer) const {
     std::vector<base::EntryId> ids;
-    const auto block = announced_.find(peer);
-    if (block == announced_.end()) return ids;
-    for (const auto& id : block->second.ids)
-        if (block->second.missing.contains(id)) ids.push_back(id);
+    if (const auto* content = find(peer))
+        for (std::size_t i = 0; i < content->ids.size(); ++i)
+            if (content->block.entries[i].empty()) ids.push_back(content->ids[i]);
     return ids;
 }
 
-std::optional<chain::Block> Relay::take_complete(wire::PeerId peer) {
+std::optional<Relay::Announcement> Relay::take_complete(wire::PeerId peer) {
     const auto found = announced_.find(peer);
-    if (found == announced_.end()) return std::nullopt;
-    auto& [token, ids, missing, entries, since, bytes_max, bytes] = found->second;
-    if (!missing.empty()) return std::nullopt;
-    chain::Block block{std::move(token), {}};
-    for (const auto& id : ids) block.entries.push_back(std::move(entries.at(id)));
-    announced_.erase(found);
-    return block;
+    if (found == announced_.end() || !found->second.missing.empty()) return std::nullopt;
+    return std::move(announced_.extract(found).mapped().content);
 }
 
 void Relay::receive_progress(wire::PeerId peer, base::Time now) {
@@ -63,9 +89,9 @@ void Relay::receive_progress(wire::PeerId peer, base::Time now) {
 
 std::int64_t Relay::bytes() const {
     std::int64_t sum = 0;
-    constexpr std::int64_t kBytesPerId = 128;  // in the list and in the set
+    constexpr std::int64_t kBytesPerId = 144;  // in the two lists and in the map
     for (const auto& [peer, block] : announced_)
-        sum += block.bytes + std::ssize(block.ids) * kBytesPerId;
+        sum += block.bytes + std::ssize(block.content.ids) * kBytesPerId;
     return sum;
 }
 

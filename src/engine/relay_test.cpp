@@ -11,6 +11,12 @@ using base::Fault;
 using chain::note;
 using chain::TestNetwork;
 
+namespace {
+
+const std::string* find_nothing(const base::EntryId&) { return nullptr; }
+
+}  // namespace
+
 TEST(Relay, completes_a_block_whose_entries_arrive_in_any_order) {
     TestNetwork net;
     const auto first = net.tx("bob", 1, {note("x")});
@@ -24,6 +30,7 @@ TEST(Relay, completes_a_block_whose_entries_arrive_in_any_order) {
     };
     EXPECT_EQ(announce({ids[0]}), Relay::Next::headers) << "an id is missing";
     ASSERT_EQ(announce(ids), Relay::Next::entries);
+    ASSERT_TRUE(relay.add_known_entries(peer, find_nothing));
     EXPECT_EQ(relay.missing(peer), ids);
     EXPECT_TRUE(relay.add_entry(peer, ids[1], second));
     EXPECT_EQ(announce(ids), Relay::Next::nothing) << "a repeated announcement changes nothing";
@@ -35,7 +42,7 @@ TEST(Relay, completes_a_block_whose_entries_arrive_in_any_order) {
     EXPECT_TRUE(relay.add_entry(peer, ids[0], first));
     const auto complete = relay.take_complete(peer);
     ASSERT_TRUE(complete);
-    EXPECT_EQ(complete->entries, block.entries);
+    EXPECT_EQ(complete->block.entries, block.entries);
     EXPECT_FALSE(relay.take_complete(peer)) << "it was taken";
 }
 
@@ -73,6 +80,7 @@ TEST(Relay, refuses_a_block_as_soon_as_its_entries_have_too_many_bytes) {
     Relay relay;
     ASSERT_EQ(relay.receive_head({1}, token, ids, *net.chain, net.now, net.cache).next,
               Relay::Next::entries);
+    ASSERT_TRUE(relay.add_known_entries({1}, find_nothing));
     std::size_t accepted = 0;
     while (accepted < entries.size() && relay.add_entry({1}, ids[accepted], entries[accepted]))
         ++accepted;

@@ -27,7 +27,7 @@
 namespace node {
 
 /// Gives the events of the queue to an engine, and performs its effects in order.  So a block is on
-/// the disk before any peer hears of it.  Other threads push events and read the latest view.
+/// the disk before `head` announces it.  Other threads push events and read the latest view.
 ///
 /// A node can reopen: it destroys its loop and its swarm, and makes new ones from its files.
 class Loop final : engine::Host {

@@ -112,6 +112,12 @@ void Node::announce(const chain::ValidBlock& block) {
     for (const auto& [peer, connection] : peers_) swarm_->send(peer, wire::encode(head));
 }
 
+void Node::handle(engine::Event event) {
+    if (up()) driver_->handle(std::move(event));
+    if (!up() || !driver_->engine().has_gossip()) return;
+    sleep_until(net_.now() + *driver_->wait_ms() * slowdown);
+}
+
 void Node::on_swarm_event(wire::SwarmEvent event) {
     if (!up()) return;
     if (const auto* up = std::get_if<wire::PeerUp>(&event); up && !accept(*up)) return;

@@ -119,9 +119,7 @@ class Node final : public engine::Host {
     void close(wire::PeerId peer, const std::string& why);
     void handle_messages();
     void sleep_until(std::int64_t time);
-    void handle(engine::Event event) {
-        if (up()) driver_->handle(std::move(event));
-    }
+    void handle(engine::Event event);
     void lose_power();
     void restore_segments(const chain::ValidBlock& saved);
     void seed_segment(const wire::FileOffer& file);

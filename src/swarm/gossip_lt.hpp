@@ -16,6 +16,7 @@
 #include <libtorrent/torrent_handle.hpp>
 
 #include "swarm/connections_lt.hpp"
+#include "swarm/handled_messages.hpp"
 #include "swarm/tls.hpp"
 #include "swarm/torrent_swarm.hpp"
 #include "wire/swarm.hpp"
@@ -49,6 +50,7 @@ struct SharedState {
     std::int64_t queued_since_check = 0;  // bytes of messages for strangers
     std::uint64_t next_peer = 1;
     bool has_genesis_file = false;
+    HandledMessages handled;  // any thread may use it
 
     // Any thread may use the rest with the mutex.
     std::mutex mutex;
@@ -100,7 +102,7 @@ void set_no_delay(lt::peer_connection_handle& connection);
 std::string address_group_of(const lt::address& address);
 
 void send_to(SharedState& state, wire::PeerId peer, std::string message);
-void release_message(SharedState& state, wire::PeerId peer, std::size_t message_bytes);
+void send_window_update(SharedState& state, wire::PeerId peer);
 /// Disconnects a peer that broke a rule.
 void disconnect_after_fault(SharedState& state, wire::PeerId peer);
 

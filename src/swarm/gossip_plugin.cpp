@@ -32,7 +32,7 @@
 
 namespace swarm {
 
-using std::chrono::milliseconds;
+using std::chrono::microseconds;
 using std::chrono::seconds;
 
 namespace {
@@ -47,9 +47,9 @@ constexpr std::int64_t kMessageOverhead = 64;       // bytes of prefix, TLS reco
 constexpr seconds kSilenceMax{10};
 constexpr seconds kHeartbeat{3};
 constexpr seconds kHandshakeMax{20};
-constexpr seconds kStallMax{120};       // without progress of the queue
-constexpr seconds kAvoid{600};          // before we dial a peer again that broke a rule
-constexpr milliseconds kBufferPoll{2};  // at least, between two looks at libtorrent's buffer
+constexpr seconds kStallMax{120};         // without progress of the queue
+constexpr seconds kAvoid{600};            // before we dial a peer again that broke a rule
+constexpr microseconds kBufferPoll{250};  // at least, while libtorrent's buffer stays full
 constexpr std::size_t kLostMax = 64;
 
 std::string text(const lt::tcp::endpoint& endpoint) {
@@ -98,6 +98,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
         auto& ours = handshake["jc"];
         ours["v"] = kVersion;
         ours["snapshot"] = state_->has_snapshot ? 1 : 0;
+        ours["new_block"] = 1;
         ours["net"] = std::string{base::view(state_->genesis.hash)};
         ours["node"] = state_->node_id;
     }
@@ -125,7 +126,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
     void tick() override;
 
     void send(std::string message);
-    void release(std::size_t message_bytes);
+    void send_window_update();
     void disconnect_after_fault();
     [[nodiscard]] std::int64_t queued_bytes() const { return stream_.queued_bytes(); }
     void close_for_memory() { close(lt::errors::no_memory); }
@@ -144,13 +145,14 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
     void go_up();
     void go_down(bool reconnect = true);
     void send_queue();
-    void send_queue_later();
+    void send_queue_later(bool has_progress);
     void write_frame();
     void close(lt::error_code why, bool is_fault_of_peer = false);
 
     int remote_id_ = 0;  // of our extension at the peer
     bool up_ = false;
     bool is_other_client_ = false;
+    bool knows_new_block_ = false;
     bool has_timer_ = false;      // it will call send_queue()
     std::string node_;            // the id that the peer claims
     std::int64_t snapshot_ = -1;  // from the handshake; older programs do not send it
@@ -186,6 +188,7 @@ bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
     remote_id_ = static_cast<int>(id);
     node_ = node;
     snapshot_ = theirs.dict_find_int_value("snapshot", -1);
+    knows_new_block_ = theirs.dict_find_int_value("new_block", 0) == 1;
     last_received_ = last_progress_ = Clock::now();
     tls_.emplace(state_->identity, connection_.is_outgoing());
     write_frame();
@@ -214,6 +217,7 @@ void GossipPeer::go_up() {
     up_ = true;
     last_received_ = last_sent_ = last_progress_ = Clock::now();
     state_->peers[id_] = weak_from_this();
+    state_->handled.add_peer(id_);
     const auto listening = state_->listening.at(id_);
     const std::string address = text(listening);
     {
@@ -225,12 +229,15 @@ void GossipPeer::go_up() {
     state_->has_new_peer = true;
     state_->send_event(wire::PeerUp{id_, address, node_, connection_.is_outgoing(),
                                     address_group_of(connection_.remote().address()),
-                                    tls_->peer_key_hash(), snapshot_ >= 0, snapshot_ > 0});
+                                    tls_->peer_key_hash(), snapshot_ >= 0, snapshot_ > 0,
+                                    knows_new_block_});
 }
 
 void GossipPeer::go_down(bool reconnect) {
     if (!up_) return;
     up_ = false;
+    for (const auto bytes : state_->handled.take(id_)) stream_.release(bytes);
+    state_->handled.remove_peer(id_);
     // An honest peer has at most one long answer on its way when the line is interrupted.
     if (!state_->connections.is_member(id_))
         state_->connections.charge_waste(connection_, stream_.unhandled_bytes());
@@ -313,8 +320,9 @@ void GossipPeer::send(std::string message) {
     send_queue();
 }
 
-void GossipPeer::release(std::size_t message_bytes) {
-    stream_.release(message_bytes);
+void GossipPeer::send_window_update() {
+    for (const auto bytes : state_->handled.take(id_)) stream_.release(bytes);
+    stream_.send_heartbeat();
     send_queue();
 }
 
@@ -322,8 +330,10 @@ void GossipPeer::release(std::size_t message_bytes) {
 /// limit a long buffer delays everything else.
 void GossipPeer::send_queue() {
     const auto native = connection_.native_handle();
+    const auto sent_before = last_sent_;
     while (up_ && native && !connection_.is_disconnecting()) {
-        if (native->send_buffer_size() >= kSendBufferMax) return send_queue_later();
+        if (native->send_buffer_size() >= kSendBufferMax)
+            return send_queue_later(last_sent_ != sent_before);
         const auto queued = queued_bytes();
         const auto plain = stream_.take_output(kFrameTextBytes);
         if (plain.empty()) return;
@@ -334,10 +344,12 @@ void GossipPeer::send_queue() {
 }
 
 /// libtorrent does not report when it has sent something, and calls tick() only once per second.
-void GossipPeer::send_queue_later() {
+/// A fast line empties the buffer at once, so the first look does not wait.
+void GossipPeer::send_queue_later(bool has_progress) {
     if (std::exchange(has_timer_, true)) return;
     const auto timer = std::make_shared<lt::deadline_timer>(*state_->context);
-    timer->expires_after(std::max<Clock::duration>(kBufferPoll, (Clock::now() - last_sent_) / 4));
+    const auto wait = std::max<Clock::duration>(kBufferPoll, (Clock::now() - last_sent_) / 2);
+    timer->expires_after(has_progress ? Clock::duration{} : wait);
     timer->async_wait([timer, weak = weak_from_this()](const lt::error_code& why) {
         const auto self = weak.lock();
         if (why || self == nullptr) return;
@@ -379,7 +391,7 @@ void GossipPeer::tick() try {
     if (!up_) return;
     if (std::exchange(reported_bytes_, partial) != partial && partial > 0)
         state_->send_event(wire::MessageProgress{id_, static_cast<std::int64_t>(partial)});
-    if (now - last_sent_ >= kHeartbeat) stream_.send_heartbeat();
+    if (now - last_sent_ >= kHeartbeat) return send_window_update();
     send_queue();
 } catch (const std::exception&) {  // libtorrent would pause the whole session
     close_for_memory();
@@ -436,8 +448,8 @@ void send_to(SharedState& state, wire::PeerId peer, std::string message) {
     limit_queues_of_strangers(state);
 }
 
-void release_message(SharedState& state, wire::PeerId peer, std::size_t message_bytes) {
-    if (const auto connection = find_peer(state, peer)) connection->release(message_bytes);
+void send_window_update(SharedState& state, wire::PeerId peer) {
+    if (const auto connection = find_peer(state, peer)) connection->send_window_update();
 }
 
 void disconnect_after_fault(SharedState& state, wire::PeerId peer) {

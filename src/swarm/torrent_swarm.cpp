@@ -305,9 +305,8 @@ void TorrentSwarm::set_wallet(wire::PeerId peer, std::optional<base::WalletId> w
         [state = impl_->state, peer, wallet] { state->connections.set_wallet(peer, wallet); });
 }
 void TorrentSwarm::release(wire::PeerId peer, std::size_t message_bytes) {
-    impl_->post([state = impl_->state, peer, message_bytes] {
-        release_message(*state, peer, message_bytes);
-    });
+    if (impl_->state->handled.add(peer, message_bytes))
+        impl_->post([state = impl_->state, peer] { send_window_update(*state, peer); });
 }
 base::Hash TorrentSwarm::tls_key() const { return impl_->state->identity.key_hash(); }
 void TorrentSwarm::share(wire::SharedFile file) { impl_->share(std::move(file)); }

@@ -16,8 +16,13 @@ void MemoryNetwork::connect(MemorySwarm& a, MemorySwarm& b) {
     const PeerId a_at_b{next_peer_++};
     a.connections_[b_at_a] = {&b, a_at_b};
     b.connections_[a_at_b] = {&a, b_at_a};
-    post(&a, PeerUp{b_at_a, b.node_, b.node_, true, b.address_group, b.tls_key()});
-    post(&b, PeerUp{a_at_b, a.node_, a.node_, false, a.address_group, a.tls_key()});
+    const auto peer_up = [](PeerId id, const MemorySwarm& other, bool outgoing) {
+        PeerUp up{id, other.node_, other.node_, outgoing, other.address_group, other.tls_key()};
+        up.knows_new_block = true;
+        return up;
+    };
+    post(&a, peer_up(b_at_a, b, true));
+    post(&b, peer_up(a_at_b, a, false));
     a.fetch_from_peers();
     b.fetch_from_peers();
 }

@@ -12,7 +12,6 @@ namespace {
 
 constexpr std::size_t kPrefixBytes = 4;
 constexpr std::int64_t kUpdateBit = std::int64_t{1} << 31;  // in a prefix
-constexpr std::int64_t kUpdateBytes = kWindowBytes / 8;  // a smaller update is not worth a packet
 static_assert(window_bytes(kMessageBytesMax) + kUpdateBytes <= kWindowBytes);
 
 void write_prefix(std::string& out, std::int64_t value) {
@@ -31,6 +30,7 @@ void MessageStream::send(std::string message) {
 
 std::string MessageStream::take_output(std::size_t bytes_max) {
     std::string out;
+    out.reserve(std::min(bytes_max, static_cast<std::size_t>(queued_bytes_)));
     while (out.size() + 2 * kPrefixBytes < bytes_max) {
         if (sent_of_first_ == 0) {
             if (std::exchange(is_update_due_, false)) {

@@ -12,6 +12,9 @@
 
 namespace wire {
 
+/// A smaller window update is not worth a packet.
+inline constexpr std::int64_t kUpdateBytes = kWindowBytes / 8;
+
 /// Turns the messages of one connection into a stream of bytes and back, with flow control (SPEC
 /// section 9, Flow control).
 ///

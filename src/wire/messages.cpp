@@ -60,7 +60,9 @@ Bencode::Dict members(const Hello& m) {
 Bencode::Dict members(const Identity& m) { return {{"t", "identity"}, {"token", m.token}}; }
 Bencode::Dict members(const Inv& m) { return {{"t", "inv"}, {"ids", ids(m.ids)}}; }
 Bencode::Dict members(const Get& m) { return {{"t", "get"}, {"ids", ids(m.ids)}}; }
-Bencode::Dict members(const Entries& m) { return {{"t", "entries"}, {"tokens", texts(m.tokens)}}; }
+Bencode::Dict members(const NewBlock& m) {
+    return {{"t", "new_block"}, {"entries", ids(m.entries)}, {"token", m.token}};
+}
 Bencode::Dict members(const Head& m) {
     return {{"t", "head"}, {"entries", ids(m.entries)}, {"token", m.token}};
 }
@@ -141,6 +143,23 @@ Bencode::Dict members(const HistoryMessage& message) {
     return std::visit([](const auto& m) { return members(m); }, message);
 }
 
+/// Writes a message whose only member is `tokens`.  These messages carry most of the bytes, and a
+/// Bencode value would copy each token several times.
+std::string write_tokens(const char* name, const std::vector<std::string>& tokens) {
+    std::string out = "d1:t" + base::write_bencode(name) + "6:tokensl";
+    auto bytes = out.size();
+    for (const auto& token : tokens) bytes += token.size() + 8;
+    out.reserve(bytes);
+    for (const auto& token : tokens) out.append(std::to_string(token.size()) + ':').append(token);
+    out += "ee";
+    return out;
+}
+std::string write_message(const Entries& m) { return write_tokens("entries", m.tokens); }
+std::string write_message(const NewBlockEntries& m) {
+    return write_tokens("new_block_entries", m.tokens);
+}
+std::string write_message(const auto& m) { return base::write_bencode(members(m)); }
+
 // Decoding.
 
 /// Reads members by name.  After a missing or invalid member, `failed` returns true.
@@ -211,6 +230,12 @@ class Reader {
     const Bencode& value_;
     bool failed_ = false;
 };
+
+std::string read_block_token(Reader& reader) {
+    auto token = reader.bytes("token", kTokenBytesMax);
+    if (token.empty() || token.contains('\n')) reader.fail();
+    return token;
+}
 
 std::vector<FileOffer> read_files(Reader& reader) {
     std::vector<FileOffer> files;
@@ -305,11 +330,10 @@ std::optional<Message> read(std::string_view name, Reader& r) {
     if (name == "inv") return Inv{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "get") return Get{r.ids<base::EntryId>("ids", kIdsMax)};
     if (name == "entries") return Entries{r.texts("tokens", kIdsMax)};
-    if (name == "head") {
-        auto token = r.bytes("token", kTokenBytesMax);
-        if (token.empty() || token.contains('\n')) r.fail();
-        return Head{std::move(token), r.ids<base::EntryId>("entries", kIdsMax)};
-    }
+    if (name == "head") return Head{read_block_token(r), r.ids<base::EntryId>("entries", kIdsMax)};
+    if (name == "new_block")
+        return NewBlock{read_block_token(r), r.ids<base::EntryId>("entries", kNewBlockIdsMax)};
+    if (name == "new_block_entries") return NewBlockEntries{r.texts("tokens", kIdsMax)};
     if (name == "get_headers") return GetHeaders{r.ids<base::BlockId>("locator", kLocatorMax)};
     if (name == "headers") {
         const auto more = r.number("more");
@@ -331,7 +355,7 @@ std::optional<Message> read(std::string_view name, Reader& r) {
 }  // namespace
 
 std::string encode(const Message& message) {
-    return std::visit([](const auto& m) { return base::write_bencode(members(m)); }, message);
+    return std::visit([](const auto& m) { return write_message(m); }, message);
 }
 
 base::Result<Message> decode(std::string_view bytes) {

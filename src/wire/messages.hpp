@@ -16,6 +16,7 @@ namespace wire {
 // Limits of lists in messages.  For what does not fit, the peer sends another request.
 inline constexpr std::size_t kFilesMax = 16;   // in one `hello`
 inline constexpr std::size_t kIdsMax = 4'096;  // in `inv`, `get` and `head`
+inline constexpr std::size_t kNewBlockIdsMax = 14'000;
 inline constexpr std::size_t kLocatorMax = 64;
 inline constexpr std::size_t kHeadersMax = 256;  // block tokens in one message
 inline constexpr std::size_t kBlocksMax = 32;    // in one request
@@ -68,6 +69,18 @@ struct Head {
     std::string token;
     std::vector<base::EntryId> entries;
     bool operator==(const Head&) const = default;
+};
+/// A block with a valid header and entries root, which the sender may not have executed yet.  It
+/// answers `get` only after its Head for this block.  See PeerUp::knows_new_block.
+struct NewBlock {
+    std::string token;
+    std::vector<base::EntryId> entries;
+    bool operator==(const NewBlock&) const = default;
+};
+/// Entries of the last NewBlock that the receiver probably lacks.  They may be invalid.
+struct NewBlockEntries {
+    std::vector<std::string> tokens;
+    bool operator==(const NewBlockEntries&) const = default;
 };
 /// Asks for block tokens.  The locator has ids of blocks of the sender's chain: the head, then
 /// older blocks at increasing distances, and block 0.
@@ -199,7 +212,8 @@ struct OldBlocks {
 using HistoryMessage = std::variant<GetOldIds, OldIds, GetOldBlocks, OldBlocks>;
 
 using Message = std::variant<Hello, Inv, Get, Entries, Head, GetHeaders, Headers, GetBlocks, Blocks,
-                             Identity, GetSnapshot, SnapshotPart, PrivateMessage, HistoryMessage>;
+                             Identity, GetSnapshot, SnapshotPart, PrivateMessage, HistoryMessage,
+                             NewBlock, NewBlockEntries>;
 
 /// Encodes a message as a bencoded dictionary (BEP 3), with its name in the member `t`.
 /// Requires: the lists are within the limits above, and the result is within kMessageBytesMax.

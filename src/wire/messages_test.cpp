@@ -35,6 +35,8 @@ std::vector<Message> examples() {
         Get{ids<base::EntryId>(2)},
         Entries{{"a.b.c", "d.e.f"}},
         Head{"a.b.c", ids<base::EntryId>(2)},
+        NewBlock{"a.b.c", ids<base::EntryId>(2)},
+        NewBlockEntries{{"a.b.c", "d.e.f"}},
         GetHeaders{ids<base::BlockId>(5)},
         Headers{{"a.b.c"}, true},
         GetBlocks{ids<base::BlockId>(2), 4},
@@ -85,6 +87,8 @@ TEST(Messages, with_too_many_items_are_refused) {
     EXPECT_TRUE(refused(Inv{ids<base::EntryId>(kIdsMax + 1)}));
     EXPECT_TRUE(refused(Get{ids<base::EntryId>(kIdsMax + 1)}));
     EXPECT_TRUE(refused(Head{"a.b.c", ids<base::EntryId>(kIdsMax + 1)}));
+    EXPECT_FALSE(refused(NewBlock{std::string(65'536, 'a'), ids<base::EntryId>(kNewBlockIdsMax)}));
+    EXPECT_TRUE(refused(NewBlock{"a.b.c", ids<base::EntryId>(kNewBlockIdsMax + 1)}));
     EXPECT_FALSE(refused(GetHeaders{ids<base::BlockId>(kLocatorMax)}));
     EXPECT_TRUE(refused(GetHeaders{ids<base::BlockId>(kLocatorMax + 1)}));
     EXPECT_FALSE(refused(GetBlocks{ids<base::BlockId>(kBlocksMax), 0}));

@@ -49,6 +49,8 @@ struct PeerUp {
     /// The peer understands the messages about snapshots and the history behind them.
     bool knows_snapshots = false;
     bool has_snapshot = false;  // it said so in the handshake
+    /// The peer understands `new_block` and `new_block_entries`.
+    bool knows_new_block = false;
 };
 struct PeerDown {
     PeerId peer;

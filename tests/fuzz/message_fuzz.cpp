@@ -105,7 +105,7 @@ HistoryMessage make_history_message(InputReader& reader) {
 }
 
 Message make_message(InputReader& reader) {
-    switch (reader.number(13)) {
+    switch (reader.number(15)) {
         case 0: {
             Hello hello;
             hello.network = reader.id<base::NetworkId>();
@@ -129,6 +129,8 @@ Message make_message(InputReader& reader) {
         case 10: return GetSnapshot{{reader.non_negative()}, reader.non_negative()};
         case 11: return SnapshotPart{reader.line(), reader.number(1) == 1};
         case 12: return make_history_message(reader);
+        case 13: return NewBlock{reader.line(), reader.ids<base::EntryId>(0, kNewBlockIdsMax)};
+        case 14: return NewBlockEntries{reader.lines()};
         default: return Blocks{reader.id<base::BlockId>(), reader.non_negative(), reader.lines()};
     }
 }
@@ -167,6 +169,10 @@ struct IsValid {
     bool operator()(const Head& m) const {
         return m.entries.size() <= 4'096 && distinct(m.entries) && lines({m.token});
     }
+    bool operator()(const NewBlock& m) const {
+        return m.entries.size() <= 14'000 && distinct(m.entries) && lines({m.token});
+    }
+    bool operator()(const NewBlockEntries& m) const { return (*this)(Entries{m.tokens}); }
     bool operator()(const GetHeaders& m) const {
         return m.locator.size() <= 64 && distinct(m.locator);
     }

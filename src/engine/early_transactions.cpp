@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/early_transactions.hpp"
+
+#include <utility>
+
+namespace engine {
+
+void EarlyTransactions::add(const base::WalletId& wallet, std::int64_t seq, Transaction transaction,
+                            base::Time now) {
+    const auto bytes = transaction.token.size();
+    if (bytes_ + bytes > kBytesMax) return;
+    if (queues_.size() == kWalletsMax && !queues_.contains(wallet)) return;
+    auto& queue = queues_.try_emplace(wallet, Queue{now}).first->second;
+    if (queue.bytes + bytes > kWalletBytesMax) return;
+    if (!queue.by_seq.try_emplace(seq, std::move(transaction)).second) return;
+    queue.bytes += bytes;
+    bytes_ += bytes;
+}
+
+std::optional<EarlyTransactions::Transaction> EarlyTransactions::take(const base::WalletId& wallet,
+                                                                      std::int64_t seq,
+                                                                      base::Time now) {
+    const auto found = queues_.find(wallet);
+    if (found == queues_.end()) return std::nullopt;
+    auto& queue = found->second;
+    std::optional<Transaction> taken;
+    while (!queue.by_seq.empty() && queue.by_seq.begin()->first <= seq) {
+        const auto first = queue.by_seq.extract(queue.by_seq.begin());
+        queue.bytes -= first.mapped().token.size();
+        bytes_ -= first.mapped().token.size();
+        queue.since = now;
+        if (first.key() == seq) taken = std::move(first.mapped());
+    }
+    if (queue.by_seq.empty()) queues_.erase(found);
+    return taken;
+}
+
+void EarlyTransactions::expire(base::Time now) {
+    for (const auto& wallet : wallets())
+        if (now.seconds > queues_.at(wallet).since.seconds + kKeepSeconds)
+            bytes_ -= queues_.extract(wallet).mapped().bytes;
+}
+
+std::vector<base::WalletId> EarlyTransactions::wallets() const {
+    std::vector<base::WalletId> ids;
+    for (const auto& [wallet, queue] : queues_) ids.push_back(wallet);
+    return ids;
+}
+
+}  // namespace engine

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "wire/swarm.hpp"
+
+namespace engine {
+
+/// Transactions of peers that wait for an earlier `seq` of their wallet, which can take a longer
+/// path through the network.
+///
+/// The caller has verified the signatures, so only a wallet can use up its own share.  A
+/// transaction that does not fit is dropped.  Its sender announces it again after the next `hello`.
+class EarlyTransactions {
+  public:
+    static constexpr std::size_t kWalletBytesMax = 512 << 10;
+    static constexpr std::size_t kBytesMax = 16 << 20;
+    static constexpr std::size_t kWalletsMax = 1'024;
+    static constexpr std::int64_t kKeepSeconds = 60;  // without progress of the wallet
+
+    struct Transaction {
+        std::string token;
+        wire::PeerId from;
+    };
+    /// Of two transactions with the same `seq`, the first one stays.
+    void add(const base::WalletId& wallet, std::int64_t seq, Transaction transaction,
+             base::Time now);
+    /// Removes and returns the transaction with this `seq`.  Drops those with lower ones.
+    std::optional<Transaction> take(const base::WalletId& wallet, std::int64_t seq, base::Time now);
+    void expire(base::Time now);
+    [[nodiscard]] std::vector<base::WalletId> wallets() const;
+
+  private:
+    struct Queue {
+        base::Time since;
+        std::map<std::int64_t, Transaction> by_seq = {};
+        std::size_t bytes = 0;
+    };
+    std::map<base::WalletId, Queue> queues_;
+    std::size_t bytes_ = 0;
+};
+
+}  // namespace engine
