@@ -70,6 +70,10 @@ def base64url(data):
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
 
 
+def entry_ids(tokens):
+    return [hashlib.sha256(token.encode()).digest() for token in tokens]
+
+
 def hash_key(public_key):
     """The value of `link` in a link token."""
     der = public_key.public_bytes(serialization.Encoding.DER, serialization.PublicFormat.SubjectPublicKeyInfo)
@@ -88,13 +92,16 @@ class TlsIdentity:
         self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         self.context.check_hostname = False
         self.context.verify_mode = ssl.CERT_NONE
-        if not has_certificate:
-            return
+        pem = serialization.Encoding.PEM
+        self.pem = (key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()) +
+                    certificate.public_bytes(pem))
+        if has_certificate:
+            self.load_into(self.context)
+
+    def load_into(self, context):
         with tempfile.NamedTemporaryFile(buffering=0) as file:
-            pem = serialization.Encoding.PEM
-            file.write(key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()))
-            file.write(certificate.public_bytes(pem))
-            self.context.load_cert_chain(file.name)
+            file.write(self.pem)
+            context.load_cert_chain(file.name)
 
     def sign_link(self, pem, kid, network, **changes):
         """Returns a link token of the wallet with this private key."""
@@ -115,10 +122,12 @@ class HostilePeer:
     `hello`    members of the first message; by default, the client has only block 0
     `identity` the key for TLS
     `token`    a link token, with which the client is a member
+    `knows_new_block` whether the handshake announces this message
 
     Set `updates_window` to False for a client that does not let the node send more."""
 
-    def __init__(self, node, node_id=None, source=None, hello=(), identity=IDENTITY, token=None):
+    def __init__(self, node, node_id=None, source=None, hello=(), identity=IDENTITY, token=None, knows_new_block=False):
+        self.features = {"new_block": 1} if knows_new_block else {}
         self.torrent = bytes.fromhex(re.search(r"btmh:1220([0-9a-f]{64})", node.magnet)[1])
         self.network = bytes.fromhex(node.network)
         self.node_id = node_id or os.urandom(16)
@@ -150,7 +159,7 @@ class HostilePeer:
         self._receive_exactly(68)
         self._send_extended(0, bencode({
             "m": {"jc_gossip": GOSSIP},
-            "jc": {"v": 2, "net": self.torrent, "node": self.node_id}}))
+            "jc": {"v": 2, "net": self.torrent, "node": self.node_id, **self.features}}))
         while self.remote_number is None:
             number, body = self._receive_frame()
             if number == 0:
@@ -210,6 +219,10 @@ class HostilePeer:
             if kind in (None, message["t"].decode()):
                 return message
 
+    def deliver(self, message):
+        """The reading thread calls this for each message."""
+        self.messages.put(message)
+
     def is_open(self):
         return not self.closed.is_set()
 
@@ -268,7 +281,7 @@ class HostilePeer:
                         self.window += prefix - UPDATE
                         self.window_changed.notify_all()
                     continue
-                self.messages.put(bdecode(self._receive_plain(prefix))[0])
+                self.deliver(bdecode(self._receive_plain(prefix))[0])
                 handled += prefix + 1024
                 if handled >= WINDOW // 8 and self.updates_window:
                     self.send_plain(struct.pack(">I", UPDATE + handled))
