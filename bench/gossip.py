@@ -23,7 +23,7 @@ import time
 
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-sys.path[0] = str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional")  # bench/state.py would hide a module
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
 import harness
 from compose import ChainBuilder, Signer
 from harness import Node, wait_for

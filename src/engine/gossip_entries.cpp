@@ -25,8 +25,8 @@ bool is_hostile(Fault fault) {
 }
 
 bool is_vote_token(const std::string& token) {
-    const auto jws = jose::parse_jws(token);
-    return jws && jws->typ == jose::Typ::vote;
+    const auto header = jose::peek_header(token);
+    return header && header->typ == jose::Typ::vote;
 }
 
 }  // namespace
