@@ -20,6 +20,12 @@ constexpr std::array<int, 256> kValues = [] {
     return values;
 }();
 
+/// Returns the 24 bits of four characters, or a negative number if one is not in the alphabet.
+inline int decode_group(const char* group) {
+    const auto value = [&](int i) { return kValues[static_cast<unsigned char>(group[i])]; };
+    return (value(0) << 18) | (value(1) << 12) | (value(2) << 6) | value(3);
+}
+
 }  // namespace
 
 std::string base64url(std::string_view bytes) {
@@ -46,21 +52,21 @@ std::string base64url(std::string_view bytes) {
 
 Result<std::string> base64url_decode(std::string_view text) {
     if (text.size() % 4 == 1) return Fault::bad_base64url;
-    std::string bytes;
-    bytes.reserve(text.size() * 3 / 4);
-    std::uint32_t bits = 0;
-    unsigned bit_count = 0;
-    for (const char c : text) {
-        const int value = kValues.at(static_cast<unsigned char>(c));
-        if (value < 0) return Fault::bad_base64url;
-        bits = (bits << 6U) | static_cast<std::uint32_t>(value);
-        bit_count += 6;
-        if (bit_count >= 8) {
-            bit_count -= 8;
-            bytes += static_cast<char>((bits >> bit_count) & 255U);
-        }
+    std::string bytes(text.size() * 3 / 4, '\0');
+    char* out = bytes.data();
+    for (; text.size() >= 4; text.remove_prefix(4)) {
+        const int bits = decode_group(text.data());
+        if (bits < 0) return Fault::bad_base64url;
+        for (const int shift : {16, 8, 0}) *out++ = static_cast<char>(bits >> shift);
     }
-    if ((bits & ((1U << bit_count) - 1)) != 0) return Fault::bad_base64url;
+    if (text.empty()) return bytes;
+    std::array last{'A', 'A', 'A', 'A'};  // 'A' stands for 0
+    text.copy(last.data(), text.size());
+    const int bits = decode_group(last.data());
+    const int unused = text.size() == 2 ? 0xFFFF : 0xFF;
+    if (bits < 0 || (bits & unused) != 0) return Fault::bad_base64url;
+    out[0] = static_cast<char>(bits >> 16);
+    if (text.size() == 3) out[1] = static_cast<char>(bits >> 8);
     return bytes;
 }
 

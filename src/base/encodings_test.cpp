@@ -8,6 +8,7 @@
 #include "base/fault.hpp"
 #include "base/hash.hpp"
 #include "base/id.hpp"
+#include "base/plain_text.hpp"
 
 namespace base {
 
@@ -34,6 +35,40 @@ TEST(Base64url, accepts_one_of_the_16_texts_that_lenient_decoders_accept) {
         accepted += read.has_value() && *read == std::string(256, '\x55') ? 1 : 0;
     }
     EXPECT_EQ(accepted, 1);
+}
+
+TEST(Base64url, checks_each_byte_at_each_position) {
+    for (const std::size_t size : {6U, 7U, 8U})
+        for (std::size_t at = 0; at < size; ++at) {
+            std::string text(size, 'A');
+            int accepted = 0;
+            for (int byte = 0; byte < 256; ++byte) {
+                text[at] = static_cast<char>(byte);
+                const auto bytes = base64url_decode(text);
+                if (!bytes) continue;
+                ASSERT_EQ(base64url(*bytes), text);
+                ++accepted;
+            }
+            const auto unused_bits = at + 1 == size ? size * 6 % 8 : 0;
+            EXPECT_EQ(accepted, 64 >> unused_bits);
+        }
+}
+
+TEST(PlainText, ends_before_the_word_with_an_escape_or_a_byte_above_ascii) {
+    for (const char other : {' ', '#', ']', '\x7f'})
+        for (std::size_t at = 0; at < 20; ++at)
+            for (int byte = 0; byte < 256; ++byte) {
+                std::string text(20, other);
+                text[at] = static_cast<char>(byte);
+                const bool is_plain = byte >= 0x20 && byte < 0x80 && byte != '"' && byte != '\\';
+                ASSERT_EQ(skip_plain_words(text), is_plain ? 16 : at / 8 * 8) << byte;
+            }
+}
+
+TEST(Hash, of_a_pair_is_that_of_its_bytes) {
+    const auto first = sha256("first");
+    const auto second = sha256("second");
+    EXPECT_EQ(sha256_of_pair(1, first, second), sha256_of({"\x01", view(first), view(second)}));
 }
 
 TEST(Hash, reads_exactly_64_lower_case_digits) {

@@ -6,7 +6,9 @@
 #include <openssl/sha.h>
 
 #include <algorithm>
+#include <bit>
 #include <cstddef>
+#include <cstring>
 
 #include "base/assert.hpp"
 
@@ -14,9 +16,23 @@ namespace base {
 
 namespace {
 
+constexpr std::string_view kHexDigits = "0123456789abcdef";
+
+/// Returns -1 for other characters.  A table is faster than branches, because digits are random.
 int digit(char c) {
-    if (c >= '0' && c <= '9') return c - '0';
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+    static constexpr auto kDigitValues = [] {
+        std::array<std::int8_t, 256> values{};
+        values.fill(-1);
+        for (std::int8_t value = 0; const char known : kHexDigits)
+            values.at(static_cast<unsigned char>(known)) = value++;
+        return values;
+    }();
+    return kDigitValues[static_cast<unsigned char>(c)];
+}
+
+void write_big_endian(std::uint32_t number, std::uint8_t* out) {
+    if constexpr (std::endian::native == std::endian::little) number = std::byteswap(number);
+    std::memcpy(out, &number, sizeof number);
 }
 
 }  // namespace
@@ -35,6 +51,28 @@ Hash sha256_of(std::initializer_list<std::string_view> parts) {
     return hash;
 }
 
+Hash sha256_of_pair(std::uint8_t tag, const Hash& first, const Hash& second) {
+    // The input includes its padding (FIPS 180-4, section 5.1.1).  So OpenSSL copies nothing, and
+    // its state after one update is the hash.
+    constexpr std::uint32_t kBytes = 1 + (2 * sizeof(Hash));
+    std::array<std::uint8_t, 2 * SHA256_CBLOCK> padded{tag};
+    std::memcpy(&padded[1], first.data(), first.size());
+    std::memcpy(&padded[1 + first.size()], second.data(), second.size());
+    padded[kBytes] = 0x80;
+    write_big_endian(8 * kBytes, &padded[padded.size() - sizeof kBytes]);
+    static const auto kStart = [] {
+        SHA256_CTX start;
+        JOT_ASSERT(SHA256_Init(&start) == 1);
+        return start;
+    }();
+    auto context = kStart;
+    JOT_ASSERT(SHA256_Update(&context, padded.data(), padded.size()) == 1);
+    Hash hash{};
+    for (std::size_t i = 0; i < std::size(context.h); ++i)
+        write_big_endian(context.h[i], &hash[4 * i]);
+    return hash;
+}
+
 Sha1 sha1(std::string_view bytes) {
     // Fetching the digest takes longer than a short hash, so it is done once.
     static const EVP_MD* const kSha1 = EVP_MD_fetch(nullptr, "SHA1", nullptr);
@@ -44,13 +82,11 @@ Sha1 sha1(std::string_view bytes) {
 }
 
 std::string hex(std::string_view bytes) {
-    constexpr std::string_view kDigits = "0123456789abcdef";
-    std::string text;
-    text.reserve(2 * bytes.size());
-    for (const char c : bytes) {
+    std::string text(2 * bytes.size(), '\0');
+    for (char* out = text.data(); const char c : bytes) {
         const auto byte = static_cast<unsigned char>(c);
-        text += kDigits[byte >> 4U];
-        text += kDigits[byte & 15U];
+        *out++ = kHexDigits[byte >> 4U];
+        *out++ = kHexDigits[byte & 15U];
     }
     return text;
 }

@@ -18,6 +18,8 @@ using Sha1 = std::array<std::uint8_t, 20>;
 Hash sha256(std::string_view bytes);
 /// Returns the hash of the concatenated parts.
 Hash sha256_of(std::initializer_list<std::string_view> parts);
+/// Returns SHA-256(tag ‖ first ‖ second) faster than `sha256_of`, for the nodes of Merkle trees.
+Hash sha256_of_pair(std::uint8_t tag, const Hash& first, const Hash& second);
 Sha1 sha1(std::string_view bytes);
 
 /// Returns the bytes of a hash, for functions that take a string_view.

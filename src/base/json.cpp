@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "base/assert.hpp"
+#include "base/plain_text.hpp"
 
 namespace base {
 
@@ -59,6 +60,12 @@ std::size_t non_ascii_length(std::string_view text) {
 
 bool is_ascii(char c) { return static_cast<signed char>(c) >= 0; }
 
+/// Compares like `<`.  Most names differ in their first byte, which saves the call of memcmp.
+constexpr auto kNameOrder = [](std::string_view a, std::string_view b) {
+    if (a.empty() || b.empty() || a.front() == b.front()) return a < b;
+    return std::char_traits<char>::lt(a.front(), b.front());
+};
+
 void append_utf8(std::string& out, unsigned point) {
     const auto put = [&](unsigned byte) { out += static_cast<char>(byte); };
     if (point < 0x80) return put(point);
@@ -91,6 +98,10 @@ class JsonReader {
     [[nodiscard]] std::size_t unread() const { return rest_.size(); }
 
   private:
+    static constexpr std::size_t kUsualMembers = 6;
+    /// Only the first objects get spare memory, so that many small ones do not multiply it.
+    static constexpr std::size_t kReservedObjectsMax = 4;
+
     bool fail(Fault fault) {
         fault_ = fault;
         return false;
@@ -137,6 +148,7 @@ class JsonReader {
         consume('{');
         skip_space();
         if (!consume('}')) {
+            if (objects_++ < kReservedObjectsMax) members.reserve(kUsualMembers);
             do {
                 skip_space();
                 auto& [name, value] = members.emplace_back();
@@ -190,8 +202,7 @@ class JsonReader {
 
     bool read_string(std::string& text) {
         if (!consume('"')) return fail(Fault::json_syntax);
-        while (!rest_.empty()) {
-            std::size_t run = 0;
+        for (auto run = skip_plain_words(rest_); !rest_.empty(); run = 0) {
             while (run < rest_.size()) {
                 const auto length = is_plain(rest_[run]) ? 1 : non_ascii_length(rest_.substr(run));
                 if (length == 0) break;
@@ -249,6 +260,7 @@ class JsonReader {
     }
 
     std::string_view rest_;
+    std::size_t objects_ = 0;  // that have members
     Fault fault_ = Fault::json_syntax;
 };
 
@@ -256,14 +268,14 @@ class JsonReader {
 
 Json Json::object(std::initializer_list<JsonMember> members) {
     Json json;
-    json.value_ = Object{};
+    json.value_.emplace<Object>().reserve(members.size());
     for (const JsonMember& member : members) json.set(member.name, member.value);
     return json;
 }
 
 Result<Json> Json::object_of(Object members) {
     // Most texts are canonical, so their members are sorted already.
-    if (!std::ranges::is_sorted(members, {}, &JsonMember::name))
+    if (!std::ranges::is_sorted(members, kNameOrder, &JsonMember::name))
         std::ranges::sort(members, {}, &JsonMember::name);
     if (std::ranges::adjacent_find(members, {}, &JsonMember::name) != members.end())
         return Fault::json_duplicate_member;
@@ -275,14 +287,14 @@ Result<Json> Json::object_of(Object members) {
 const Json* Json::find(std::string_view name) const {
     const auto* all = members();
     if (all == nullptr) return nullptr;
-    const auto at = std::ranges::lower_bound(*all, name, {}, &JsonMember::name);
+    const auto at = std::ranges::lower_bound(*all, name, kNameOrder, &JsonMember::name);
     return at != all->end() && at->name == name ? &at->value : nullptr;
 }
 
 void Json::set(std::string name, Json value) {
     auto* all = std::get_if<Object>(&value_);
     JOT_ASSERT(all != nullptr);
-    const auto at = std::ranges::lower_bound(*all, name, {}, &JsonMember::name);
+    const auto at = std::ranges::lower_bound(*all, name, kNameOrder, &JsonMember::name);
     if (at != all->end() && at->name == name)
         at->value = std::move(value);
     else
@@ -292,7 +304,7 @@ void Json::set(std::string name, Json value) {
 bool Json::erase(std::string_view name) {
     auto* all = std::get_if<Object>(&value_);
     JOT_ASSERT(all != nullptr);
-    const auto at = std::ranges::lower_bound(*all, name, {}, &JsonMember::name);
+    const auto at = std::ranges::lower_bound(*all, name, kNameOrder, &JsonMember::name);
     if (at == all->end() || at->name != name) return false;
     all->erase(at);
     return true;
@@ -319,8 +331,9 @@ bool has_members(const Json& value, std::initializer_list<std::string_view> requ
 }
 
 std::size_t code_points(std::string_view utf8) {
-    return static_cast<std::size_t>(std::ranges::count_if(
-        utf8, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+    const auto plain = skip_plain_words(utf8);
+    const auto is_first = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; };
+    return plain + static_cast<std::size_t>(std::ranges::count_if(utf8.substr(plain), is_first));
 }
 
 bool has_control(std::string_view utf8) {
@@ -333,6 +346,7 @@ bool has_control(std::string_view utf8) {
 }
 
 bool is_utf8(std::string_view bytes) {
+    bytes.remove_prefix(skip_plain_words(bytes));
     while (!bytes.empty()) {
         const auto length = utf8_length(bytes);
         if (length == 0) return false;

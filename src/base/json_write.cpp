@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "base/json.hpp"
+#include "base/plain_text.hpp"
 
 namespace base {
 
@@ -27,7 +28,7 @@ void quote(std::string& out, std::string_view text) {
     const auto escape = [](char c) { return kEscapes[static_cast<unsigned char>(c)]; };
     out += '"';
     std::size_t run = 0;  // start of the characters that are not copied yet
-    for (std::size_t at = 0; at < text.size(); ++at) {
+    for (auto at = skip_plain_words(text); at < text.size(); ++at) {
         const char letter = escape(text[at]);
         if (letter == 0) continue;
         out.append(text, run, at - run);
@@ -59,31 +60,45 @@ void write(std::string& out, const Json& value) {
         quote(out, *text);
     } else if (const auto* items = value.array()) {
         out += '[';
-        for (const char* comma = ""; const Json& item : *items) {
-            out += comma;
+        for (const Json& item : *items) {
+            if (&item != items->data()) out += ',';
             write(out, item);
-            comma = ",";
         }
         out += ']';
     } else {
         out += '{';
-        for (const char* comma = ""; const JsonMember& member : *value.members()) {
-            out += comma;
+        for (const JsonMember& member : *value.members()) {
+            if (&member != value.members()->data()) out += ',';
             quote(out, member.name);
             out += ':';
             write(out, member.value);
-            comma = ",";
         }
         out += '}';
     }
+}
+
+/// Ignores escapes, and assumes that a number has ten digits.
+std::size_t estimate_text_bytes(const Json& value) {
+    if (const auto* text = value.string()) return text->size() + 2;
+    std::size_t bytes = 2;
+    if (const auto* items = value.array()) {
+        for (const Json& item : *items) bytes += estimate_text_bytes(item) + 1;
+    } else if (const auto* members = value.members()) {
+        for (const auto& [name, member] : *members)
+            bytes += name.size() + 4 + estimate_text_bytes(member);
+    } else {
+        bytes = 10;
+    }
+    return bytes;
 }
 
 }  // namespace
 
 std::string write_json(const Json& value) {
     std::string out;
-    if (value.members() != nullptr) out.reserve(64);  // enough for most records
+    out.reserve(estimate_text_bytes(value));
     write(out, value);
+    if (out.capacity() > 2 * out.size()) out.shrink_to_fit();  // callers count only the size
     return out;
 }
 

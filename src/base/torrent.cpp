@@ -4,6 +4,7 @@
 // of their torrent.
 #include "base/torrent.hpp"
 
+#include "base/assert.hpp"
 #include "base/bencode.hpp"
 #include "base/json.hpp"
 
@@ -162,8 +163,8 @@ TorrentV2 torrent_v2(std::string_view name, std::string_view content) {
     return make_v2(name, content.size(), roots);
 }
 
-TorrentBuilder::TorrentBuilder(std::uint64_t content_bytes)
-    : bytes_{content_bytes}, remaining_{content_bytes} {}
+TorrentBuilder::TorrentBuilder(std::uint64_t content_bytes, Versions versions)
+    : versions_{versions}, bytes_{content_bytes}, remaining_{content_bytes} {}
 
 void TorrentBuilder::add(std::string_view bytes) {
     const auto piece = static_cast<std::size_t>(piece_length(bytes_));
@@ -174,7 +175,7 @@ void TorrentBuilder::add(std::string_view bytes) {
         buffer_ += part;
         if (buffer_.size() < piece && remaining_ > 0) return;
         roots_.push_back(piece_root(buffer_, bytes_));
-        v1_pieces_ += view(sha1(buffer_));
+        if (versions_ == Versions::both) v1_pieces_ += view(sha1(buffer_));
         buffer_.clear();
     }
 }
@@ -182,6 +183,7 @@ void TorrentBuilder::add(std::string_view bytes) {
 TorrentV2 TorrentBuilder::v2(std::string_view name) const { return make_v2(name, bytes_, roots_); }
 
 TorrentV1 TorrentBuilder::v1(std::string_view name) const {
+    JOT_ASSERT(versions_ == Versions::both);
     return make_v1(name, bytes_, v1_pieces_);
 }
 

@@ -35,15 +35,19 @@ TorrentV1 torrent_v1(std::string_view name, std::string_view content);
 /// hashes of the others, not the content.
 class TorrentBuilder {
   public:
+    enum class Versions : std::uint8_t { both, only_v2 };
+
     /// Requires: `content_bytes` is above 0.
-    explicit TorrentBuilder(std::uint64_t content_bytes);
+    explicit TorrentBuilder(std::uint64_t content_bytes, Versions versions = Versions::both);
     /// Requires: the parts have at most `content_bytes` in total.
     void add(std::string_view bytes);
     /// Requires: the name contains no '/', and all of the content was added.
     [[nodiscard]] TorrentV2 v2(std::string_view name) const;
+    /// Also requires: the builder makes both versions.
     [[nodiscard]] TorrentV1 v1(std::string_view name) const;
 
   private:
+    Versions versions_;
     std::uint64_t bytes_;
     std::uint64_t remaining_;  // bytes that have not been added yet
     std::vector<Hash> roots_;  // one for each piece

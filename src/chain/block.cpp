@@ -132,7 +132,10 @@ base::RuleResult<BlockToken> parse_block_token(std::string_view token) {
 
 std::string block_text(const Block& block) {
     std::string text = block.token.jws.token + '\n';
-    for (const auto& entry : block.entries) text += entry + '\n';
+    auto bytes = text.size();
+    for (const auto& entry : block.entries) bytes += entry.size() + 1;
+    text.reserve(bytes);
+    for (const auto& entry : block.entries) text.append(entry).push_back('\n');
     return text;
 }
 

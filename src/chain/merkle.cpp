@@ -14,7 +14,7 @@ base::Hash leaf_hash(std::string_view data) {
 }  // namespace
 
 base::Hash merkle_node(const base::Hash& left, const base::Hash& right) {
-    return base::sha256_of({"\x01", base::view(left), base::view(right)});
+    return base::sha256_of_pair(1, left, right);
 }
 
 void MerkleList::append(std::string_view data) {

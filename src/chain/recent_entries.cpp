@@ -17,8 +17,11 @@ void RecentEntries::add(const ExecutedBlock& block) {
         older_first_ = std::exchange(newer_first_, block.height());
         newer_count_ = 0;
     }
+    std::vector<std::pair<base::Hash, EntryPosition>> positions;
+    positions.reserve(block.receipts.size());
     for (int index = 0; const auto& receipt : block.receipts)
-        newer_ = newer_.put(receipt.id.hash, {block.height(), index++});
+        positions.emplace_back(receipt.id.hash, EntryPosition{block.height(), index++});
+    newer_ = newer_.put_all(std::move(positions));
     newer_count_ += block.receipts.size();
 }
 

@@ -5,8 +5,9 @@
 // blocks.  Nodes can therefore download them by torrent from each other.  When the last block of a
 // file is final, the next block names the info-hash of the file.
 //
-// A file is hashed when its last block arrives.  Keeping an incomplete hash tree with every block
-// would need more space than the blocks.
+// A file is hashed in steps of about 1 MiB, so that its last block takes no longer than others.
+// Keeping an incomplete hash tree with every block would need more space than small blocks.  After
+// a start, the first step reads the saved blocks of the file.
 #include "chain/segment.hpp"
 
 #include "base/assert.hpp"
@@ -15,12 +16,27 @@
 
 namespace chain {
 
+struct HashedBlocks {
+    base::Height next;  // the first block that `hasher` lacks
+    base::TorrentHasher hasher = {};
+};
+
 namespace {
+
+constexpr std::int64_t kHashStepBytes = 1 << 20;
 
 std::int64_t bytes_of(const Block& block) {
     auto bytes = block.token.jws.token.size() + 1;
     for (const auto& entry : block.entries) bytes += entry.size() + 1;
     return static_cast<std::int64_t>(bytes);
+}
+
+HashedBlocks hash_up_to(const Block& block, const ValidBlock* parent,
+                        const SegmentPosition& position) {
+    auto [next, hasher] = position.hashed ? *position.hashed : HashedBlocks{position.first};
+    for (; next < block.token.header.height; next = next.next()) hasher.add(parent->text_at(next));
+    hasher.add(block_text(block));
+    return {next.next(), std::move(hasher)};
 }
 
 }  // namespace
@@ -33,16 +49,15 @@ SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
     if (!position.is_known) return position;
     if (position.complete_id)
         position = {position.number + 1, height, 0, position.named, std::nullopt};
+    const auto steps_before = position.bytes / kHashStepBytes;
     position.bytes += bytes_of(block);
     if (block.token.header.segment) ++position.named;
-    if (position.bytes < params.segment_bytes_max &&
-        height.value - position.first.value + 1 < params.segment_blocks_max)
-        return position;
-    base::TorrentHasher hasher;
-    for (auto earlier = position.first; earlier < height; earlier = earlier.next())
-        hasher.add(parent->text_at(earlier));
-    hasher.add(block_text(block));
-    position.complete_id = hasher.id(segment_name(position.number));
+    if (position.bytes >= params.segment_bytes_max ||
+        height.value - position.first.value + 1 >= params.segment_blocks_max)
+        position.complete_id =
+            hash_up_to(block, parent, position).hasher.id(segment_name(position.number));
+    else if (position.bytes / kHashStepBytes > steps_before)
+        position.hashed = std::make_shared<HashedBlocks>(hash_up_to(block, parent, position));
     return position;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 namespace chain {
 
 struct Block;
+struct HashedBlocks;
 struct ValidBlock;
 
 /// A file with consecutive blocks of a chain.
@@ -33,14 +35,17 @@ struct SegmentPosition {
     std::optional<base::TorrentId> complete_id;  // of the segment, if the block is its last
     /// False after a snapshot.  The validation of the history then checks the segments later.
     bool is_known = true;
+    /// The first blocks of this segment, if they are hashed already.  It only saves time, and is
+    /// not stored.
+    std::shared_ptr<const HashedBlocks> hashed = {};
 };
 
 using base::segment_name;
 using base::segment_number;
 
 /// Returns the position of a block.  `parent` is null for block 0.  A segment ends with the block
-/// that brings it to `segment_bytes_max` bytes or `segment_blocks_max` blocks.  For such a block,
-/// this function hashes the whole segment.
+/// that brings it to `segment_bytes_max` bytes or `segment_blocks_max` blocks.  This function
+/// can read earlier blocks of the segment, and then throws as the archive does.
 SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
                                  const ledger::Params& params);
 

@@ -70,6 +70,26 @@ TEST(Segment, file_names_have_at_least_six_digits) {
         EXPECT_FALSE(segment_number(name).has_value()) << name;
 }
 
+TEST(Segment, has_the_same_id_if_it_is_hashed_in_steps) {
+    TestNetwork net{segments_of(10)};
+    auto last = tip(net);
+    for (auto height = last->height().next(); height.value < 20; height = height.next()) {
+        BlockSummary summary = *last;
+        summary.token.header.height = height;
+        auto body = std::make_shared<BlockBody>();
+        body->content = {summary.token, {std::string(400'000, static_cast<char>(height.value))}};
+        summary.segments = segment_position(body->content, last.get(), last->params());
+        if (height.value == 16) summary.segments.hashed = nullptr;  // as after a start
+        last = std::make_shared<ValidBlock>(ExecutedBlock{summary, body}, last, last->state);
+    }
+    EXPECT_NE(last->segments.hashed, nullptr);
+    for (const std::int64_t number : {0, 1}) {
+        const auto segment = find_segment(*last, number).value();
+        const auto text = segment_text(*last, segment);
+        EXPECT_EQ(segment.id, base::torrent_v2(segment_name(number), text).id);
+    }
+}
+
 TEST(Segment, ends_with_the_block_that_reaches_segment_blocks_max) {
     TestNetwork net{segments_of(5)};
     mine_with_votes_to(net, 9);

@@ -46,7 +46,7 @@ auto stored_members(MaybeConst<chain::OtherLeaf> auto& leaf) {
     return std::tie(key_hash, value_hash);
 }
 auto stored_members(MaybeConst<chain::SegmentPosition> auto& position) {
-    auto& [number, first, bytes, named, complete_id, is_known] = position;
+    auto& [number, first, bytes, named, complete_id, is_known, hashed] = position;
     return std::tie(number, first.value, bytes, named, complete_id, is_known);
 }
 auto stored_members(MaybeConst<chain::BlockBody> auto& body) {

@@ -44,7 +44,9 @@ bool has_sector_of_zeros(std::string_view text, std::uint64_t position) {
 }  // namespace
 
 std::string make_record_frame(std::string_view lines) {
-    const auto count = std::ranges::count(lines, '\n');
+    std::size_t count = 0;  // `find` is much faster than std::count, because the lines are long
+    for (auto at = lines.find('\n'); at != std::string_view::npos; at = lines.find('\n', at + 1))
+        ++count;
     return "# " + std::to_string(count) + ' ' + std::to_string(lines.size()) + ' ' +
            base::hex(base::sha256(lines)) + '\n';
 }

@@ -149,13 +149,20 @@ std::optional<chain::Block> ChainStore::next_to_replay() {
     return parts_->log.next_to_replay(saved_height().value_or(base::Height{0}));
 }
 
-void ChainStore::append(const chain::Block& block, const std::function<void()>& on_written) {
+void ChainStore::append(const chain::Block& block) {
     append_unsynced(block);
-    if (on_written) on_written();
-    parts_->log.sync();
+    sync_appended();
 }
 
-void ChainStore::append_unsynced(const chain::Block& block) { parts_->log.append_unsynced(block); }
+void ChainStore::append_unsynced(const chain::Block& block) {
+    append_unsynced(block.token.header.height, chain::block_text(block));
+}
+
+void ChainStore::append_unsynced(base::Height height, std::string_view lines) {
+    parts_->log.append_unsynced(height, lines);
+}
+
+void ChainStore::sync_appended() { parts_->log.sync(); }
 
 chain::SavedBlock ChainStore::save(const chain::ValidBlockPtr& final) {
     auto& saved = parts_->saved;

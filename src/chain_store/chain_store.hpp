@@ -87,12 +87,14 @@ class ChainStore {
     /// `blocks.log`.  The caller validates it and does not append it.  It can be a duplicate, or
     /// belong to an abandoned branch.  Blocks can be saved between the calls.
     [[nodiscard]] std::optional<chain::Block> next_to_replay();
-    /// Appends a valid block to `blocks.log`.  Calls `on_written` when the operating system has
-    /// the data, and returns when it is on the disk.  Requires: `next_to_replay` has returned
-    /// nullopt.
-    void append(const chain::Block& block, const std::function<void()>& on_written = {});
-    /// Like `append`, but the block is on the disk only after the next `append` or `save`.
+    /// Appends a valid block to `blocks.log`, and returns when it is on the disk.  Requires:
+    /// `next_to_replay` has returned nullopt.
+    void append(const chain::Block& block);
+    /// Like `append`, but the block is on the disk only after `sync_appended`, `append` or `save`.
     void append_unsynced(const chain::Block& block);
+    /// Requires: `lines` is the result of chain::block_text for a block of this height.
+    void append_unsynced(base::Height height, std::string_view lines);
+    void sync_appended();
 
     // For the thread that saves.
 

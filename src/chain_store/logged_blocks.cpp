@@ -60,11 +60,10 @@ std::optional<chain::Block> LoggedBlocks::next_to_replay(base::Height saved) {
     return next;
 }
 
-void LoggedBlocks::append_unsynced(const chain::Block& block) {
+void LoggedBlocks::append_unsynced(base::Height height, std::string_view lines) {
     JOT_ASSERT(is_replayed_);
-    const auto lines = chain::block_text(block);
     const std::scoped_lock lock{mutex_};
-    note_record(block.token.header.height, log_.append_unsynced(lines));
+    note_record(height, log_.append_unsynced(lines));
 }
 
 void LoggedBlocks::sync() {

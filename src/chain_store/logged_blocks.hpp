@@ -23,7 +23,7 @@ class LoggedBlocks {
 
     /// Skips the blocks up to the height `saved`.  Returns nullopt at the end, and from then on.
     std::optional<chain::Block> next_to_replay(base::Height saved);
-    void append_unsynced(const chain::Block& block);
+    void append_unsynced(base::Height height, std::string_view lines);
     /// Does nothing if all records are on the disk.  Any thread may call it.
     void sync();
 

@@ -49,9 +49,10 @@ void SummedFile::PageSums::add(std::string_view bytes) {
     size_ += bytes.size();
     while (last_page_.size() + bytes.size() >= ledger::kPageBytes) {
         const auto missing = ledger::kPageBytes - last_page_.size();
-        last_page_ += bytes.substr(0, missing);
+        auto page = bytes.substr(0, missing);
+        if (!last_page_.empty()) page = last_page_.append(page);
         bytes.remove_prefix(missing);
-        unwritten_ += ledger::stored_bytes(ledger::checksum_of(last_page_));
+        unwritten_ += ledger::stored_bytes(ledger::checksum_of(page));
         last_page_.clear();
     }
     last_page_ += bytes;

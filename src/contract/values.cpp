@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/plain_text.hpp"
+
 namespace contract {
 
 using base::Json;
@@ -31,8 +33,9 @@ constexpr auto kEscapedLength = [] {
 }();
 
 std::int64_t quoted_length(std::string_view text) {
-    std::int64_t length = 2;
-    for (const char c : text) length += kEscapedLength[static_cast<unsigned char>(c)];
+    const auto plain = base::skip_plain_words(text);
+    auto length = 2 + static_cast<std::int64_t>(plain);
+    for (const char c : text.substr(plain)) length += kEscapedLength[static_cast<unsigned char>(c)];
     return length;
 }
 

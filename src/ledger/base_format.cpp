@@ -54,9 +54,7 @@ StoredLeaf StoredLeaf::of(const StoredRecord& record) {
     return {base::sha256(record.name), record.text ? base::sha256(*record.text) : base::Hash{}};
 }
 
-base::Hash StoredLeaf::hash() const {
-    return base::sha256_of({std::string_view{"\0", 1}, stored_bytes(*this)});
-}
+base::Hash StoredLeaf::hash() const { return base::sha256_of_pair(0, key_hash, value_hash); }
 
 std::uint64_t count_left_leaves(std::string_view leaves, std::size_t depth) {
     std::uint64_t count = 0;

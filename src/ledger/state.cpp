@@ -75,7 +75,7 @@ base::Hash RecordHasher::leaf(const base::Hash& key, const Record& record) {
 }
 
 base::Hash RecordHasher::node(const Hash& left, const Hash& right) {
-    return base::sha256_of({"\x01", base::view(left), base::view(right)});
+    return base::sha256_of_pair(1, left, right);
 }
 
 base::Hash key_hash(const RecordKey& key) {
@@ -89,7 +89,7 @@ base::Hash State::state_root() const { return version_->footer().trees[kContract
 base::Hash State::ledger_root() const { return version_->footer().trees[kProtocolTree].hash; }
 
 std::optional<std::string_view> State::get(const RecordKey& key) const {
-    std::array<char, kStoredNameBytesMax> buffer{};
+    std::array<char, kStoredNameBytesMax> buffer;
     if (stored_name_size(key) > buffer.size()) return std::nullopt;
     return version_->find(write_stored_name(key, buffer.data()));
 }

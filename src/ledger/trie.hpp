@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -47,6 +49,11 @@ class Trie {
     }
     [[nodiscard]] Trie put(const base::Hash& key, Value value) const {
         return Trie{insert(root_, 0, std::make_shared<const Leaf>(key, std::move(value)))};
+    }
+    /// Gives the same result as `put` for each leaf in turn, but copies each inner node only once.
+    [[nodiscard]] Trie put_all(std::vector<Leaf> leaves) const {
+        std::ranges::stable_sort(leaves, {}, &Leaf::first);
+        return Trie{insert_sorted(root_, 0, leaves)};
     }
     [[nodiscard]] Trie erase(const base::Hash& key) const { return Trie{remove(root_, 0, key)}; }
     [[nodiscard]] Hash root_hash() const { return hash_of(root_); }
@@ -102,17 +109,30 @@ class Trie {
         const auto hash = Hasher::node(hash_of(left), hash_of(right));
         return std::make_shared<const Node>(Node{nullptr, std::move(left), std::move(right), hash});
     }
+    /// Returns one side of a subtree.  A leaf lies on the side of its key, and the other is null.
+    static const NodePtr& child(const NodePtr& node, std::size_t depth, bool is_right) {
+        if (node == nullptr || (node->is_leaf() && bit(node->leaf->first, depth) == is_right))
+            return node;
+        return is_right ? node->right : node->left;
+    }
     static NodePtr insert(const NodePtr& node, std::size_t depth,
                           std::shared_ptr<const Leaf> leaf) {
         if (node == nullptr || (node->is_leaf() && node->leaf->first == leaf->first))
             return make_leaf(std::move(leaf));
-        const bool right = bit(leaf->first, depth);
-        NodePtr l = node->left;
-        NodePtr r = node->right;
-        if (node->is_leaf()) (bit(node->leaf->first, depth) ? r : l) = node;
-        auto& side = right ? r : l;
-        side = insert(side, depth + 1, std::move(leaf));
-        return make_node(std::move(l), std::move(r));
+        const bool is_right = bit(leaf->first, depth);
+        auto changed = insert(child(node, depth, is_right), depth + 1, std::move(leaf));
+        return is_right ? make_node(child(node, depth, false), std::move(changed))
+                        : make_node(std::move(changed), child(node, depth, true));
+    }
+    static NodePtr insert_sorted(const NodePtr& node, std::size_t depth, std::span<Leaf> leaves) {
+        if (leaves.empty()) return node;
+        if (leaves.front().first == leaves.back().first)
+            return insert(node, depth, std::make_shared<const Leaf>(std::move(leaves.back())));
+        const auto middle = std::ranges::partition_point(
+            leaves, [&](const Leaf& leaf) { return !bit(leaf.first, depth); });
+        auto left = insert_sorted(child(node, depth, false), depth + 1, {leaves.begin(), middle});
+        auto right = insert_sorted(child(node, depth, true), depth + 1, {middle, leaves.end()});
+        return make_node(std::move(left), std::move(right));
     }
     static NodePtr remove(const NodePtr& node, std::size_t depth, const base::Hash& key) {
         if (node == nullptr) return node;

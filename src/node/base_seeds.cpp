@@ -95,7 +95,7 @@ std::string BaseSeeds::hash_file(const OfferedBase& base) const {
     const auto size = file == nullptr ? 0 : file->size();
     if (size == 0) throw std::runtime_error{"the file is missing or empty"};
     if (size > chain::kSnapshotBytesMax) throw std::runtime_error{"the file is too large"};
-    base::TorrentBuilder torrent{size};
+    base::TorrentBuilder torrent{size, base::TorrentBuilder::Versions::only_v2};
     for (std::uint64_t at = 0; at < size; at += kBaseHashStepBytes) {
         if (is_stopping_) throw std::runtime_error{"the node stops"};
         torrent.add(file->read_at(at, kBaseHashStepBytes));

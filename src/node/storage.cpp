@@ -31,10 +31,10 @@ void Storage::append(const engine::StoreBlock& block) {
             log_.write(event, std::to_string(block.lines.size()) + text, Json::object(),
                        Level::trace);
     };
-    std::string_view lines{block.lines};
-    const auto parsed = chain::read_next_block(lines).value();
-    if (!block.must_sync) return store_.append_unsynced(parsed);
-    store_.append(parsed, [&] { trace("written", " bytes of a block are written"); });
+    store_.append_unsynced(block.height, block.lines);
+    if (!block.must_sync) return;
+    trace("written", " bytes of a block are written");
+    store_.sync_appended();
     trace("synced", " bytes of a block are on the disk");
 }
 

@@ -19,6 +19,8 @@ namespace {
 constexpr std::chrono::milliseconds kTaskTime{100};
 constexpr std::size_t kOldSegmentsPerRound = 32;
 constexpr std::chrono::seconds kTrimDelay{3};
+/// A busy node needs the memory again at once, and each returned page then costs a page fault.
+constexpr std::chrono::seconds kTrimIntervalMin{30};
 
 }  // namespace
 
@@ -84,7 +86,7 @@ void StoreTasks::drop_old_blocks() {
 void StoreTasks::set_saved(chain::SavedBlock saved) {
     archive_ = saved.archive;
     results_.saved = std::move(saved);
-    if (!trim_at_) trim_at_ = Clock::now() + kTrimDelay;
+    if (!trim_at_) trim_at_ = std::max(Clock::now() + kTrimDelay, earliest_trim_);
 }
 
 void StoreTasks::write_base() {
@@ -150,6 +152,7 @@ bool StoreTasks::add_torrents(const chain::Segment& segment) {
 void StoreTasks::return_memory() {
     if (!trim_at_ || Clock::now() < *trim_at_) return;
     trim_at_.reset();
+    earliest_trim_ = Clock::now() + kTrimIntervalMin;
     ::malloc_trim(0);
 }
 

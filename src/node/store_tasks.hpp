@@ -71,6 +71,7 @@ class StoreTasks {
     std::int64_t base_needs_bytes_ = 0;
     bool has_more_work_ = false;
     std::optional<Clock::time_point> trim_at_;
+    Clock::time_point earliest_trim_;
     StoreResults results_;
 };
 
