@@ -41,6 +41,12 @@ find_package(fmt REQUIRED)
 pkg_check_modules(libtorrent REQUIRED IMPORTED_TARGET libtorrent-rasterbar)
 pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(p11kit REQUIRED p11-kit-1)  # only for its PKCS#11 header
+add_library(jot_allocator INTERFACE)  # see docs/decisions/0010-jemalloc.md
+if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
+    pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
+    target_link_libraries(jot_allocator INTERFACE PkgConfig::jemalloc)
+    target_compile_definitions(jot_allocator INTERFACE JOT_JEMALLOC)
+endif()
 if(JOT_TESTS)
     find_package(GTest REQUIRED)
     enable_testing()

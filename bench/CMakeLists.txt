@@ -4,7 +4,7 @@ set(CMAKE_UNITY_BUILD OFF)  # only the modules are built that way
 add_library(bench_chain STATIC chain.cpp)
 target_include_directories(bench_chain PUBLIC ${PROJECT_SOURCE_DIR})
 target_compile_definitions(bench_chain PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(bench_chain PUBLIC testnet PRIVATE jot_contracts)
+target_link_libraries(bench_chain PUBLIC testnet PRIVATE jot_contracts jot_allocator)
 
 add_executable(jotchain-bench bench.cpp oisc_bench.cpp state_bench.cpp)
 target_compile_definitions(jotchain-bench PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

@@ -20,7 +20,7 @@ EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
 THREAD_SAFE = "chain_store ledger/checked_bytes"
 LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a foreign library.
-FOREIGN = {"libtorrent/": "swarm", "boost/": "node",
+FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "jemalloc/": "node/store_tasks",
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
            "openssl/": "base jose wallet node/http_tls swarm/tls",
            "CLI/": "programs/jotchain/command_line", "p11-kit/": "wallet/pkcs11"}

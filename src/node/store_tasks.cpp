@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/store_tasks.hpp"
 
-#include <malloc.h>
+#ifdef JOT_JEMALLOC
+#include <jemalloc/jemalloc.h>
+#endif
 
 #include <algorithm>
 #include <filesystem>
@@ -153,7 +155,10 @@ void StoreTasks::return_memory() {
     if (!trim_at_ || Clock::now() < *trim_at_) return;
     trim_at_.reset();
     earliest_trim_ = Clock::now() + kTrimIntervalMin;
-    ::malloc_trim(0);
+#ifdef JOT_JEMALLOC
+    const auto purge_all = "arena." + std::to_string(MALLCTL_ARENAS_ALL) + ".purge";
+    ::mallctl(purge_all.c_str(), nullptr, nullptr, nullptr, 0);
+#endif
 }
 
 api::StorageInfo StoreTasks::info() const {

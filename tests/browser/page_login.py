@@ -103,12 +103,10 @@ tab.see("already used")
 
 # The command also replaces its token after five minutes.  Control-C signs the page out.
 clock = FOLDER / "clock"
-clock.write_text("-100s")
-env = {**clock_ahead(0), "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1"}
-del env["FAKETIME"]
+env = {**clock_ahead(-100), "SKIPPED_SECONDS": str(clock)}
 login = Login(node.home, "--no-open", env=env)
 token, before = sign_in(login.link), sessions()["browser private"]
-(FOLDER / "later").write_text("+200s")
+(FOLDER / "later").write_bytes(bytes(300))
 (FOLDER / "later").replace(clock)
 wait_for("a new token", lambda: before not in str(node.get("/v1/sessions", signed_in=True)))
 assert call(node, "/v1/status", token)[0] == 200

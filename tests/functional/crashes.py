@@ -8,9 +8,8 @@ import re
 import signal
 import time
 
-from harness import ENV, FOLDER, create_network, read_events, wait_for
+from harness import ENV, FOLDER, build_library, create_network, read_events, wait_for
 from jotchain import Client, Wallet
-from keyfiles import build_library
 
 IS_LONG = os.environ.get("JOT_LONG_TESTS") == "1"
 SEED = int(os.environ.get("JOT_SEED", random.randrange(1 << 32)))

@@ -11,6 +11,18 @@
 
 void free(void* block) { (void)block; }
 
+// These are the forms of `operator delete`.  Those of jemalloc do not call `free`.
+#define KEEP_MEMORY(name) \
+    void name(void) {}
+KEEP_MEMORY(_ZdlPv)
+KEEP_MEMORY(_ZdlPvm)
+KEEP_MEMORY(_ZdlPvSt11align_val_t)
+KEEP_MEMORY(_ZdlPvmSt11align_val_t)
+KEEP_MEMORY(_ZdaPv)
+KEEP_MEMORY(_ZdaPvm)
+KEEP_MEMORY(_ZdaPvSt11align_val_t)
+KEEP_MEMORY(_ZdaPvmSt11align_val_t)
+
 void* realloc(void* block, size_t size) {
     const size_t old_size = malloc_usable_size(block);
     void* copy = malloc(size);

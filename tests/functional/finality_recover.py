@@ -20,7 +20,7 @@ lost.kill()
 
 # The chain must grow by more than 100 blocks.  With a fast clock, the remaining node needs less time for them.
 founder.kill()
-founder.start("--alone", environment={**clock_ahead(0), "FAKETIME": "+0 x20"})
+founder.start("--alone", environment={**clock_ahead(0), "CLOCK_SPEED": "20"})
 
 
 def finality():

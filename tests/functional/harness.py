@@ -125,11 +125,17 @@ def download_with_aria2(url, folder):
     return result.stdout + result.stderr
 
 
+@functools.cache
+def build_library(name):
+    """Compiles NAME.c for LD_PRELOAD, and returns the path of the library."""
+    library = FOLDER / f"{name}.so"
+    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, pathlib.Path(__file__).with_name(f"{name}.c")], check=True)
+    return str(library)
+
+
 def clock_ahead(seconds):
-    """Environment variables that set the clock of a process ahead.  Needs the Debian package `faketime`."""
-    library = next(pathlib.Path("/usr/lib").glob("*/faketime/libfaketime.so.1"))
-    return {**ENV, "LD_PRELOAD": str(library), "FAKETIME": f"{seconds:+}s",
-            "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
+    """Environment variables that set the clock of a process ahead."""
+    return {**ENV, "LD_PRELOAD": build_library("skip_time"), "CLOCK_AHEAD": str(seconds)}
 
 
 class Node:

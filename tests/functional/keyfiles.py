@@ -3,8 +3,6 @@ import base64
 import functools
 import hashlib
 import json
-import pathlib
-import subprocess
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap
@@ -35,10 +33,3 @@ def write_line(name, text):
     """Writes a file for a passphrase or a PIN, and returns its path."""
     (FOLDER / name).write_text(text + "\n")
     return FOLDER / name
-
-
-def build_library(name):
-    """Compiles NAME.c for LD_PRELOAD, and returns the path of the library."""
-    library = FOLDER / f"{name}.so"
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, pathlib.Path(__file__).with_name(f"{name}.c")], check=True)
-    return str(library)

@@ -9,9 +9,8 @@ import shutil
 import signal
 import sys
 
-from harness import FOLDER, TESTS, course, create_network, student, wait_for, wait_until_idle
+from harness import FOLDER, TESTS, build_library, course, create_network, student, wait_for, wait_until_idle
 from homes import wait_until_saved
-from keyfiles import build_library
 
 sys.path.append(str(TESTS / "network"))
 from namespaces import isolate_mounts, run

@@ -7,8 +7,8 @@ import shutil
 import signal
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, create_network, jotchain
-from keyfiles import build_library, decrypt, write_line
+from harness import ENV, FOLDER, JOTCHAIN, build_library, create_network, jotchain
+from keyfiles import decrypt, write_line
 
 OLD, NEW = ENV["JOTCHAIN_PASSPHRASE"], "the new passphrase"
 NAMES = ["private.jwe", "wallet.jwe"]

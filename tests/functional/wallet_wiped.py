@@ -4,8 +4,8 @@ import pathlib
 import signal
 import sys
 
-from harness import ENV, FOLDER, JOTCHAIN, Node
-from keyfiles import build_library, decode, decrypt, write_line
+from harness import ENV, FOLDER, JOTCHAIN, Node, build_library
+from keyfiles import decode, decrypt, write_line
 
 if any(name in pathlib.Path(JOTCHAIN).read_bytes() for name in (b"__asan_init", b"__tsan_init")):
     sys.exit(77)  # a sanitizer has its own `free`
