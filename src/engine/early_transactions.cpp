@@ -11,10 +11,14 @@ void EarlyTransactions::add(const base::WalletId& wallet, std::int64_t seq, Tran
     if (bytes_ + bytes > kBytesMax) return;
     if (queues_.size() == kWalletsMax && !queues_.contains(wallet)) return;
     auto& queue = queues_.try_emplace(wallet, Queue{now}).first->second;
-    if (queue.bytes + bytes > kWalletBytesMax) return;
     if (!queue.by_seq.try_emplace(seq, std::move(transaction)).second) return;
     queue.bytes += bytes;
     bytes_ += bytes;
+    while (queue.bytes > kWalletBytesMax) {
+        const auto last = queue.by_seq.extract(std::prev(queue.by_seq.end()));
+        queue.bytes -= last.mapped().token.size();
+        bytes_ -= last.mapped().token.size();
+    }
 }
 
 std::optional<EarlyTransactions::Transaction> EarlyTransactions::take(const base::WalletId& wallet,

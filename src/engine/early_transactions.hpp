@@ -27,7 +27,8 @@ class EarlyTransactions {
         std::string token;
         wire::PeerId from;
     };
-    /// Of two transactions with the same `seq`, the first one stays.
+    /// Of two transactions with the same `seq`, the first one stays.  A wallet that exceeds its
+    /// share loses the highest `seq`.
     void add(const base::WalletId& wallet, std::int64_t seq, Transaction transaction,
              base::Time now);
     /// Removes and returns the transaction with this `seq`.  Drops those with lower ones.

@@ -200,6 +200,10 @@ void Engine::execute_block(Relay::Announcement complete) {
     if (added) return;
     // Relay has checked the header and the size.  After the entries root, the miner is at fault.
     if (added.fault() == Fault::wrong_entries_root) return disconnect(complete.from, added.error());
+    if (is_next && !failed_miners_.contains(miner))
+        effects_.push_back(LogLine{"The miner with the key " + base::text(miner) +
+                                   " has signed a block that this node refuses. `jotchain "
+                                   "status` shows the reason."});
     if (is_next) failed_miners_.add(miner, now_);
     if (complete.claim == Relay::Claim::valid && !chain::may_pass_later(added.fault()))
         disconnect(complete.from, added.error());

@@ -104,6 +104,14 @@ TEST_F(Gossip, keeps_a_transaction_until_a_peer_or_a_block_brings_the_one_before
     EXPECT_EQ(nodes.view(node).pending_count, 1U);
 }
 
+TEST(EarlyTransactions, keeps_the_lowest_seq_of_a_wallet_whose_share_is_full) {
+    EarlyTransactions early;
+    for (const auto seq : {3, 2, 4})
+        early.add({}, seq, {std::string(early.kWalletBytesMax, 'x'), {}}, {});
+    EXPECT_TRUE(early.take({}, 2, {}));
+    EXPECT_TRUE(early.wallets().empty());
+}
+
 TEST(EarlyTransactions, limits_the_bytes_of_each_wallet_and_of_all_until_they_expire) {
     EarlyTransactions early;
     const EarlyTransactions::Transaction large{std::string(early.kWalletBytesMax, 'x'), {}};

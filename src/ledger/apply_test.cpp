@@ -148,6 +148,14 @@ TEST(Transactions, the_cache_of_verified_transactions_limits_the_bytes_of_their_
     EXPECT_EQ(cached.find(in_block), nullptr);
 }
 
+TEST(Transactions, the_cache_of_verified_transactions_counts_the_memory_of_many_small_values) {
+    TestNetwork net;
+    const Json::Array zeros(20'000, Json{std::int64_t{0}});
+    const auto token = net.tx("bob", 9, {Json::object({{"action", "note"}, {"text", zeros}})});
+    ASSERT_TRUE(verify_tx(token, net.chain->tip()->state, net.cache).has_value());
+    EXPECT_GT(net.cache.transactions.bytes(), zeros.size() * sizeof(Json));
+}
+
 TEST(Transactions, the_line_of_a_receipt_is_its_canonical_json) {
     TestNetwork net;
     const auto block = net.mine({net.tx("bob", 1, {note("\"é\\"), note("second")})});

@@ -20,6 +20,22 @@ const std::int64_t* integer_from(const Json& payload, std::string_view name, std
     return value != nullptr && *value >= min ? value : nullptr;
 }
 
+std::size_t count_json_values(const Json& value) {
+    std::size_t count = 1;
+    if (const auto* items = value.array())
+        for (const auto& item : *items) count += count_json_values(item);
+    if (const auto* members = value.members())
+        for (const auto& member : *members) count += count_json_values(member.value);
+    return count;
+}
+
+/// Returns the bytes for which a transaction counts in VerifiedTxCache.
+std::size_t cached_bytes(const Transaction& tx) {
+    std::size_t values = 0;
+    for (const auto& action : tx.actions) values += count_json_values(action);
+    return std::max(tx.bytes, values * sizeof(Json));
+}
+
 base::RuleResult<std::vector<Json>> parse_actions(const Json& value) {
     const auto* list = value.array();
     if (list == nullptr || list->empty() || list->size() > kActionsMax)
@@ -76,14 +92,15 @@ const VerifiedTx* VerifiedTxCache::find(const base::EntryId& id) const {
 }
 
 void VerifiedTxCache::add(const VerifiedTx& tx) {
-    while (!transactions_.empty() && bytes_ + tx->bytes > kBytesMax) {
+    const auto bytes = cached_bytes(*tx);
+    while (!transactions_.empty() && bytes_ + bytes > kBytesMax) {
         auto& list = in_blocks_.empty() ? pending_ : in_blocks_;
-        bytes_ -= list.front()->bytes;
+        bytes_ -= cached_bytes(*list.front());
         transactions_.erase(list.front()->id);
         list.pop_front();
     }
     transactions_.emplace(tx->id, Position{pending_.insert(pending_.end(), tx)});
-    bytes_ += tx->bytes;
+    bytes_ += bytes;
 }
 
 void VerifiedTxCache::mark_in_block(const base::EntryId& id) {

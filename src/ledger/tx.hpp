@@ -50,8 +50,8 @@ class VerifiedTx {
 };
 
 /// Transactions that were verified lately.  Any registered wallet can fill it, also with
-/// transactions that no block can contain.  So it limits the bytes of their tokens: the parsed
-/// actions can need almost twenty times as much memory.
+/// transactions that no block can contain.  So it limits their bytes.  A transaction counts with
+/// its token or with its parsed values, which can be twenty times as large.
 class VerifiedTxCache {
   public:
     static constexpr std::size_t kBytesMax = 16 << 20;  // about 20,000 usual transactions

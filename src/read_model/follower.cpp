@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/follower.hpp"
 
+#include <pthread.h>
+
 #include <filesystem>
 #include <utility>
 
@@ -64,6 +66,7 @@ api::ReadModelInfo Follower::info() const {
 }
 
 void Follower::run(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "read_model");
     constexpr std::chrono::seconds kPause{1};
     while (!stop.stop_requested()) {
         std::string problem;

@@ -39,3 +39,4 @@ for peer in new_peer, old_peer:
     assert next_message(peer) == {"t": b"head", "token": valid.encode(), "entries": b""}
 wait_for("the valid block", lambda: second.status()["height"] == 3)
 assert not first.event("disconnected") and not second.event("disconnected")
+assert sum("has signed a block that this node refuses" in str(event) for event in first.events()) == 1
