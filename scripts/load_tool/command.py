@@ -21,8 +21,9 @@ from .sender import Sender
 from .tokens import TokenFile
 from .usage import Usage
 
-EPILOG = """The exit code is 0 if the network has handled the load, 1 if it has not, 2 for wrong options, and 3 if the
-measurement was not possible.  Example: scripts/load --rate 500 --seconds 60 --read-model off"""
+EPILOG = """The exit code is 0 if the network has handled the load, 1 if it has not, 2 for wrong options, 3 if the
+measurement was not possible, and 130 after Ctrl-C.  A run takes about a minute longer than --seconds.
+Example: scripts/load --rate 500 --seconds 60 --read-model off"""
 RATE_PER_WALLET_MAX = 100  # a wallet sends at most one request in each tick of the sender
 TRANSACTIONS_MAX = 20_000_000
 REPORTED_OPTIONS = "nodes", "miners", "wallets", "rate", "seconds", "size", "read_model"
@@ -30,8 +31,8 @@ REPORTED_OPTIONS = "nodes", "miners", "wallets", "rate", "seconds", "size", "rea
 
 def add_number(group, name, default, lowest, highest, text):
     def number(argument):
-        if not lowest <= int(argument) <= highest:
-            raise argparse.ArgumentTypeError(f"must be from {lowest} to {highest}")
+        if not argument.isdecimal() or not lowest <= int(argument) <= highest:
+            raise argparse.ArgumentTypeError(f"must be a whole number from {lowest} to {highest}")
         return int(argument)
 
     group.add_argument(name, type=number, default=default, metavar="N", help=f"{text} (default: {default})")
@@ -62,12 +63,12 @@ def make_parser():
     add_number(run, "--grace", 2, 1, 3_600, "seconds after the end in which late transactions are still sent")
     network = parser.add_argument_group("options of the network, which a prepared folder remembers")
     add_number(network, "--nodes", 4, 1, 16, "number of nodes, all of which are witnesses")
-    add_number(network, "--wallets", 100, 1, 1_000, "number of wallets that send")
+    add_number(network, "--wallets", 100, 1, 1_000, f"number of wallets; each sends at most {RATE_PER_WALLET_MAX} per second")
     add_number(network, "--size", 1_024, 768, 16_384, "bytes of a signed transaction")
     add_number(network, "--interval", 1, 1, 60, "intended seconds between two blocks")
     add_number(network, "--difficulty", 256, 1, 2**52, "lowest difficulty")
     network.add_argument("--set", action=SetParameter, default={}, metavar="NAME=VALUE", help="change a parameter of the "
-                         "network, such as block_entries_max; can be repeated; the preparation then takes 64 blocks longer")
+                         "network, such as block_entries_max; can be repeated; adds a minute to the preparation")
     return parser
 
 
@@ -106,6 +107,7 @@ def measure(nodes, tokens, options):
     count = max(1, len(sender.accepted_at))
     usages = [Usage(node).describe_since(start, count) for node, start in zip(nodes, before)]
     result = {"settings": settings, "nodes": usages, "cpu_us": round(statistics.mean(node["cpu_us"] for node in usages)),
+              "mining_us": round(statistics.mean(node["threads_us"].get("miner", 0) for node in usages)),
               "tool_cpu_us": round(1e6 * (time.process_time() - own_cpu_before) / count),
               "read_model_lag_seconds": read_model_lag, "same_final_chain": have_same_block(nodes, monitor.final_height())}
     result |= summarize_transactions(sender, monitor, read_blocks(nodes[0], monitor.first_height), options.seconds)

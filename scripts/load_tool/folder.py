@@ -34,6 +34,8 @@ class Folder:
         self._lock = None
 
     def __enter__(self):
+        if self._path.is_file():
+            raise LoadError(f"{self._path} is a file. Choose a new or empty folder.")
         self._path.mkdir(0o700, parents=True, exist_ok=True)
         if any(self._path.iterdir()) and not (self._path / "load.lock").exists():
             raise LoadError(f"{self._path} contains other files. Choose a new or empty folder.")
@@ -57,10 +59,7 @@ class Folder:
         count = options.rate * options.seconds
         old = self._read_description()
         if old and old["expires"] > time.time() + options.seconds + TIMEOUT_SECONDS:
-            if old["options"] == wanted and old["count"] >= count:
-                return
-            raise LoadError(f"{self._path} was prepared for at most {old['count']:,} transactions with "
-                            f"{json.dumps(old['options'])}. Delete it, or choose another folder.")
+            return self._check_fit(old, wanted, count)
         self._description.unlink(missing_ok=True)
         shutil.rmtree(self._network, ignore_errors=True)
         self._network.mkdir()
@@ -72,6 +71,14 @@ class Folder:
         """Returns a folder with new copies of the data directories.  The ports in peers.json are out of date."""
         shutil.rmtree(self._path / "run", ignore_errors=True)
         return shutil.copytree(self._network, self._path / "run", ignore=shutil.ignore_patterns("peers.json", "*.token"))
+
+    def _check_fit(self, prepared, wanted, count):
+        for name, value in prepared["options"].items():
+            if value != wanted[name]:
+                raise LoadError(f"{self._path} was prepared with --{name} {value}. Delete it, or choose another folder.")
+        if prepared["count"] < count:
+            raise LoadError(f"{self._path} has at most {prepared['count']:,} transactions, but this run needs {count:,}. "
+                            "Lower --rate or --seconds, or delete the folder and prepare it for the largest run.")
 
     def _read_description(self):
         return json.loads(self._description.read_text()) if self._description.exists() else {}

@@ -10,6 +10,8 @@ from . import LoadError
 
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("JOTCHAIN_")}
 ENVIRONMENT["JOTCHAIN_PASSPHRASE"] = "only for measurements"
+# A node that survives this tool would write into the folder of the next run.
+END_WITH_PARENT = "setpriv", "--pdeathsig", "KILL"
 TIMEOUT_SECONDS = 600
 STOP_SECONDS = 20
 RETRIES = 30
@@ -46,8 +48,8 @@ class Node:
 
     def start(self, *arguments):
         with open(self._log, "w") as log:
-            self._process = subprocess.Popen(self._command([*arguments, "--port", -1, "--json"]), env=ENVIRONMENT,
-                                             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            command = [*END_WITH_PARENT, *self._command([*arguments, "--port", -1, "--json"])]
+            self._process = subprocess.Popen(command, env=ENVIRONMENT, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         self.ready = wait_until(f"{self.name} is ready", self._find_ready_event)
         self.authorization = "Bearer " + (self.home / "api.key").read_text().strip()
         self._connection = http.client.HTTPConnection("127.0.0.1", self.ready["api"], timeout=STOP_SECONDS)

@@ -34,13 +34,14 @@ def find_failures(result, lag_max):
     if result["accepted"] < result["planned"]:
         yield f"The nodes accepted only {result['accepted']:,} of {result['planned']:,} transactions in time."
     if result["missing"]:
-        yield f"{result['missing']:,} accepted transactions have failed or are not final on all nodes."
+        yield f"{result['missing']:,} accepted transactions have failed, or were not final on all nodes when the " \
+              f"tool stopped waiting. It waits for twice --max-lag, which is {lag_max} s."
     if (lag := result["seconds_until"]["final"]["max"] or 0) > lag_max:
         yield f"Finality was up to {lag:.1f} s behind; the limit is {lag_max} s."
 
 
 def describe_settings(settings):
-    return ("{nodes} nodes ({miners} mining) on {cores} cores, read model {read_model}, {wallets} wallets, {rate:,} "
+    return ("nodes: {nodes} ({miners} mining) on {cores} cores, read model {read_model}, {wallets} wallets, {rate:,} "
             "transactions of {size:,} bytes per second for {seconds} s\n"
             "interval {interval_seconds} s, lowest difficulty {difficulty_min:,}, blocks of at most {block_entries_max:,} "
             "entries, {block_bytes_max:,} bytes and {block_gas_max:,} gas").format(**settings, **settings["params"])
@@ -64,8 +65,9 @@ def print_report(result):
     print(describe_settings(result["settings"]), end="\n\n")
     print("Throughput: {per_second:,.0f} per second ({planned:,} planned, {accepted:,} accepted, {final:,} final)\n"
           "Blocks: {blocks:,}, with up to {largest_block:,} transactions\n"
-          "CPU per transaction: {cpu_us:,} µs on the average node, {tool_cpu_us:,} µs in this tool".format(**result))
-    if result["read_model_lag_seconds"] is not None:
+          "CPU per transaction: {cpu_us:,} µs on the average node ({mining_us:,} µs of it for mining), "
+          "{tool_cpu_us:,} µs in this tool".format(**result))
+    if result["read_model_lag_seconds"] is not None and not result["missing"]:
         print(f"Read model: up to date {result['read_model_lag_seconds']} s after the last transaction was final")
     print("Refusals:", ", ".join(f"{count:,} {code}" for code, count in result["refusals"].items()) or "none", end="\n\n")
     print_row("seconds from the planned time until", PERCENTILES, "")

@@ -186,6 +186,8 @@ class Engine {
     void seed(ShareFile file, std::int64_t bytes);
     void send(wire::PeerId peer, const wire::Message& message);
     void send_each(const std::vector<wire::PeerId>& peers, const wire::Message& message);
+    /// Like send_each, for a message that slow peers need not get.
+    void push_each(const std::vector<wire::PeerId>& peers, const wire::Message& message);
     void send_all(const wire::Message& message, std::optional<wire::PeerId> except = std::nullopt);
     void send_ids(std::vector<base::EntryId> ids,
                   std::optional<wire::PeerId> except = std::nullopt);

@@ -161,6 +161,7 @@ struct Reply {
 struct SendMessage {
     wire::PeerId peer;
     std::string bytes;
+    bool is_push = false;  // the peer has not asked for it; drop it if the peer reads slowly
 };
 /// Close the connection to a peer that broke a rule.
 struct Disconnect {

@@ -1,25 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <cstddef>
 #include <cstdint>
 #include <map>
 
-#include "base/id.hpp"
+#include "ledger/state.hpp"
 
 namespace engine {
 
-/// The keys of miners that have lately signed a block whose execution failed.  The node executes
-/// their blocks only if a peer calls them valid, and forwards them only afterwards.
+/// The miners that have lately signed a block whose execution failed.  The node executes their
+/// blocks only if a peer calls them valid, and forwards them only afterwards.
+///
+/// A miner can replace its key at any time, so the class keeps the wallet that has the key in
+/// `state`.  Only admins can give a wallet the role `miner`, so a miner cannot fill the memory.
 class FailedMiners {
   public:
     static constexpr std::int64_t kKeepSeconds = 3'600;
-    static constexpr std::size_t kKeysMax = 1'024;  // with that many, `contains` is true for all
 
-    void add(const base::KeyId& key, base::Time now) {
-        if (since_.size() < kKeysMax) since_[key] = now;
+    /// Returns false if the miner has failed before, or if no wallet has the key.
+    bool add(const ledger::State& state, const base::KeyId& key, base::Time now) {
+        const auto wallet = ledger::find_wallet_by_key(state, key);
+        return wallet && since_.insert_or_assign(wallet->id, now).second;
     }
-    [[nodiscard]] bool contains(const base::KeyId& key) const {
-        return since_.size() == kKeysMax || since_.contains(key);
+    [[nodiscard]] bool contains(const ledger::State& state, const base::KeyId& key) const {
+        if (since_.empty()) return false;
+        const auto wallet = ledger::find_wallet_by_key(state, key);
+        return wallet && since_.contains(wallet->id);
     }
     void expire(base::Time now) {
         std::erase_if(since_, [&](const auto& miner) {
@@ -28,7 +33,7 @@ class FailedMiners {
     }
 
   private:
-    std::map<base::KeyId, base::Time> since_;
+    std::map<base::WalletId, base::Time> since_;
 };
 
 }  // namespace engine

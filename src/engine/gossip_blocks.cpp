@@ -30,7 +30,7 @@ namespace {
 /// If incomplete new blocks need this much memory, those of strangers are left to Sync.
 constexpr std::int64_t kRelayBytesMax = 16 << 20;
 /// The limit for the entries that follow `new_block`.  Peers request the rest after `head`.
-constexpr std::size_t kForwardedBytesMax = wire::kSendQueueBytes / 4;
+constexpr std::size_t kForwardedBytesMax = wire::kPushQueueBytes;
 
 /// Returns true if the time of this new block may show that our clock is wrong.  A miner can sign
 /// any time, so the header must be valid apart from rule 3.13.
@@ -88,7 +88,7 @@ bool Engine::is_new_block(const chain::BlockToken& block) const {
 bool Engine::may_forward(const chain::BlockToken& block) const {
     const auto& tip = *chain_.tip();
     return block.header.prev == tip.id() && tip.rules.version == ledger::kProtocolVersion &&
-           !failed_miners_.contains(block.jws.kid) && is_new_block(block);
+           !failed_miners_.contains(tip.state, block.jws.kid) && is_new_block(block);
 }
 
 void Engine::on_message(wire::PeerId from, wire::Head message) {
@@ -172,9 +172,9 @@ void Engine::complete_block(wire::PeerId from) {
     const auto& block = complete->block;
     if (chain::merkle_root(block.entries) != block.token.header.entries_root)
         return disconnect(from, Fault::wrong_entries_root);
-    send_each(targets, wire::NewBlock{block.token.jws.token, complete->ids});
+    push_each(targets, wire::NewBlock{block.token.jws.token, complete->ids});
     for (auto& part : pack_entries(entries_to_forward(*complete)))
-        send_each(targets, wire::NewBlockEntries{std::move(part.tokens)});
+        push_each(targets, wire::NewBlockEntries{std::move(part.tokens)});
     forwarded_ = std::move(complete);
 }
 
@@ -200,11 +200,10 @@ void Engine::execute_block(Relay::Announcement complete) {
     if (added) return;
     // Relay has checked the header and the size.  After the entries root, the miner is at fault.
     if (added.fault() == Fault::wrong_entries_root) return disconnect(complete.from, added.error());
-    if (is_next && !failed_miners_.contains(miner))
+    if (is_next && failed_miners_.add(chain_.tip()->state, miner, now_))
         effects_.push_back(LogLine{"The miner with the key " + base::text(miner) +
                                    " has signed a block that this node refuses. `jotchain "
                                    "status` shows the reason."});
-    if (is_next) failed_miners_.add(miner, now_);
     if (complete.claim == Relay::Claim::valid && !chain::may_pass_later(added.fault()))
         disconnect(complete.from, added.error());
 }

@@ -53,7 +53,7 @@ void Engine::send_batch(const base::BlockId& head) {
     const auto targets = push_targets(head);
     if (!targets.empty())
         for (auto& part : answer(wire::Get{batch.pushed()}, pool_, chain_))
-            send_each(targets, std::move(part));
+            push_each(targets, std::move(part));
     const auto is_pending = [this](const base::EntryId& id) { return pool_.find(id) != nullptr; };
     for (const auto peer : peers_.ready()) {
         const bool is_target = std::ranges::binary_search(targets, peer);

@@ -176,6 +176,16 @@ TEST_F(Gossip,
 }
 
 // Threat: invalid-forwarded-blocks
+TEST(FailedMiners, recognises_a_miner_that_has_replaced_its_key) {
+    TestNetwork net;
+    FailedMiners failed;
+    EXPECT_TRUE(failed.add(net.chain->tip()->state, net.key("alice").id(), net.now));
+    const auto block = net.mine({net.tx("alice", 1, {net.set_key("alice", "carol")})});
+    EXPECT_TRUE(failed.contains((*block)->state, net.key("carol").id()));
+    EXPECT_FALSE(failed.contains((*block)->state, net.key("founder").id()));
+}
+
+// Threat: invalid-forwarded-blocks
 TEST_F(Gossip, blames_the_sender_of_a_new_block_for_what_it_could_check) {
     const auto valid = net.block_on(net.chain->tip(), {tx(1)});
     const auto& header = valid.token.header;

@@ -6,6 +6,7 @@
 // an honest node: a parent that we lack, a different clock, a transaction that another block has
 // used up. They have no consequences.  Faults that packet loss could explain are counted.
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "engine/answers.hpp"
@@ -134,6 +135,12 @@ void Engine::send_each(const std::vector<wire::PeerId>& peers, const wire::Messa
     for (std::size_t i = 0; i + 1 < peers.size(); ++i)
         effects_.push_back(SendMessage{peers[i], bytes});
     effects_.push_back(SendMessage{peers.back(), std::move(bytes)});
+}
+
+void Engine::push_each(const std::vector<wire::PeerId>& peers, const wire::Message& message) {
+    send_each(peers, message);
+    for (auto& effect : std::span{effects_}.last(peers.size()))
+        std::get<SendMessage>(effect).is_push = true;
 }
 
 void Engine::send_all(const wire::Message& message, std::optional<wire::PeerId> except) {

@@ -39,6 +39,9 @@ struct MinerTurnsTest : MinerPolicyTest {
         std::vector<std::string> entries;
         while (entries.size() < transactions)
             entries.push_back(net.tx("bob", std::ssize(entries) + 1, {note("x")}));
+        receive_block(miner, entries);
+    }
+    void receive_block(const std::string& miner, const std::vector<std::string>& entries) {
         const auto parent = net.chain->tip();
         const auto after = std::max<std::int64_t>(1, now.seconds - parent->header().iat.seconds);
         policy.tip_changed(*parent, **net.add(net.block_on(parent, entries, miner, after)), now);
@@ -132,6 +135,23 @@ TEST_F(MinerTurnsTest, a_miner_that_ignores_the_turns_cannot_keep_others_waiting
     EXPECT_EQ(wait_for_turn(), 0) << "the block has the same height";
     receive_block("alice");
     EXPECT_EQ(wait_for_turn(), 0);
+}
+
+// Threat: ignored-turns
+TEST_F(MinerTurnsTest, a_miner_with_several_keys_has_one_turn_and_delays_the_others_once) {
+    const auto add_miners = {net.tx("founder", 5, {net.set_roles("bob", {"miner"})}),
+                             net.register_wallet_tx("dave", {"miner"}, 6)};
+    receive_block("founder", add_miners);
+    receive_block("founder", MinerTurns::kBusyTransactions);
+    receive_block("alice", {net.tx("alice", 1, {net.set_key("alice", "carol")})});
+    receive_block("carol");
+    receive_block("founder");
+    EXPECT_EQ(wait_for_turn(), 1 + MinerTurns::kTurnSeconds);
+    receive_block("carol");
+    receive_block("dave");
+    receive_block("founder");
+    receive_block("dave");
+    EXPECT_EQ(wait_for_turn(), 1) << "alice has missed her turn";
 }
 
 }  // namespace engine

@@ -32,7 +32,7 @@ void MinerTurns::tip_changed(const chain::ValidBlock& common, const chain::Valid
     const auto last_known = std::max(common.height(), chain::kCreationEnd);
     for (const auto* block = &tip; block && block->height() > last_known;
          block = block->parent.get())
-        miners_[block->height()] = block->miner();
+        miners_[block->height()] = {block->miner(), block->miner_wallet};
     const auto count = ledger::wallets_with_role(tip.state, "miner").size();
     while (miners_.size() > count) miners_.erase(miners_.begin());
 
@@ -45,12 +45,13 @@ void MinerTurns::tip_changed(const chain::ValidBlock& common, const chain::Valid
 }
 
 std::optional<std::int64_t> MinerTurns::count_earlier(const base::KeyId& key) const {
-    std::vector<base::KeyId> order;  // the miner that has waited longest is first
+    std::vector<Miner> order;  // the miner that has waited longest is first
     for (const auto& miner : std::views::values(miners_)) {
-        std::erase(order, miner);
+        const auto turn = std::ranges::find(order, miner.wallet, &Miner::wallet);
+        if (turn != order.end()) order.erase(order.begin(), turn + 1);  // the others missed theirs
         order.push_back(miner);
     }
-    const auto own = std::ranges::find(order, key);
+    const auto own = std::ranges::find(order, key, &Miner::key);
     if (own == order.end()) return std::nullopt;
     return own - order.begin();
 }

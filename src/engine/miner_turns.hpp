@@ -19,6 +19,8 @@ namespace engine {
 ///
 /// A miner without one of these blocks never waits.  So a miner that ignores the turns can delay
 /// the others only for N blocks.  A block that replaces one of the same height delays nobody again.
+/// A miner that has missed its turn is no longer active.  Turns belong to wallets, because a miner
+/// can replace its key after each block.
 class MinerTurns {
   public:
     static constexpr std::int64_t kTurnSeconds = 2;
@@ -36,12 +38,16 @@ class MinerTurns {
     }
 
   private:
+    struct Miner {
+        base::KeyId key;
+        base::WalletId wallet;
+    };
     /// Returns how many active miners have waited longer, or nullopt if this one is not active.
     [[nodiscard]] std::optional<std::int64_t> count_earlier(const base::KeyId& key) const;
 
-    std::map<base::Height, base::KeyId> miners_;  // of the last blocks
-    base::Height highest_;                        // of all tips so far
-    base::Time grew_at_;                          // when the chain reached that height
+    std::map<base::Height, Miner> miners_;  // of the last blocks
+    base::Height highest_;                  // of all tips so far
+    base::Time grew_at_;                    // when the chain reached that height
     base::Time busy_until_;
     base::Time begins_at_;  // our turn
 };

@@ -300,6 +300,7 @@ void Loop::perform(engine::Reply reply) {
 }
 
 void Loop::perform(engine::SendMessage message) {
+    if (message.is_push) return network_.torrents().push(message.peer, std::move(message.bytes));
     network_.torrents().send(message.peer, std::move(message.bytes));
 }
 

@@ -448,6 +448,11 @@ void send_to(SharedState& state, wire::PeerId peer, std::string message) {
     limit_queues_of_strangers(state);
 }
 
+std::int64_t queued_bytes(const SharedState& state, wire::PeerId peer) {
+    const auto connection = find_peer(state, peer);
+    return connection == nullptr ? 0 : connection->queued_bytes();
+}
+
 void send_window_update(SharedState& state, wire::PeerId peer) {
     if (const auto connection = find_peer(state, peer)) connection->send_window_update();
 }

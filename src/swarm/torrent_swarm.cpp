@@ -297,6 +297,13 @@ void TorrentSwarm::send(wire::PeerId peer, std::string message) {
         send_to(*state, peer, std::move(message));
     });
 }
+void TorrentSwarm::push(wire::PeerId peer, std::string message) {
+    JOT_ASSERT(message.size() <= wire::kMessageBytesMax);
+    impl_->post([state = impl_->state, peer, message = std::move(message)]() mutable {
+        if (queued_bytes(*state, peer) < wire::kPushQueueBytes)
+            send_to(*state, peer, std::move(message));
+    });
+}
 void TorrentSwarm::disconnect(wire::PeerId peer) {
     impl_->post([state = impl_->state, peer] { disconnect_after_fault(*state, peer); });
 }

@@ -90,6 +90,8 @@ class TorrentSwarm final : public wire::Swarm {
 
     /// An empty message is a heartbeat: the peer gets no MessageReceived.
     void send(wire::PeerId peer, std::string message) override;
+    /// Like `send`, but drops the message if wire::kPushQueueBytes already wait for the peer.
+    void push(wire::PeerId peer, std::string message);
     /// The peer may connect again.  But if this node opened the connection, it does not open
     /// another one for ten minutes.
     void disconnect(wire::PeerId peer) override;

@@ -1,10 +1,11 @@
 """scripts/load measures a small network, reuses its folder, reports refusals, and stops its nodes when it is interrupted."""
 import json
 import re
+import signal
 import subprocess
 import sys
 
-from harness import FOLDER, JOTCHAIN, TESTS, is_running
+from harness import FOLDER, JOTCHAIN, TESTS, is_running, wait_for
 
 PREPARED = FOLDER / "load"
 COMMAND = [sys.executable, str(TESTS.parent / "scripts/load"), "--program", JOTCHAIN, "--folder", str(PREPARED),
@@ -28,6 +29,7 @@ def measures_a_network():
 
 def refuses_folders_that_do_not_fit():
     assert "at most 20 transactions" in load("--seconds=2", code=3).stderr
+    assert "prepared with --nodes 2" in load("--nodes=3", code=3).stderr
     assert "contains other files" in load(f"--folder={FOLDER}", code=3).stderr
 
 
@@ -38,15 +40,19 @@ def fails_if_the_nodes_refuse():
     assert "FAILED: The nodes accepted only 0 of 20" in output and "bad_signature" in output, output
 
 
-def stops_its_nodes_when_interrupted():
+def stops_its_nodes(signal_number, code):
     with subprocess.Popen(COMMAND, stderr=subprocess.PIPE, text=True) as process:
         pids = re.findall(r"\d+", next(line for line in process.stderr if "process ids" in line))
-        process.terminate()
-        assert process.wait() == 130
-    assert len(pids) == 2 and not any(map(is_running, pids)), pids
+        process.send_signal(signal_number)
+        assert process.wait() == code
+    assert len(pids) == 2, pids
+    if signal_number == signal.SIGKILL:
+        wait_for("the nodes to end", lambda: not any(map(is_running, pids)))
+    assert not any(map(is_running, pids)), pids
 
 
 measures_a_network()
 refuses_folders_that_do_not_fit()
 fails_if_the_nodes_refuse()
-stops_its_nodes_when_interrupted()
+stops_its_nodes(signal.SIGTERM, 130)
+stops_its_nodes(signal.SIGKILL, -signal.SIGKILL)
