@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "chain/test_network.hpp"
+#include "ledger/members.hpp"
 
 namespace engine {
 
@@ -139,17 +140,22 @@ TEST_F(MinerTurnsTest, a_miner_that_ignores_the_turns_cannot_keep_others_waiting
 
 // Threat: ignored-turns
 TEST_F(MinerTurnsTest, a_miner_with_several_keys_has_one_turn_and_delays_the_others_once) {
-    const auto add_miners = {net.tx("founder", 5, {net.set_roles("bob", {"miner"})}),
-                             net.register_wallet_tx("dave", {"miner"}, 6)};
+    const auto add_miners = {
+        net.tx("founder", 5, {net.set_roles("bob", {"miner"})}),
+        net.tx("founder", 6,
+               {ledger::register_wallet_action(net.wallet_token("dave", true), {"miner"})})};
     receive_block("founder", add_miners);
+    ASSERT_EQ(ledger::wallets_with_role(net.chain->tip()->state, "miner").size(), 4U);
     receive_block("founder", MinerTurns::kBusyTransactions);
     receive_block("alice", {net.tx("alice", 1, {net.set_key("alice", "carol")})});
     receive_block("carol");
+    now = net.next_time();
     receive_block("founder");
     EXPECT_EQ(wait_for_turn(), 1 + MinerTurns::kTurnSeconds);
     receive_block("carol");
     receive_block("dave");
     receive_block("founder");
+    now = net.next_time();
     receive_block("dave");
     EXPECT_EQ(wait_for_turn(), 1) << "alice has missed her turn";
 }
