@@ -23,7 +23,9 @@ LOCKS = {"atomic", "mutex"}
 FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "jemalloc/": "node/store_tasks",
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
            "openssl/": "base jose wallet node/http_tls swarm/tls",
-           "CLI/": "programs/jotchain/command_line", "p11-kit/": "wallet/pkcs11"}
+           "CLI/": "programs/jotchain/command_line", "p11-kit/": "wallet/pkcs11",
+           "toml++/": "programs/jotchain/config_file", "prometheus/": "node/metrics_text",
+           "libpq-fe.h": "postgres/connection"}
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"

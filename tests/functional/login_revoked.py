@@ -46,7 +46,7 @@ node.cli("submit", json.dumps([
 assert statuses(of_carol[0], of_dave[0]) == {401}
 for wallet in (carol, dave):
     assert call(proxy, "/v1/login", body=wallet.login_token(proxy))[1]["rule"] == "4.01"
-node.cli("restore", "carol")
+node.cli("reinstate", "carol")
 assert claims_of(new_key.log_in(proxy))["sub"] == dave.id
 # A new base file removes the states in which the wallet was revoked.
 restored_at = node.status()["height"]

@@ -136,6 +136,6 @@ assert f"revoked in block {block}" in listed()[member.id], listed()
 assert "rule 5.14 no_such_wallet" in founder.cli("roles", member.id, "miner", code=1)
 
 # An admin can restore it, with the same key and the same roles.
-founder.cli("restore", member.id)
+founder.cli("reinstate", member.id)
 wait_for_same_head([founder, member])
 assert "Registered student" in member.cli("submit", student(4))

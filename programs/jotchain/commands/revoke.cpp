@@ -39,7 +39,7 @@ void add_revoke(CommandLine& line) {
         line.add({.name = "revoke",
                   .summary = "Revoke a wallet.",
                   .details = "Only admins can do this. The network then accepts nothing that the "
-                             "wallet signs. Its records remain. `jotchain restore` undoes it.",
+                             "wallet signs. Its records remain. `jotchain reinstate` undoes it.",
                   .example = "jotchain revoke bob"});
     auto& options = command.make_options<RevokeOptions>();
     command

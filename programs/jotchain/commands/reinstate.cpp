@@ -7,12 +7,12 @@ namespace programs {
 
 namespace {
 
-struct RestoreOptions {
+struct ReinstateOptions {
     CommonOptions common;
     std::string wallet;
 };
 
-void restore(const RestoreOptions& options) {
+void reinstate(const ReinstateOptions& options) {
     const auto id = find_wallet_id(node_url(options.common), options.wallet);
     submit_actions(options.common,
                    {base::Json::object({{"action", "restore_wallet"}, {"wallet", id}})});
@@ -20,19 +20,19 @@ void restore(const RestoreOptions& options) {
 
 }  // namespace
 
-void add_restore(CommandLine& line) {
-    auto& command = line.add({.name = "restore",
-                              .summary = "Restore a wallet that was revoked.",
+void add_reinstate(CommandLine& line) {
+    auto& command = line.add({.name = "reinstate",
+                              .summary = "Reinstate a wallet that was revoked.",
                               .details = "Only admins can do this. The wallet has the same key and "
                                          "the same roles as before.",
-                              .example = "jotchain restore bob"});
-    auto& options = command.make_options<RestoreOptions>();
+                              .example = "jotchain reinstate bob"});
+    auto& options = command.make_options<ReinstateOptions>();
     command
         .add_text("wallet", options.wallet,
-                  "wallet to restore: its id, or its name if no other wallet has that name")
+                  "wallet to reinstate: its id, or its name if no other wallet has that name")
         .required();
     add_common_options(command, options.common, {.node = true, .wallet = true});
-    command.set_action([&options] { restore(options); });
+    command.set_action([&options] { reinstate(options); });
 }
 
 }  // namespace programs
