@@ -6,18 +6,7 @@ install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
 install(FILES README.md docs/SPEC.md docs/VERIFY.md docs/CONTRACTS.md docs/GLOSSARY.md packaging/copyright DESTINATION share/doc/jotchain)
 install(FILES docs/API.md docs/CERTIFICATES.md docs/ERRORS.md docs/HTTPS.md docs/IMPORT.md docs/KEYS.md
     DESTINATION share/doc/jotchain)
-install(FILES packaging/completion.bash DESTINATION share/bash-completion/completions RENAME jotchain)
-# The Debian policy requires that these files are compressed, without a time in the gzip header.
-foreach(pair "CHANGELOG.md share/doc/jotchain/changelog" "packaging/jotchain.1 share/man/man1/jotchain.1")
-    separate_arguments(pair UNIX_COMMAND ${pair})
-    list(GET pair 0 from)
-    list(GET pair 1 to)
-    get_filename_component(folder ${to} DIRECTORY)
-    get_filename_component(name ${to} NAME)
-    install(CODE "execute_process(COMMAND gzip -9nc ${CMAKE_SOURCE_DIR}/${from}
-        OUTPUT_FILE ${CMAKE_BINARY_DIR}/${name}.gz COMMAND_ERROR_IS_FATAL ANY)")
-    install(FILES ${CMAKE_BINARY_DIR}/${name}.gz DESTINATION ${folder})
-endforeach()
+include(packaging/generated_files.cmake)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_DIRECTORY ${CMAKE_BINARY_DIR}/package)
@@ -34,6 +23,6 @@ a signed JWT.  Nodes exchange blocks over BitTorrent and validate them
 themselves.  Contracts define the records and who may change them.")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${CMAKE_SOURCE_DIR}/packaging/postinst ${CMAKE_SOURCE_DIR}/packaging/prerm
-    ${CMAKE_SOURCE_DIR}/packaging/postrm)
+    ${CMAKE_SOURCE_DIR}/packaging/postrm ${CMAKE_SOURCE_DIR}/packaging/conffiles)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 include(CPack)

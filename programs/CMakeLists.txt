@@ -18,6 +18,10 @@ target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 add_dependencies(jotchain web)
 set_source_files_properties(site/check_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_BINARY_DIR}/web"
     OBJECT_DEPENDS ${PROJECT_BINARY_DIR}/web/check.html SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+# The assembler also includes the hand-written part of the man page.
+set_source_files_properties(jotchain/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
+    OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/packaging/jotchain.1.in SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+target_link_libraries(jotchain PRIVATE PkgConfig::toml)
 
 # The simulator contains the keys of the tests, so that it needs no files.
 set(sim_keys "")

@@ -47,7 +47,7 @@ PHRASES = {
 
 FOLDERS = ("src", "programs", "tests", "bench", "docs", "scripts", "web", "packaging", "contracts", "cmake", ".ci",
            "clients")
-SUFFIXES = {"", ".1", ".bash", ".c", ".cjs", ".cmake", ".cpp", ".css", ".def", ".hpp", ".html", ".inc", ".jot", ".js",
+SUFFIXES = {"", ".c", ".cjs", ".cmake", ".cpp", ".css", ".def", ".hpp", ".html", ".in", ".inc", ".jot", ".js",
             ".json", ".md", ".oasm", ".py", ".service", ".ts", ".tsx", ".txt"}
 DATA = ("tests/fuzz/corpus/", "tests/vectors/chains/")
 EXEMPT = {"CHANGELOG.md", "docs/GLOSSARY.md", "scripts/plain_words.py"}

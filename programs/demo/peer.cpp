@@ -37,7 +37,7 @@ void DemoPeer::start(const std::string& link, const DemoOptions& options,
     if (!link.empty()) arguments.push_back(link);
     arguments.insert(arguments.end(),
                      {"--home", home, "--passphrase-file", home + "/passphrase", "--mine", "--json",
-                      "--log-level", options.trace ? "trace" : "info"});
+                      "--no-config", "--log-level", options.trace ? "trace" : "info"});
     process = std::make_unique<Process>(std::move(arguments), options.keep);
     if (options.trace) process->copy_output_to(home + "/node.log");
     const auto ready = process->wait_for("ready", std::chrono::seconds{60}, on_line);

@@ -160,7 +160,7 @@ void DevNetwork::start_node() {
         std::vector<std::string>{"node", "--json", "--home", common_.home, "--passphrase-file",
                                  common_.passphrase_file, "--mine", "--alone", "--listen",
                                  "127.0.0.1", "--port", "-1", "--api", "127.0.0.1", "--api-port",
-                                 std::to_string(api_port_), "--api-rate", "0"},
+                                 std::to_string(api_port_), "--api-rate", "0", "--no-config"},
         false);
     const auto ready = node_->wait_for("ready", std::chrono::seconds{60});
     url_ = "http://127.0.0.1:" + std::to_string(number_of(ready, "api"));

@@ -4,13 +4,13 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
-#include <charconv>
-#include <ranges>
 #include <sstream>
 
+#include "base/assert.hpp"
 #include "base/id.hpp"
 #include "base/nearest.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/text_layout.hpp"
 
 namespace programs {
 
@@ -19,23 +19,6 @@ namespace {
 constexpr std::size_t kWidth = 80;          // columns of the help
 constexpr std::size_t kOptionColumn = 26;   // in which descriptions of options begin
 constexpr std::size_t kCommandColumn = 15;  // in which descriptions of commands begin
-
-/// Breaks a text into lines of at most `width` columns.
-std::string wrap(std::string_view text, std::size_t width) {
-    std::string wrapped;
-    std::size_t column = 0;
-    for (const auto part : std::views::split(text, ' ')) {
-        const std::string_view word{part.begin(), part.end()};
-        if (column > 0 && column + 1 + word.size() > width) {
-            wrapped += '\n';
-            column = 0;
-        }
-        if (column > 0) wrapped += ' ';
-        wrapped += word;
-        column += word.size() + (column > 0 ? 1 : 0);
-    }
-    return wrapped;
-}
 
 /// Formats the text of `--help`.
 class HelpFormatter final : public CLI::Formatter {
@@ -54,22 +37,26 @@ class HelpFormatter final : public CLI::Formatter {
     std::string make_description(const CLI::App* app) const override {
         auto description = app->get_description();
         std::ranges::replace(description, '\n', ' ');
-        return wrap(description, kWidth) + "\n\n";
+        return wrap_text(description, kWidth) + "\n\n";
     }
     std::string make_subcommand(const CLI::App* app) const override {
         const auto description = app->get_description();
         const auto summary = std::string_view{description}.substr(0, description.find('\n'));
         std::stringstream out;
-        CLI::detail::format_help(out, app->get_name(), wrap(summary, kWidth - kCommandColumn),
+        CLI::detail::format_help(out, app->get_name(), wrap_text(summary, kWidth - kCommandColumn),
                                  kCommandColumn);
         return out.str();
+    }
+    std::string make_option_name(const CLI::Option* option, bool is_argument) const override {
+        if (!option->get_fnames().empty()) return "--[no-]" + option->get_lnames().front();
+        return CLI::Formatter::make_option_name(option, is_argument);
     }
     std::string make_option_opts(const CLI::Option* option) const override {
         const auto& value = option->get_option_text();
         return value.empty() ? "" : ' ' + value;
     }
     std::string make_option_desc(const CLI::Option* option) const override {
-        return wrap(option->get_description(), kWidth - kOptionColumn);
+        return wrap_text(option->get_description(), kWidth - kOptionColumn);
     }
 };
 
@@ -186,11 +173,13 @@ void check_parent_options(const CLI::App& command) {
 
 Option Option::required() const {
     option_->required();
+    info_->required = true;
     return *this;
 }
 
 Option Option::hidden() const {
     option_->group("");
+    info_->hidden = true;
     return *this;
 }
 
@@ -204,62 +193,120 @@ Option Option::needs(Option other) const {
     return *this;
 }
 
-std::string Command::with_default(const std::string& name, std::string help,
-                                  const std::string& value) {
-    if (name.starts_with('-') && !value.empty() && help.find("(default") == std::string::npos)
-        help += " (default: " + value + ')';
-    return help;
+Option Option::add_consequence(std::string condition, std::string text) const {
+    info_->consequences.push_back({std::move(condition), std::move(text)});
+    return *this;
+}
+
+OptionInfo& Command::add_info(OptionInfo::Kind kind, const std::string& name, std::string help,
+                              const std::string& preset) {
+    auto& info = infos_.emplace_back();
+    info.kind = kind;
+    info.name = option_name(name);
+    if (const auto comma = info.name.find(','); comma != std::string::npos) {
+        info.short_name = info.name.substr(0, comma);
+        info.name.erase(0, comma + 1);
+    }
+    info.value_name = value_name(name);
+    info.help = std::move(help);
+    if (!info.value_name.empty() && !preset.empty() && !info.help.contains("(default"))
+        info.help += " (default: " + preset + ')';
+    if (kind != OptionInfo::Kind::list) info.preset = {preset};
+    info.topic = topic_;
+    return info;
 }
 
 Option Command::add_text(const std::string& name, std::string& value, std::string help) {
-    help = with_default(name, std::move(help), value);
-    auto* option = app_->add_option(option_name(name), value, help);
+    auto& info = add_info(OptionInfo::Kind::text, name, std::move(help), value);
+    info.set = [&value](const OptionValues& given) { value = given.front(); };
+    auto* option = app_->add_option(option_name(name), value, info.help);
     option->transform(unmark_id);
-    return Option{option->option_text(value_name(name))};
+    return {option->option_text(info.value_name), info};
 }
 
 Option Command::add_list(const std::string& name, std::vector<std::string>& values,
                          std::string help) {
-    auto* option = app_->add_option(option_name(name), values, std::move(help));
+    auto& info = add_info(OptionInfo::Kind::list, name, std::move(help), "");
+    info.preset = values;
+    info.set = [&values](const OptionValues& given) { values = given; };
+    auto* option = app_->add_option(option_name(name), values, info.help);
     // One value after each `--peer`: the next word may be an argument.
     if (name.starts_with('-')) option->allow_extra_args(false);
     option->transform(unmark_id);
-    return Option{option->option_text(value_name(name))};
+    return {option->option_text(info.value_name), info};
 }
 
 Option Command::add_flag(const std::string& name, bool& value, std::string help) {
-    return Option{app_->add_flag(name, value, std::move(help))};
+    auto& info = add_info(OptionInfo::Kind::flag, name, std::move(help), value ? "true" : "false");
+    info.choices = {"true", "false"};
+    info.set = [&value](const OptionValues& given) { value = given.front() == "true"; };
+    if (info.is_setting()) return add_negatable(info);
+    return {app_->add_flag(name, value, info.help), info};
+}
+
+Option Command::add_flag(const std::string& name, std::optional<bool>& value, std::string help) {
+    auto& info = add_info(OptionInfo::Kind::flag, name, std::move(help), "auto");
+    JOT_ASSERT(info.is_setting());
+    info.choices = {"true", "false", "auto"};
+    info.set = [&value](const OptionValues& given) {
+        value.reset();
+        if (given.front() != "auto") value = given.front() == "true";
+    };
+    return add_negatable(info);
+}
+
+Option Command::add_negatable(OptionInfo& info) {
+    return {app_->add_flag(info.name + ",!" + info.negation())->description(info.help), info};
+}
+
+Option Command::add_checked(OptionInfo& info, const std::string& name) {
+    const auto parse = [&info](const std::string& text) {
+        try {
+            info.set({check_value(info, text, info.name)});
+        } catch (const UsageError& error) {
+            throw CLI::ValidationError{error.what()};  // so that --help still has precedence
+        }
+    };
+    auto* option = app_->add_option_function<std::string>(option_name(name), parse, info.help);
+    return {option->option_text(info.value_name), info};
 }
 
 Option Command::add_number(const std::string& name, std::function<void(std::int64_t)> set,
-                           Range range, const std::string& help) {
-    const auto parse = [name = option_name(name), set = std::move(set),
-                        range](const std::string& text) {
-        std::int64_t number = 0;
-        const char* end = text.data() + text.size();
-        const auto read = std::from_chars(text.data(), end, number);
-        if (read.ec != std::errc{} || read.ptr != end || number < range.min || number > range.max)
-            throw CLI::ValidationError{name, text + " is not a whole number from " +
-                                                 std::to_string(range.min) + " to " +
-                                                 std::to_string(range.max) + '.'};
-        set(number);
+                           Range range, std::string help, const std::string& preset) {
+    auto& info = add_info(OptionInfo::Kind::number, name, std::move(help), preset);
+    info.range = range;
+    info.set = [set = std::move(set)](const OptionValues& given) {
+        set(std::stoll(given.front()));
     };
-    auto* option = app_->add_option_function<std::string>(option_name(name), parse, help);
-    return Option{option->option_text(value_name(name))};
+    return add_checked(info, name);
 }
 
 Option Command::add_choice(const std::string& name, std::function<void(std::size_t)> set,
-                           std::vector<std::string> words, const std::string& help) {
-    const auto parse = [name = option_name(name), set = std::move(set),
-                        words = std::move(words)](const std::string& text) {
-        const auto found = std::ranges::find(words, text);
-        if (found == words.end())
-            throw CLI::ValidationError{name, text + " is not one of " +
-                                                 CLI::detail::join(words, ", ") + '.'};
-        set(static_cast<std::size_t>(found - words.begin()));
+                           std::vector<std::string> words, std::string help,
+                           const std::string& preset) {
+    auto& info = add_info(OptionInfo::Kind::choice, name, std::move(help), preset);
+    info.choices = std::move(words);
+    info.set = [&info, set = std::move(set)](const OptionValues& given) {
+        const auto found = std::ranges::find(info.choices, given.front());
+        set(static_cast<std::size_t>(found - info.choices.begin()));
     };
-    auto* option = app_->add_option_function<std::string>(option_name(name), parse, help);
-    return Option{option->option_text(value_name(name))};
+    return add_checked(info, name);
+}
+
+Option Command::add_to_settings(const std::string& name) {
+    const auto info = std::ranges::find(infos_, name, &OptionInfo::name);
+    JOT_ASSERT(info != infos_.end() && info->kind != OptionInfo::Kind::flag);
+    info->topic = topic_;
+    return {app_->get_option(name), *info};
+}
+
+void Command::run() const {
+    if (prepare_) prepare_();
+    action_();
+}
+
+OptionValues Command::given_values(const OptionInfo& option) const {
+    return app_->get_option(option.name)->results();
 }
 
 CommandLine::CommandLine(std::string program, std::string summary, std::string version)
@@ -284,13 +331,23 @@ CLI::App* CommandLine::add_app(const CommandInfo& info) {
     app->group(top ? section_ : "Commands");
     app->require_subcommand(0, 1);
     app->footer("Example:\n  " + info.example);
+    descriptions_.push_back({info, section_, nullptr});
     return app;
 }
 
 void CommandLine::add_group(const CommandInfo& info) { add_app(info)->require_subcommand(1); }
 
 Command& CommandLine::add(const CommandInfo& info) {
-    return *commands_.emplace_back(std::make_unique<Command>(add_app(info)));
+    auto& command = *commands_.emplace_back(std::make_unique<Command>(add_app(info)));
+    descriptions_.back().command = &command;
+    return command;
+}
+
+const Command& CommandLine::get(const std::string& name) const {
+    const auto found = std::ranges::find_if(
+        descriptions_, [&name](const CommandDescription& one) { return one.info.name == name; });
+    JOT_ASSERT(found != descriptions_.end() && found->command != nullptr);
+    return *found->command;
 }
 
 const Command* CommandLine::parse(int argc, const char* const* argv) {

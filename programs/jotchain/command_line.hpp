@@ -3,6 +3,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -10,6 +11,8 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+
+#include "programs/jotchain/option_info.hpp"
 
 namespace CLI {
 class App;
@@ -23,7 +26,7 @@ namespace programs {
 /// An option of a command.
 class Option {
   public:
-    explicit Option(CLI::Option* option) : option_{option} {}
+    Option(CLI::Option* option, OptionInfo& info) : option_{option}, info_{&info} {}
     Option required() const;
     /// Leaves the option out of the help.
     Option hidden() const;
@@ -32,14 +35,20 @@ class Option {
     /// Refuses a command line with this option, but without the other one.
     Option needs(Option other) const;
 
-  private:
-    CLI::Option* option_;
-};
+    // These sentences tell an operator what a value of a setting causes.  A number needs the first
+    // two, and each other setting needs at least one.
+    Option too_low(std::string text) const { return add_consequence("Too low", std::move(text)); }
+    Option too_high(std::string text) const { return add_consequence("Too high", std::move(text)); }
+    Option if_off(std::string text) const { return add_consequence("If off", std::move(text)); }
+    Option if_on(std::string text) const { return add_consequence("If on", std::move(text)); }
+    Option if_empty(std::string text) const { return add_consequence("If empty", std::move(text)); }
+    Option if_wrong(std::string text) const { return add_consequence("If wrong", std::move(text)); }
 
-/// The lowest and the highest value that a number may have.
-struct Range {
-    std::int64_t min = 0;
-    std::int64_t max = 0;
+  private:
+    Option add_consequence(std::string condition, std::string text) const;
+
+    CLI::Option* option_;
+    OptionInfo* info_;
 };
 
 /// A command with its options, such as `submit` or `wallet new`.
@@ -66,16 +75,18 @@ class Command {
     /// An option that may be repeated, or all remaining arguments.
     Option add_list(const std::string& name, std::vector<std::string>& values, std::string help);
     Option add_flag(const std::string& name, bool& value, std::string help);
+    /// A setting that can be on, off or `auto`, which leaves the variable empty.
+    Option add_flag(const std::string& name, std::optional<bool>& value, std::string help);
     template <std::integral Number>
     Option add_number(const std::string& name, Number& value, Range range, std::string help) {
         return add_number(
             name, [&value](std::int64_t given) { value = static_cast<Number>(given); }, range,
-            with_default(name, std::move(help), std::to_string(value)));
+            std::move(help), std::to_string(value));
     }
     Option add_number(const std::string& name, std::optional<std::int64_t>& value, Range range,
                       std::string help) {
         return add_number(
-            name, [&value](std::int64_t given) { value = given; }, range, std::move(help));
+            name, [&value](std::int64_t given) { value = given; }, range, std::move(help), "");
     }
     /// An option whose value is one of these words.  Each word sets the variable to its value.
     template <class Value>
@@ -89,24 +100,44 @@ class Command {
         }
         return add_choice(
             name, [&value, choices](std::size_t index) { value = choices.at(index).second; },
-            std::move(words), with_default(name, std::move(help), preset));
+            std::move(words), std::move(help), preset);
     }
 
+    /// The options that are added from now on are settings with this heading.  The function that
+    /// `set_preparation` gets must call `apply_settings` (settings.hpp), which sets their
+    /// variables.
+    void begin_settings(std::string topic) { topic_ = std::move(topic); }
+    /// Makes a setting of an option with a value that was added before `begin_settings`.
+    Option add_to_settings(const std::string& name);
+    void end_settings() { topic_.clear(); }
+
+    /// Sets what happens after the command line was read, and before the action.
+    void set_preparation(std::function<void()> prepare) { prepare_ = std::move(prepare); }
     /// Sets what the command does.
     void set_action(std::function<void()> action) { action_ = std::move(action); }
-    void run() const { action_(); }
+    void run() const;
+
     [[nodiscard]] const CLI::App* app() const { return app_; }
+    /// The options and arguments, in the order in which they were added.
+    [[nodiscard]] const std::deque<OptionInfo>& option_infos() const { return infos_; }
+    /// Returns a value for each time that the command line contains the option.
+    [[nodiscard]] OptionValues given_values(const OptionInfo& option) const;
 
   private:
-    static std::string with_default(const std::string& name, std::string help,
-                                    const std::string& value);
+    OptionInfo& add_info(OptionInfo::Kind kind, const std::string& name, std::string help,
+                         const std::string& preset);
+    Option add_checked(OptionInfo& info, const std::string& name);
+    Option add_negatable(OptionInfo& info);
     Option add_number(const std::string& name, std::function<void(std::int64_t)> set, Range range,
-                      const std::string& help);
+                      std::string help, const std::string& preset);
     Option add_choice(const std::string& name, std::function<void(std::size_t)> set,
-                      std::vector<std::string> words, const std::string& help);
+                      std::vector<std::string> words, std::string help, const std::string& preset);
 
     CLI::App* app_;
     std::shared_ptr<void> options_;
+    std::deque<OptionInfo> infos_;  // a deque, because `Option` points into it
+    std::string topic_;
+    std::function<void()> prepare_;
     std::function<void()> action_;
 };
 
@@ -115,6 +146,13 @@ struct CommandInfo {
     std::string summary;       // one sentence, which the list of commands shows too
     std::string details = {};  // more sentences for the help of this command
     std::string example;
+};
+
+/// A command or a group of commands, for the man page and the shell completions.
+struct CommandDescription {
+    CommandInfo info;
+    std::string section;
+    const Command* command = nullptr;  // null for a group
 };
 
 /// All commands of the program.
@@ -136,12 +174,20 @@ class CommandLine {
     /// version, which this function prints.  Throws UsageError.
     const Command* parse(int argc, const char* const* argv);
 
+    /// Returns a command by its name, such as "wallet new".  Requires: it has been added.
+    [[nodiscard]] const Command& get(const std::string& name) const;
+    /// All commands and groups, in the order of the help.
+    [[nodiscard]] const std::vector<CommandDescription>& descriptions() const {
+        return descriptions_;
+    }
+
   private:
     CLI::App* add_app(const CommandInfo& info);
 
     std::unique_ptr<CLI::App> app_;
     std::string section_;
     std::vector<std::unique_ptr<Command>> commands_;
+    std::vector<CommandDescription> descriptions_;
 };
 
 /// Splits a value such as `miner,witness`.  Returns an empty list for an empty text.

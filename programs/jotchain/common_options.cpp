@@ -18,7 +18,8 @@ std::string default_home() {
 
 void add_common_options(Command& command, CommonOptions& options, CommandUses uses) {
     options.home = default_home();
-    command.add_text("--home DIR", options.home, "data directory of the node");
+    command.add_text("--home DIR", options.home,
+                     "data directory of the node (default: $JOTCHAIN_HOME, or ~/.jotchain)");
     if (uses.wallet)
         command.add_text("--wallet NAME", options.wallet,
                          std::string{uses.node ? "wallet to sign with" : "wallet to use"} +

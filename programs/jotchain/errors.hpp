@@ -7,7 +7,8 @@
 namespace programs {
 
 // Exit codes of jotchain: 0 success; 1 a rule or a contract refused the request, it was not
-// confirmed in time, or `status` or `verify` found a problem; 2 wrong usage; 3 the machine failed.
+// confirmed in time, or `status`, `verify` or `config check` found a problem; 2 wrong usage or a
+// mistake in the configuration; 3 the machine failed.
 
 /// A rule, a contract or a node refused the request.  Exit code 1.
 class RefusedError : public std::runtime_error {

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <optional>
+#include <string>
+
 #include "node/node.hpp"
 #include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/settings.hpp"
 
 namespace programs {
 
@@ -10,12 +14,19 @@ namespace programs {
 struct NodeOptions {
     CommonOptions common;
     node::Options node;
-    bool detach = false;
-    std::string
-        previous_passphrase_file;  // return when the node is ready; it continues in the background
+    bool detach = false;  // return when the node is ready; it continues in the background
+    std::string previous_passphrase_file;
+    std::optional<bool> lsd;  // sets `node.lsd` or `node.no_lsd`
+    SettingSources sources;
+    Configuration configuration;  // where the values above come from
 };
 
+/// Adds the options of a node.  When the action of the command runs, `options` also has the values
+/// from the configuration file and the environment.
 void add_node_options(Command& command, NodeOptions& options);
+
+/// Throws UsageError if the options do not fit together.  Writes addresses in their normal form.
+void check_node_options(NodeOptions& options);
 
 /// Runs the node until it is stopped, or until it is ready with `detach`.  `link` is the network to
 /// join; null if the data directory has one already.

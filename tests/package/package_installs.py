@@ -118,7 +118,7 @@ class Node:
 
 def check_documents():
     docs = CHROOT / "usr/share/doc/jotchain"
-    for name in ("README.md", "SPEC.md", "VERIFY.md", "copyright"):
+    for name in ("README.md", "SPEC.md", "VERIFY.md", "CONFIGURATION.md", "copyright"):
         assert (docs / name).stat().st_size > 0, name
     assert gzip.decompress((docs / "changelog.gz").read_bytes()) == (
         ROOT / "CHANGELOG.md").read_bytes()
@@ -129,6 +129,11 @@ def check_documents():
     complete = ("source /usr/share/bash-completion/completions/jotchain;"
                 "COMP_WORDS=(jotchain network cr) COMP_CWORD=2; _jotchain; echo ${COMPREPLY[@]}")
     assert run(*inside("bash", "-c", complete)).split() == ["create"]
+    for shell, path in ("zsh", "zsh/vendor-completions/_jotchain"), ("fish", "fish/vendor_completions.d/jotchain.fish"):
+        assert (CHROOT / "usr/share" / path).read_text().strip() == jotchain("completion", shell), shell
+    settings = json.loads(jotchain("config", "check", "--home", "/var/lib/jotchain", "--json"))
+    assert settings["file"] == "/etc/jotchain/jotchain.toml" and settings["settings"]["api_port"]["value"] == 8001
+    assert settings["file"] in run(*inside("dpkg-query", "-W", "-f", "${Conffiles}", "jotchain"))
 
 
 def check_unit():

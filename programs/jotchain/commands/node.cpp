@@ -8,7 +8,9 @@ void add_node(CommandLine& line) {
         {.name = "node",
          .summary = "Run the node of a data directory.",
          .details = "The node runs until it receives SIGINT or SIGTERM. The data directory must "
-                    "belong to a network: see `jotchain network create` and `jotchain join`.",
+                    "belong to a network: see `jotchain network create` and `jotchain join`. "
+                    "Its settings can also come from jotchain.toml and the environment: see "
+                    "`jotchain config check --help`.",
          .example = "jotchain node --mine --detach"});
     auto& options = command.make_options<NodeOptions>();
     add_node_options(command, options);

@@ -1,0 +1,27 @@
+# Installs the files that the built program prints, and the compressed changelog.
+
+# jot_install_output(PATH COMMAND…): installs the output of a command as PATH.  The Debian policy requires that some
+# files are compressed, without a time in the gzip header.  So a PATH that ends with .gz is compressed.
+function(jot_install_output path)
+    get_filename_component(folder ${path} DIRECTORY)
+    get_filename_component(name ${path} NAME)
+    set(output ${CMAKE_BINARY_DIR}/installed/${name})
+    file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/installed)
+    list(JOIN ARGN "\" \"" command)
+    set(compress "")
+    if(name MATCHES "[.]gz$")
+        set(compress "COMMAND gzip -9n")
+    endif()
+    install(CODE "execute_process(COMMAND \"${command}\" ${compress} OUTPUT_FILE \"${output}\" COMMAND_ERROR_IS_FATAL ANY)")
+    install(FILES ${output} DESTINATION ${folder})
+endfunction()
+
+set(built_program $<TARGET_FILE:jotchain>)
+jot_install_output(share/doc/jotchain/changelog.gz cat ${CMAKE_SOURCE_DIR}/CHANGELOG.md)
+jot_install_output(share/man/man1/jotchain.1.gz ${built_program} manual)
+jot_install_output(share/bash-completion/completions/jotchain ${built_program} completion bash)
+jot_install_output(share/zsh/vendor-completions/_jotchain ${built_program} completion zsh)
+jot_install_output(share/fish/vendor_completions.d/jotchain.fish ${built_program} completion fish)
+# packaging/conffiles lists this file, so dpkg keeps the operator's changes in an upgrade.
+jot_install_output(/etc/jotchain/jotchain.toml ${built_program} config example --service)
+install(FILES docs/CONFIGURATION.md DESTINATION share/doc/jotchain)

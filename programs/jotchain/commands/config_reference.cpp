@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/setting_texts.hpp"
+
+namespace programs {
+
+void add_config_reference(CommandLine& line) {
+    auto& command =
+        line.add({.name = "config reference",
+                  .summary = "Print the reference of all settings in Markdown.",
+                  .details = "CONFIGURATION.md in /usr/share/doc/jotchain contains the same text.",
+                  .example = "jotchain config reference | less"});
+    command.set_action([&line] { print(write_settings_reference(line.get("node"))); });
+}
+
+}  // namespace programs

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/config_file.hpp"
+
+#include <toml++/toml.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+namespace {
+
+/// Also true for a file that cannot be examined, and for a broken link.  The node must then report
+/// the error, and not start with other settings.
+bool may_exist(const std::string& path) {
+    std::error_code ignored;
+    return std::filesystem::symlink_status(path, ignored).type() !=
+           std::filesystem::file_type::not_found;
+}
+
+ConfigEntry make_config_entry(const toml::key& key, const toml::node& value) {
+    using enum ConfigEntry::Type;
+    ConfigEntry entry{std::string{key.str()}, key.source().begin.line, other, {}};
+    if (const auto* flag = value.as_boolean()) {
+        entry.type = boolean;
+        entry.values.emplace_back(flag->get() ? "true" : "false");
+    } else if (const auto* number = value.as_integer()) {
+        entry.type = integer;
+        entry.values.push_back(std::to_string(number->get()));
+    } else if (const auto* text = value.as_string()) {
+        entry.type = string;
+        entry.values.push_back(text->get());
+    } else if (value.is_table() || value.is_array_of_tables()) {
+        entry.type = section;
+    } else if (const auto* list = value.as_array();
+               list != nullptr &&
+               (list->empty() || list->is_homogeneous(toml::node_type::string))) {
+        entry.type = strings;
+        for (const auto& item : *list) entry.values.push_back(item.as_string()->get());
+    }
+    return entry;
+}
+
+}  // namespace
+
+bool is_service_home(const std::string& home) {
+    std::error_code ignored;
+    const auto path = std::filesystem::absolute(home, ignored) / "";
+    return path.lexically_normal() == std::filesystem::path{kServiceHome} / "" ||
+           std::filesystem::equivalent(home, kServiceHome, ignored);
+}
+
+std::string find_config_file(const std::string& home) {
+    const auto own = (std::filesystem::path{home} / "jotchain.toml").string();
+    if (may_exist(own)) return own;
+    return is_service_home(home) && may_exist(kServiceConfigFile) ? kServiceConfigFile : "";
+}
+
+std::vector<ConfigEntry> read_config_file(const std::string& path) {
+    std::error_code error;
+    if (!std::filesystem::exists(path, error) && error)
+        throw UsageError{path + " cannot be read: " + error.message() + '.'};
+    const auto text = read_text(path);
+    std::vector<ConfigEntry> entries;
+    try {
+        const toml::table table = toml::parse(std::string_view{text});
+        for (const auto& [key, value] : table) entries.push_back(make_config_entry(key, value));
+    } catch (const toml::parse_error& mistake) {
+        const auto& at = mistake.source().begin;
+        throw UsageError{path + ':' + std::to_string(at.line) + ':' + std::to_string(at.column) +
+                         ": This is not valid TOML. " + std::string{mistake.description()} +
+                         ". Write each setting once, as key = value, and put text in quotes."};
+    }
+    std::ranges::sort(entries, {}, &ConfigEntry::line);
+    return entries;
+}
+
+}  // namespace programs
