@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "api/credentials.hpp"
+#include "node/log_text.hpp"
 #include "programs/jotchain/background.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -66,6 +67,15 @@ void run_until_signal(node::Node& node, const wire::Magnet* link) {
         throw;
     }
     end_waiter();
+}
+
+/// Makes the error that ends a node the last event of its log.  The message can quote a peer, so it
+/// is escaped like all other events.
+[[noreturn]] void end_with_failure(const std::exception& error, node::Logger::Style style) {
+    node::Logger{style}.write("failed", error.what(), base::Json::object(), node::Level::error);
+    if (!node::is_stderr_in_log())
+        print_error("error: " + node::escape_for_log(node::shorten_for_log(error.what())));
+    throw ExitCode{3};
 }
 
 }  // namespace
@@ -282,9 +292,14 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     if (keys.signer != nullptr && !options.node.vote_without_history)
         options.node.vote_without_history = is_unused_key(common.home, keys.signer->key().id());
     const auto run_here = [&] {
-        node::Node node{std::move(options.node), std::move(keys.signer),
-                        std::move(keys.previous_signer), wallet::random_bytes};
-        run_until_signal(node, link);
+        const auto style = options.node.log;
+        try {
+            node::Node node{std::move(options.node), std::move(keys.signer),
+                            std::move(keys.previous_signer), wallet::random_bytes};
+            run_until_signal(node, link);
+        } catch (const std::exception& error) {
+            end_with_failure(error, style);
+        }
     };
     if (!options.detach) return run_here();
     const auto log_file = common.home + "/node.log";

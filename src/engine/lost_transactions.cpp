@@ -14,8 +14,8 @@ std::string describe(const RemovalReason& why) {
         return std::string{rule.text} + " (rule " + std::string{rule.number} + ' ' +
                std::string{rule.name} + ')';
     }
-    const auto& receipt = std::get<ledger::Receipt>(why);
-    return "refused by the contract" + (receipt.message.empty() ? "" : ": " + receipt.message);
+    // The message of a contract can quote a record, so it does not belong in the log.
+    return "refused by the contract; `jotchain tx` shows the reason";
 }
 
 }  // namespace

@@ -95,6 +95,18 @@ std::ptrdiff_t count_log_lines(const Effects& effects, std::string_view text) {
 
 }  // namespace
 
+TEST(LostTransactions, keep_the_message_of_a_contract_out_of_the_log) {
+    chain::TestNetwork net;
+    ledger::Receipt receipt;
+    receipt.message = "Zoë has failed";
+    ledger::ValidationCache cache;
+    const auto& tip = *net.chain->tip();
+    const auto lines = LostTransactions{}.add_removed(
+        {{net.tx("bob", 1, {chain::note("one")}), receipt}}, tip, tip, cache);
+    EXPECT_TRUE(lines.at(0).contains("refused by the contract"));
+    EXPECT_FALSE(lines.at(0).contains("Zoë"));
+}
+
 TEST(Engine, shows_transactions_that_a_reorganisation_has_made_invalid) {
     Branches branches;
     auto& net = branches.net;

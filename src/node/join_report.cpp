@@ -34,8 +34,8 @@ void JoinReport::update() {
     Json::Array addresses;
     for (const auto& [address, outcome] : attempts)
         addresses.push_back(Json::object({{"address", address}, {"outcome", outcome}}));
-    log_.write("waiting", explain_waiting(attempts),
-               Json::object({{"addresses", std::move(addresses)}}), Level::warning);
+    log_.write_lines("waiting", explain_waiting(attempts),
+                     Json::object({{"addresses", std::move(addresses)}}), Level::warning);
 }
 
 }  // namespace node

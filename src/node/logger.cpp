@@ -10,11 +10,15 @@
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
+#include <ctime>
 #include <map>
+#include <ranges>
 #include <system_error>
 #include <utility>
 
 #include "base/invisible.hpp"
+#include "node/log_text.hpp"
 
 namespace node {
 
@@ -80,34 +84,69 @@ LogOutput& log_output() {
     return output;
 }
 
+/// The journal of systemd takes the priority of a line from a prefix such as <4>: see sd-daemon(3).
+/// Returns an empty text if the output is not the journal.
+std::string journal_prefix(Level level) {
+    constexpr std::array<const char*, 5> kPrefixes{"<3>", "<4>", "<6>", "<7>", "<7>"};
+    const char* stream = std::getenv("JOURNAL_STREAM");
+    struct stat output {};
+    const bool is_journal = stream != nullptr && ::fstat(STDOUT_FILENO, &output) == 0 &&
+                            fmt::format("{}:{}", output.st_dev, output.st_ino) == stream;
+    return is_journal ? kPrefixes.at(static_cast<std::size_t>(level)) : "";
+}
+
+std::string log_level_name(Level level) { return kLevelNames.at(static_cast<std::size_t>(level)); }
+
+std::string log_level_prefix(Level level) {
+    return level == Level::info ? "" : log_level_name(level) + ": ";
+}
+
+std::string text_log_line(std::string_view text, Level level) {
+    if (text.empty()) return {};
+    return fmt::format("{}{:%FT%TZ} {}{}\n", journal_prefix(level), fmt::gmtime(std::time(nullptr)),
+                       log_level_prefix(level), escape_for_log(text));
+}
+
+std::string json_log_line(std::string_view event, std::string_view text, base::Json values,
+                          Level level) {
+    values.set("event", event);
+    values.set("level", log_level_name(level));
+    values.set("time", milliseconds_now());
+    if (!text.empty()) values.set("text", text);
+    return journal_prefix(level) + escape_for_log(base::write_json(values)) + '\n';
+}
+
 }  // namespace
 
 void Logger::write(std::string_view event, std::string_view text, base::Json values,
                    Level level) const {
     if (!is_enabled(level)) return;
-    const std::string level_name = kLevelNames.at(static_cast<std::size_t>(level));
-    std::string line = base::escape_invisible(text);  // it may contain texts of peers
-    if (style_ == Style::json) {
-        values.set("event", event);
-        values.set("level", level_name);
-        values.set("time", milliseconds_now());
-        if (!text.empty()) values.set("text", text);
-        line = base::write_json(values);
-    } else if (level != Level::info) {
-        line.insert(0, level_name + ": ");
-    }
-    if (line.empty()) return;
+    if (style_ == Style::plain)
+        append(event, log_level_prefix(level) + base::escape_invisible(text) + '\n');
+    else if (style_ == Style::json)
+        append(event, json_log_line(event, shorten_for_log(text), std::move(values), level));
+    else
+        append(event, text_log_line(shorten_for_log(text), level));
+}
+
+void Logger::write_lines(std::string_view event, std::string_view text, base::Json values,
+                         Level level) const {
+    if (style_ != Style::text) return write(event, text, std::move(values), level);
+    if (!is_enabled(level)) return;
+    std::string lines;
+    for (const auto line : std::views::split(text, '\n'))
+        lines += text_log_line({line.begin(), line.end()}, level);
+    append(event, std::move(lines));
+}
+
+void Logger::append(std::string_view event, std::string lines) const {
+    if (lines.empty()) return;
     const std::scoped_lock lock{mutex_};
-    line += '\n';
-    const auto for_file = style_ == Style::text
-                              ? fmt::format("{:%FT%TZ} {}", fmt::gmtime(std::time(nullptr)), line)
-                              : line;
-    if (path_.empty()) {
-        log_output().keep_early_line(event, for_file);
-        return log_output().write(std::move(line));
-    }
-    rotate_file();
-    log_output().write(for_file);
+    if (path_.empty())
+        log_output().keep_early_line(event, lines);
+    else
+        rotate_file();
+    log_output().write(std::move(lines));
 }
 
 void Logger::continue_in(std::string path) {
@@ -132,6 +171,13 @@ void Logger::open_file() const {
     if (file >= 0) ::close(file);
     if (!opened) throw std::system_error{why, std::generic_category(), path_};
     log_output().find_cut_line();
+}
+
+bool is_stderr_in_log() {
+    struct stat log {};
+    struct stat errors {};
+    return ::fstat(STDOUT_FILENO, &log) == 0 && ::fstat(STDERR_FILENO, &errors) == 0 &&
+           log.st_dev == errors.st_dev && log.st_ino == errors.st_ino;
 }
 
 }  // namespace node

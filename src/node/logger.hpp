@@ -12,16 +12,22 @@ enum class Level { error, warning, info, debug, trace };
 
 /// Writes the log of a node to the terminal or to a file: one line per event, as text or as JSON. A
 /// JSON line has the members `event`, `level`, `text`, `time` (milliseconds since 1970) and the
-/// values of the event.  Do not log records or private keys.  Any thread may use it.
+/// values of the event.  A text line has the time in UTC, the level unless it is `info`, and the
+/// text.  Do not log records, messages of contracts or private keys.  Any thread may use it.
 class Logger {
   public:
-    enum class Style { text, json, silent };
+    /// `plain` is for the output of a command: it has no times, and keeps all line breaks.
+    enum class Style { text, json, plain, silent };
     explicit Logger(Style style, Level max_level = Level::info)
         : style_{style}, max_level_{max_level} {}
-    /// `values` must be an object.  They appear only in JSON lines.
+    /// `values` must be an object.  They appear only in JSON lines.  `text` may come from a peer:
+    /// the log escapes it, and cuts it if it is very long.
     void write(std::string_view event, std::string_view text,
                base::Json values = base::Json::object(), Level level = Level::info) const;
-    /// Appends all further lines to this file, each with its time.  Redirects the standard output
+    /// Does the same for a text of several lines.  Requires: no peer can put a line break into it.
+    void write_lines(std::string_view event, std::string_view text, base::Json values,
+                     Level level = Level::info) const;
+    /// Appends all further lines to this file.  Redirects the standard output
     /// and standard error of the process to it, too.  When the file has more than 16 MiB, it
     /// replaces PATH.1, and a new file begins.  Throws std::system_error.
     void continue_in(std::string path);
@@ -30,6 +36,7 @@ class Logger {
     }
 
   private:
+    void append(std::string_view event, std::string lines) const;
     void open_file() const;
     void rotate_file() const;
 
@@ -38,5 +45,9 @@ class Logger {
     mutable std::mutex mutex_;  // guards the path and the file
     std::string path_;          // empty: the terminal
 };
+
+/// Returns true if the standard error of the process leads to the same file, pipe or terminal as
+/// the log.
+bool is_stderr_in_log();
 
 }  // namespace node

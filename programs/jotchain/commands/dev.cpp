@@ -59,7 +59,7 @@ class DevSession {
   public:
     DevSession(const DevOptions& options, DevNetwork& network)
         : network_{network},
-          log_{options.json ? node::Logger::Style::json : node::Logger::Style::text},
+          log_{options.json ? node::Logger::Style::json : node::Logger::Style::plain},
           signer_{open_wallet(network.common())} {
         for (const auto& file : options.files) files_.push_back({file, read_text(file), {}});
     }
