@@ -6,9 +6,10 @@
 #include <utility>
 
 #include "api/history_status.hpp"
+#include "api/mining_advice.hpp"
 #include "api/storage_status.hpp"
+#include "api/time_text.hpp"
 #include "chain/finality.hpp"
-#include "engine/clock_check.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/witnesses.hpp"
 
@@ -18,10 +19,9 @@ using base::Fault;
 
 namespace {
 
-constexpr std::int64_t kPendingSecondsMax = 300;  // without a new block
-constexpr std::int64_t kRecentSeconds = 120;      // since the last refusal
-constexpr std::int64_t kConnectSeconds = 5;       // after the start
-constexpr std::int64_t kCheckpointsMax = 3;       // above the last final block
+constexpr std::int64_t kRecentSeconds = 120;  // since the last refusal
+constexpr std::int64_t kConnectSeconds = 5;   // after the start
+constexpr std::int64_t kCheckpointsMax = 3;   // above the last final block
 
 /// Whether a block was refused recently because its time is in the future.  Then the clock of this
 /// machine may be behind.
@@ -108,7 +108,7 @@ std::string sync_advice(const engine::View& view) {
         "of `jotchain status`.";
     if (refused_future_block(view))
         text += " A block was refused because its time is in the future. Check the clock of this "
-                "machine with `timedatectl`.";
+                "machine with `timedatectl`. If it is right, the clock of a miner is ahead.";
     return text;
 }
 
@@ -141,6 +141,13 @@ std::vector<SilentVoter> silent_voters(const engine::View& view) {
     return silent;
 }
 
+/// Returns a text such as "block 8 at 2031-05-04T03:02:01Z, 12 min ago".
+std::string describe_block_time(const engine::View& view, base::Height height) {
+    const auto time = view.tip->summary_at(height).header().iat;
+    return "block " + std::to_string(height.value) + " at " + utc_text(time) + ", " +
+           duration_text(std::max<std::int64_t>(view.now.seconds - time.seconds, 0)) + " ago";
+}
+
 /// Says which witnesses do not vote.  `own` is the key of this node.
 std::string describe_silent(const engine::View& view, const std::string& own) {
     const auto own_key = base::id_from_text<base::KeyId>(own);
@@ -150,7 +157,7 @@ std::string describe_silent(const engine::View& view, const std::string& own) {
     for (const auto& [key, since] : silent_voters(view)) {
         const auto wallet = find_owner(view.tip->state, key);
         names += (names.empty() ? "" : ", ") + (wallet ? wallet->name : base::text(key)) +
-                 " (since block " + std::to_string(since.value) + ')';
+                 " (since " + describe_block_time(view, since) + ')';
         is_own = is_own || (wallet && node && wallet->id == node->id && key != *own_key);
     }
     if (names.empty()) return {};
@@ -223,6 +230,13 @@ std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const No
 
 std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) {
     auto sentences = storage_advice(info);
+    if (info.stalled_seconds > 0)
+        sentences.insert(sentences.begin(),
+                         "This node hangs: its loop has not finished a step for " +
+                             duration_text(info.stalled_seconds) +
+                             ", and the rest of this status is as old. Check that its disk "
+                             "answers, and that the reader of its log has not stopped. If it "
+                             "still hangs, restart it.");
     if (info.storage.rebuilt_percent) return sentences;  // all other advice needs the present state
     const auto add = [&sentences](std::string text) {
         if (!text.empty()) sentences.push_back(std::move(text));
@@ -238,9 +252,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
         add("This node has run with a wallet before, and may have private values. Without the "
             "wallet, it can neither serve nor delete them. Restart it with --member, --vote or "
             "--mine. If it is no longer the node of a member, delete its file private.log.");
-    if (view.clock_error != 0)
-        add(engine::describe_clock_error(view.clock_error) +
-            " Set it, for example with `timedatectl set-ntp true`.");
+    add(clock_advice(view));
     if (!info.tls.problem.empty())
         add("Repair the files of the API's certificate: " + info.tls.problem +
             ". The node uses the previous certificate, but cannot start again with these files.");
@@ -260,22 +272,19 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
             ", but this program supports only version " + std::to_string(ledger::kProtocolVersion) +
             '.');
     add(approval_advice(view, info));
-    add(peer_advice(view, info));
+    const auto peers = peer_advice(view, info);
+    add(peers);
     const auto sync = sync_advice(view);
     add(sync);
-    // Without peers or during synchronisation, the votes may just not have arrived.
-    if (sync.empty() && (view.ready_peers > 0 || info.alone)) add(finality_advice(view, info));
+    // Right after the start and during synchronisation, the votes may just not have arrived.
+    const bool is_connecting = view.ready_peers == 0 && !info.alone && peers.empty();
+    if (sync.empty() && !is_connecting) add(finality_advice(view, info));
     add(wallet_advice(view, info));
     if (!view.equivocations.empty())
         add("A witness has voted for two conflicting chains. To remove it from the witnesses, take "
             "the two votes from `finality.evidence` in the output of `jotchain status --json`, and "
             "run `jotchain submit` with {\"action\":\"evidence\",\"votes\":[VOTE,VOTE]}.");
-    if (view.pending_count > 0 &&
-        view.now.seconds - view.pending_since.seconds > kPendingSecondsMax)
-        add("Transactions have been pending for more than " +
-            std::to_string(kPendingSecondsMax / 60) +
-            " minutes, and no block was mined. Make sure that a node runs with --mine and a wallet "
-            "that has the role miner, and that it is connected to this node.");
+    add(pending_advice(view, info));
     return sentences;
 }
 

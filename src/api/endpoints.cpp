@@ -12,6 +12,7 @@
 #include "api/error_pages.hpp"
 #include "api/functions.hpp"
 #include "api/handler_checks.hpp"
+#include "api/health.hpp"
 #include "api/lists.hpp"
 #include "api/old_blocks.hpp"
 #include "api/openapi.hpp"
@@ -129,7 +130,11 @@ Outcome ask_worker(const NodeRequest&) {
     return request;
 }
 
-Outcome get_health(const NodeRequest&) { return Response{200, "text/plain", "ok\n", {}}; }
+Outcome get_health(const NodeRequest& request) { return health_response(request.info); }
+
+Outcome get_readiness(const NodeRequest& request) {
+    return readiness_response(request.view, request.info);
+}
 
 Response get_openapi(const ChainRequest&) {
     return {200, "application/json", openapi_text() + '\n', {}};
@@ -238,7 +243,9 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/app/main.css", get_style_sheet, anyone,
              "Returns the style sheet of the web page."},
     Endpoint{"GET", "/app/{script}", get_script, anyone, "Returns a script of the web page."},
-    Endpoint{"GET", "/healthz", get_health, anyone, "Returns `ok` if the node answers requests."},
+    Endpoint{"GET", "/healthz", get_health, anyone, "Says whether the loop of the node runs."},
+    Endpoint{"GET", "/readyz", get_readiness, anyone,
+             "Says whether the node is synchronised and takes transactions."},
     Endpoint{"GET", "/v1/openapi.json", get_openapi, anyone, "Describes this API in OpenAPI 3.1."},
     Endpoint{"GET", "/v1/errors/{code}", get_error_page, anyone,
              "Explains what an error means, and what to do."},

@@ -108,7 +108,11 @@ struct NodeInfo {
     StorageInfo storage;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
-    std::int64_t disk_free = 0;      // bytes, on the disk of the data directory
+    std::int64_t disk_free = 0;         // bytes, on the disk of the data directory
+    std::int64_t disk_use_per_day = 0;  // bytes; see DiskForecast
+    /// The time since the last step of the loop if that is too long ago, otherwise 0.  Everything
+    /// else that the API shows is that old, too.
+    std::int64_t stalled_seconds = 0;
     bool alone = false;              // --alone: it mines without peers
     bool has_locked_values = false;  // it has a `private.log`, but runs without its key
     bool hsm_fails = false;          // the node cannot sign now

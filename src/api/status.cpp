@@ -153,6 +153,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},
                                           {"fingerprint", info.tls.fingerprint},
                                           {"web_seeds", info.tls.web_seeds}}));
+    if (const auto days = days_until_disk_is_full(info)) document.set("disk_full_days", *days);
     if (info.history) document.set("history", history_status(info));
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.private_values) document.set("private", private_status(view));

@@ -4,7 +4,10 @@
 #include <functional>
 
 #include "api/advice.hpp"
+#include "api/disk_forecast.hpp"
+#include "api/health.hpp"
 #include "api/status.hpp"
+#include "api/time_text.hpp"
 #include "chain/test_network.hpp"
 #include "tests/keys/test_keys.hpp"
 
@@ -119,7 +122,10 @@ TEST(Advice, names_each_problem) {
              n.view.pending_count = 1;
              n.view.now.seconds += 301;
          },
-         "more than 5 minutes"}};
+         "have waited 5 min for a block. The miner "},
+        {"hanging loop", [](TestNode& n) { n.info.stalled_seconds = 12; }, "a step for 12 s"},
+        {"filling disk", [](TestNode& n) { n.info.disk_use_per_day = n.info.disk_free / 10; },
+         "full in about 9 days"}};
     for (const auto& [name, cause, expected] : problems) {
         TestNode node;
         cause(node);
@@ -146,7 +152,9 @@ TEST(Advice, names_the_witnesses_that_do_not_vote) {
     node.mine_to(17);
     const auto sentences = advice(node.view, node.info);
     ASSERT_EQ(sentences.size(), 1U);
-    EXPECT_NE(sentences[0].find("do not vote: founder (since block 8)."), std::string::npos)
+    EXPECT_NE(sentences[0].find("do not vote: founder (since block 8 at " +
+                                utc_text(node.view.tip->ancestor({8})->header().iat) + ", "),
+              std::string::npos)
         << sentences[0];
     EXPECT_NE(sentences[0].find("jotchain finality recover"), std::string::npos);
     node.view.witness = engine::WitnessStatus::no_vote_history;
@@ -196,6 +204,74 @@ TEST(Advice, begins_with_the_most_urgent_problem) {
     ASSERT_EQ(shown.size(), 3U);
     EXPECT_NE(shown[0].string()->find("disk"), std::string::npos);
     EXPECT_NE(shown[1].string()->find("No peer"), std::string::npos);
+}
+
+TEST(Advice, waits_longer_for_a_block_if_a_miner_is_connected) {
+    TestNode node;
+    node.view.pending_count = 1;
+    node.view.now.seconds += 300;
+    EXPECT_TRUE(advice(node.view, node.info).at(0).contains("alice is not connected"));
+    node.view.members[{1}] = {{node.net.key("alice").id().hash}, node.view.tip->id()};
+    EXPECT_TRUE(advice(node.view, node.info).empty());
+    ++node.view.now.seconds;
+    EXPECT_TRUE(advice(node.view, node.info).at(0).contains("alice is connected but sends no"));
+}
+
+TEST(Readiness, fails_for_each_reason) {
+    const std::vector<Problem> problems{
+        {"low disk", [](TestNode& n) { n.view.pauses.set(engine::Pause::low_disk, true); },
+         "nearly full"},
+        {"saving", [](TestNode& n) { n.view.pauses.set(engine::Pause::saving_behind, true); },
+         "has saved"},
+        {"history",
+         [](TestNode& n) { n.view.pauses.set(engine::Pause::unvalidated_history, true); },
+         "not validated"},
+        {"conflict", [](TestNode& n) { n.view.has_conflict = true; }, "last final block"},
+        {"clock", [](TestNode& n) { n.view.clock_error = 90; }, "90 s ahead"},
+        {"no peer", [](TestNode& n) { n.view.ready_peers = 0; }, "No peer"},
+        {"behind", [](TestNode& n) { n.view.best_peer_height.value += 5; }, "block 3 of 8"}};
+    for (const auto& [name, cause, expected] : problems) {
+        TestNode node;
+        EXPECT_EQ(readiness_response(node.view, node.info).status, 200);
+        cause(node);
+        const auto response = readiness_response(node.view, node.info);
+        EXPECT_EQ(response.status, 503) << name;
+        EXPECT_TRUE(response.body.contains(expected)) << response.body;
+        EXPECT_EQ(health_response(node.info).status, 200) << name;
+    }
+}
+
+TEST(Readiness, does_not_depend_on_the_claim_of_one_of_several_members) {
+    TestNode node;
+    const auto status = [&] { return readiness_response(node.view, node.info).status; };
+    node.view.best_peer_height = {100};
+    node.view.members[{1}].height = {100};
+    EXPECT_EQ(status(), 503);
+    node.view.members[{2}].height = {7};
+    EXPECT_EQ(status(), 200);
+    node.view.is_catching_up = true;
+    EXPECT_EQ(status(), 503);
+}
+
+TEST(DiskForecast, follows_steady_use_but_not_a_single_large_file) {
+    constexpr std::int64_t kHour = 3'600;
+    DiskForecast steady;
+    DiskForecast once;
+    for (std::int64_t hour = 0; hour < 200; ++hour) {
+        steady.add({hour * kHour}, 1'000'000'000 - (hour * 60'000));
+        EXPECT_EQ(steady.bytes_per_day(), hour < 6 ? 0 : 24 * 60'000) << hour;
+        once.add({hour * kHour}, hour < 100 ? 1'000'000'000 : 1'000'000);
+        EXPECT_EQ(once.bytes_per_day(), 0) << hour;
+    }
+    steady.add({0}, 0);
+    EXPECT_EQ(steady.bytes_per_day(), 0) << "the clock was set back";
+}
+
+TEST(TimeText, agrees_with_the_calendar) {
+    EXPECT_EQ(utc_text({0}), "1970-01-01T00:00:00Z");
+    EXPECT_EQ(utc_text({951'868'799}), "2000-02-29T23:59:59Z");
+    EXPECT_EQ(utc_text({1'798'761'599}), "2026-12-31T23:59:59Z");
+    EXPECT_EQ(utc_text({4'107'542'400}), "2100-03-01T00:00:00Z");
 }
 
 TEST(Status, shows_lost_transactions_until_they_are_sent_again) {

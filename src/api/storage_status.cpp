@@ -1,15 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/storage_status.hpp"
 
+#include <algorithm>
+
 namespace api {
 
 using base::Json;
 
 namespace {
 
+constexpr std::int64_t kDiskWarningDays = 14;
+
 std::string mib_rounded_up(std::int64_t bytes) {
     return std::to_string((bytes + (1 << 20) - 1) >> 20) + " MiB";
 }
+
+/// The node resumes with a quarter more than its reserve.
+std::int64_t reserve_bytes(const StorageInfo& storage) { return storage.resume_bytes * 4 / 5; }
 
 std::optional<std::string> disk_advice(const NodeInfo& info) {
     const auto& storage = info.storage;
@@ -21,13 +28,24 @@ std::optional<std::string> disk_advice(const NodeInfo& info) {
                "blocks. "
                "It resumes by itself when " +
                mib_rounded_up(storage.resume_bytes) + " are free.";
-    const auto reserve = storage.resume_bytes * 4 / 5;  // the node resumes with a quarter more
-    if (info.disk_free < 2 * reserve)
+    if (info.disk_free < 2 * reserve_bytes(storage))
         return problem + "Otherwise the node will soon serve only reads.";
-    return std::nullopt;
+    const auto days = days_until_disk_is_full(info);
+    if (!days || *days > kDiskWarningDays) return std::nullopt;
+    return "The disk will be full in " +
+           (*days < 2 ? "less than 2" : "about " + std::to_string(*days)) +
+           " days: " + std::to_string(info.disk_free >> 20) + " MiB are free, and each day uses " +
+           mib_rounded_up(info.disk_use_per_day) +
+           ". The node will then serve only reads. Enlarge the disk, or find out what grows.";
 }
 
 }  // namespace
+
+std::optional<std::int64_t> days_until_disk_is_full(const NodeInfo& info) {
+    if (info.disk_use_per_day <= 0) return std::nullopt;
+    return std::max<std::int64_t>(info.disk_free - reserve_bytes(info.storage), 0) /
+           info.disk_use_per_day;
+}
 
 Json storage_document(const StorageInfo& storage) {
     const auto& damaged = storage.damaged_files;

@@ -44,6 +44,7 @@ void Driver::handle_all(std::vector<Event> events) {
     for (auto& event : events) {
         if (!all.empty() && std::holds_alternative<PublishView>(all.back())) all.pop_back();
         std::ranges::move(engine_.step(std::move(event), host_.now()), std::back_inserter(all));
+        host_.note_progress();
     }
     perform(std::move(all));
 }

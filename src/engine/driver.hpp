@@ -40,6 +40,8 @@ class Host {
     virtual void perform(const LogLine& effect) = 0;
     /// Writes to the disk for what the vote is, then signs it.  Returns the token.
     virtual std::string sign(const SignVote& vote) = 0;
+    /// `Driver::handle_all` calls this after each event, because all of them can take long.
+    virtual void note_progress() {}
 
     // Hooks, for the simulator and for tests.
     /// A host whose clock stands still returns 0.

@@ -344,6 +344,10 @@ void Engine::publish_view(const MinerPolicy::Situation& now_situation) {
     view->lost = lost_.all();
     view->next_seq = pool_.next_seq_by_wallet();
     describe_peers(*view);
+    view->peers_stuck_since = peer_progress_.update(
+        view->ready_peers > 0 ? std::optional{view->best_peer_height} : std::nullopt, tip.height(),
+        now_);
+    view->is_catching_up = now_situation.is_catching_up;
     view->pending_since = pool_.empty() ? now_ : std::max(tip.header().iat, pool_.pending_since());
     const auto& checkpoint = newest_checkpoint(chain_);
     view->final = chain_.final();

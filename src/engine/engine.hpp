@@ -16,6 +16,7 @@
 #include "engine/lost_transactions.hpp"
 #include "engine/miner_policy.hpp"
 #include "engine/peer_fault.hpp"
+#include "engine/peer_progress.hpp"
 #include "engine/peer_wallets.hpp"
 #include "engine/peers.hpp"
 #include "engine/pool.hpp"
@@ -221,6 +222,7 @@ class Engine {
     std::vector<Voter> voters_;  // the present key of our wallet first
     MinerPolicy miner_;
     ClockCheck clock_;
+    PeerProgress peer_progress_;
     Pauses pauses_;
     SnapshotOffers snapshot_offers_;
     std::shared_ptr<private_data::Exchange> exchange_;  // may be null

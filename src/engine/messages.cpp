@@ -113,7 +113,7 @@ void Engine::describe_peers(View& view) const {
         const auto& hello = *peers_.hello(peer);
         const auto wallet = wallets_.wallet_of(peer);
         ++view.ready_peers;
-        if (wallet) view.members.emplace(peer, View::Member{*wallet, hello.head});
+        if (wallet) view.members.emplace(peer, View::Member{*wallet, hello.head, hello.height});
         auto& best = wallet ? of_members : of_strangers;
         best = std::max(best, hello.height);
     }

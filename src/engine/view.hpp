@@ -69,9 +69,13 @@ struct View {
     /// The greatest height that one of them has announced, but at most what is possible by now.  If
     /// there are members among them, only these count.
     base::Height best_peer_height;
+    /// `best_peer_height` has been below the tip, and has not changed, since this time.
+    std::optional<base::Time> peers_stuck_since;
+    bool is_catching_up = false;  // see Sync::is_catching_up; a mere claim cannot set this
     struct Member {
         base::WalletId wallet;
-        base::BlockId head;  // the last block that it has announced
+        base::BlockId head;        // the last block that it has announced
+        base::Height height = {};  // of this block
     };
     std::map<wire::PeerId, Member> members;  // those of them that have proved a wallet
 

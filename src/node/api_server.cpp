@@ -6,11 +6,12 @@ namespace node {
 using base::Json;
 
 ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue,
-                     Logger& log)
+                     Logger& log, const Heartbeat& heartbeat)
     : options_{options},
       dir_{dir},
       queue_{queue},
       log_{log},
+      heartbeat_{heartbeat},
       port_{options.api_port},
       key_{options.home},
       certificate_{options, log} {}
@@ -34,7 +35,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
                        certificate_.identity(), lists_.get(), only_status},
-        queue_, view_, info_, log_);
+        queue_, view_, info_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())
         dir_.write_file("api.url", url_ + '\n', 0644);
@@ -50,13 +51,14 @@ void ApiServer::announce(const InviteLinks& links) {
 
 void ApiServer::log_addresses(const char* event, const InviteLinks& links) const {
     const auto swarm_port = info_.get()->swarm_port;
-    log_.write(event,
-               "network " + links.magnet.name + ", swarm on port " + std::to_string(swarm_port) +
-                   ", API on " + http_->describe_urls() + '\n' + links.link_with_note(),
-               Json::object({{"api", port_},
-                             {"magnet", links.link()},
-                             {"network", view()->genesis->id().hex()},
-                             {"swarm", swarm_port}}));
+    log_.write_lines(event,
+                     "network " + links.magnet.name + ", swarm on port " +
+                         std::to_string(swarm_port) + ", API on " + http_->describe_urls() + '\n' +
+                         links.link_with_note(),
+                     Json::object({{"api", port_},
+                                   {"magnet", links.link()},
+                                   {"network", view()->genesis->id().hex()},
+                                   {"swarm", swarm_port}}));
 }
 
 void ApiServer::close() {

@@ -19,12 +19,14 @@ namespace node {
 class ApiServer {
   public:
     /// Throws StartupError if the certificate cannot be used.
-    ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue, Logger& log);
+    ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue, Logger& log,
+              const Heartbeat& heartbeat);
 
     /// Requires: a view and information about the node were published.
     void open(int swarm_port);
-    /// Answers only `GET /v1/status` until `open` is called.  The old states of a rebuild must not
-    /// decide who may log in, or what a record contains.  Does nothing if the API is open.
+    /// Answers only `GET /v1/status` and `/healthz` until `open` is called.  The old states
+    /// of a rebuild must not decide who may log in, or what a record contains.  Does nothing if the
+    /// API is open.
     void open_for_status();
     /// Tells the operator and programs on this machine that the node is ready.
     void announce(const InviteLinks& links);
@@ -49,6 +51,7 @@ class ApiServer {
     const store::DataDir& dir_;
     EventQueue& queue_;
     Logger& log_;
+    const Heartbeat& heartbeat_;
     const base::Time started_ = wall_clock();
     int port_;
     std::string url_;  // that is in the file `api.url`

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "api/access_log.hpp"
+#include "api/health.hpp"
 #include "api/limits.hpp"
 #include "api/old_blocks.hpp"
 #include "api/respond.hpp"
@@ -43,6 +44,7 @@ struct HttpApi::Impl {
     const Latest<engine::View>& view;
     const Latest<api::NodeInfo>& info;
     const Logger& log;
+    const Heartbeat& heartbeat;
     std::mutex mutex;
     api::Tracker tracker;  // guarded by mutex
     api::Limits limits;    // guarded by mutex
@@ -56,12 +58,13 @@ struct HttpApi::Impl {
     HttpServer server;
 
     Impl(HttpApiOptions o, EventQueue& q, const Latest<engine::View>& v,
-         const Latest<api::NodeInfo>& i, const Logger& l)
+         const Latest<api::NodeInfo>& i, const Logger& l, const Heartbeat& h)
         : options{std::move(o)},
           queue{q},
           view{v},
           info{i},
           log{l},
+          heartbeat{h},
           limits{options.rate},
           server{{.address = options.address,
                   .port = options.port,
@@ -85,6 +88,11 @@ struct HttpApi::Impl {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names))
             return respond(std::move(*refusal));
+        // These answers cost no more than a refusal.  Strangers who share the address of the
+        // checker must not be able to make a check fail.
+        if (request.path == "/healthz" || (request.path == "/readyz" && !options.only_status))
+            return respond(
+                std::get<api::Response>(api::respond(request, *view.get(), *present_info())));
         if (options.only_status && request.path != "/v1/status") return respond(rebuilding());
         const auto now = view.get();
         auto invalid_credential =
@@ -95,7 +103,7 @@ struct HttpApi::Impl {
         const bool shared = api::depends_only_on_state(request);
         if (shared)
             if (auto same = responses.find(now->tip, target)) return respond(std::move(same));
-        auto outcome = api::respond(request, *now, *info.get());
+        auto outcome = api::respond(request, *now, *present_info());
         std::visit(
             Overloaded{
                 [&](api::Response& response) {
@@ -124,6 +132,15 @@ struct HttpApi::Impl {
                 [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
                 [&](api::TrackerRequest) { respond(announce(request)); }},
             outcome);
+    }
+
+    /// A loop that hangs cannot publish this fact itself.
+    [[nodiscard]] std::shared_ptr<const api::NodeInfo> present_info() const {
+        const auto seconds = heartbeat.silence().count();
+        if (seconds < api::kLoopStepSecondsMax) return info.get();
+        auto stalled = std::make_shared<api::NodeInfo>(*info.get());
+        stalled->stalled_seconds = seconds;
+        return stalled;
     }
 
     void log_access(const api::Request& request, const api::Response& response) const {
@@ -241,8 +258,8 @@ struct HttpApi::Impl {
 };
 
 HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-                 const Latest<api::NodeInfo>& info, const Logger& log)
-    : impl_{std::make_unique<Impl>(std::move(options), queue, view, info, log)} {}
+                 const Latest<api::NodeInfo>& info, const Logger& log, const Heartbeat& heartbeat)
+    : impl_{std::make_unique<Impl>(std::move(options), queue, view, info, log, heartbeat)} {}
 HttpApi::~HttpApi() = default;
 int HttpApi::port() const { return impl_->server.port(); }
 

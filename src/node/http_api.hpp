@@ -8,6 +8,7 @@
 #include "api/node_info.hpp"
 #include "engine/view.hpp"
 #include "node/event_queue.hpp"
+#include "node/heartbeat.hpp"
 #include "node/latest.hpp"
 #include "node/logger.hpp"
 #include "read_model/read_model.hpp"
@@ -35,7 +36,7 @@ struct HttpApiOptions {
 class HttpApi {
   public:
     HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-            const Latest<api::NodeInfo>& info, const Logger& log);
+            const Latest<api::NodeInfo>& info, const Logger& log, const Heartbeat& heartbeat);
     ~HttpApi();
     [[nodiscard]] int port() const;
     /// ADDRESS:PORT for each address of this machine at which the API is available.

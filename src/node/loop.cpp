@@ -97,6 +97,7 @@ void Loop::restore() {
     for (const auto& block : first_blocks_.registrations)
         driver_.handle(engine::BlockRestored{block});
     while (!is_ending() && replay_.step()) {
+        note_progress();
         use_store_results();
         if (!replay_.report_progress()) continue;
         refresh_info();
@@ -108,6 +109,7 @@ void Loop::serve() {
     share_bases();
     const auto restore_transaction = [this](engine::TransactionRestored event) {
         driver_.handle(std::move(event));
+        note_progress();
     };
     lost_file_.load(restore_transaction);
     load_pending(node_.dir, restore_transaction);
@@ -116,9 +118,11 @@ void Loop::serve() {
         node_.signers.reset_link();
         renew_link_token();
         refresh_info();
+        note_progress();
         node_.api.open(network_.torrents().port());
         refresh_info();
         node_.api.announce(network_.links());
+        node_.manager.set_ready();
         handle_events();
     } catch (...) {
         keep_pending();
@@ -139,6 +143,7 @@ void Loop::handle_events() {
     Ticks ticks{node_.options.alone, node_.random_bytes};
     const auto can_read = [this] { return files_.is_reading() && !storage_.is_behind(); };
     while (!is_ending()) {
+        note_progress();
         // While a download is read, a few blocks at a time, other events are handled in between.
         handle_queue(can_read() ? milliseconds{0} : ticks.wait(kEventWaitMax));
         use_store_results();
@@ -182,6 +187,7 @@ void Loop::write_when_possible(const std::function<void()>& write) {
         for (const auto& command : node_.queue.take_commands())
             command.respond(base::Refusal{base::Fault::low_disk_space});
         refresh_info();
+        note_progress();  // a restart would not free any space
         std::this_thread::sleep_for(kEventWaitMax);
     }
     is_disk_full_ = false;
@@ -246,6 +252,7 @@ void Loop::handle_queue(milliseconds timeout) {
         const bool is_command = std::holds_alternative<ApiCommand>(*event);
         std::visit([this](auto& what) { handle(std::move(what)); }, *event);
         if (is_command) handle_message(engine::Scheduler::From::members);
+        note_progress();
     }
     handle_message(engine::Scheduler::From::anyone);
 }

@@ -11,6 +11,7 @@
 #include "node/base_seeds.hpp"
 #include "node/draft_budget.hpp"
 #include "node/genesis_file.hpp"
+#include "node/heartbeat.hpp"
 #include "node/history_validation.hpp"
 #include "node/lost_file.hpp"
 #include "node/miner_jobs.hpp"
@@ -43,6 +44,8 @@ class Loop final : engine::Host {
         Signers& signers;
         ApiServer& api;
         const RepairLimit& repairs;
+        ServiceManager& manager;
+        Heartbeat& heartbeat;
     };
 
     Loop(LastingParts node, Network& network, Storage& storage, const GenesisBlocks& first_blocks);
@@ -72,6 +75,7 @@ class Loop final : engine::Host {
     void perform(engine::PublishView what) override;
     void perform(const engine::LogLine& line) override;
     std::string sign(const engine::SignVote& vote) override;
+    void note_progress() override { node_.heartbeat.beat(); }
 
     void handle(ApiCommand command);
     void handle(const WakeUp&) {}  // it only wakes the loop

@@ -24,7 +24,7 @@ Network::Network(const Options& options, const base::TorrentId& genesis, std::st
     links_.magnet.trackers = options.trackers;
 }
 
-void Network::download_genesis(const wire::Magnet& link) {
+void Network::download_genesis(const wire::Magnet& link, Heartbeat& heartbeat) {
     using std::chrono::steady_clock;
     for (const auto& peer : link.peers) torrents_.connect(peer);
     for (const auto& peer : options_.peers) torrents_.connect(peer);
@@ -33,6 +33,7 @@ void Network::download_genesis(const wire::Magnet& link) {
     auto next_line = steady_clock::now() + std::chrono::seconds{1};
     while (!queue_.is_stopped()) {
         const auto next = queue_.pop(kEventWaitMax);
+        heartbeat.beat();
         report.update();
         if (steady_clock::now() >= next_line) {
             files_.log_progress();

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "node/event_queue.hpp"
+#include "node/heartbeat.hpp"
 #include "node/invite_links.hpp"
 #include "node/known_peers.hpp"
 #include "node/torrent_files.hpp"
@@ -22,7 +23,7 @@ class Network {
 
     /// Returns when the genesis file is in the data directory, or the node was stopped.  Throws
     /// StartupError.
-    void download_genesis(const wire::Magnet& link);
+    void download_genesis(const wire::Magnet& link, Heartbeat& heartbeat);
     /// Seeds the genesis file and connects to all known peers.  `link` may be null.
     void join(const chain::ValidBlock& genesis, const std::string& genesis_text,
               const wire::Magnet* link);

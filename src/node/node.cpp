@@ -31,8 +31,10 @@ struct Node::Impl {
     store::DataDir dir{options.home};
     store::SystemDisk disk{options.home};
     EventQueue queue;
+    ServiceManager manager;
+    Heartbeat heartbeat{manager};
     RepairLimit repairs;
-    ApiServer api{options, dir, queue, log};
+    ApiServer api{options, dir, queue, log, heartbeat};
     std::optional<Network> network;
 
     Impl(Options o, std::unique_ptr<jose::Signer> key, std::unique_ptr<jose::Signer> previous_key,
@@ -42,6 +44,7 @@ struct Node::Impl {
           signers{options, std::move(key), std::move(previous_key), log} {}
 
     void run(const wire::Magnet* link) {
+        manager.set_status("Starting");
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
         const bool is_missing = !dir.read_file(kGenesisFile, kGenesisBytesMax) &&
                                 !repair_genesis_file(options.home, wall_clock(), log);
@@ -59,8 +62,9 @@ struct Node::Impl {
             delete_obsolete_store(disk);
             if (!network) open_network(torrent);
             network->join(*first_blocks.genesis, text, link);
-            fetch_snapshot_if_new(
-                {options, dir, queue, log, *network, first_blocks.genesis->id(), link != nullptr});
+            manager.set_status("Looking for a snapshot");
+            fetch_snapshot_if_new({options, dir, queue, log, *network, heartbeat,
+                                   first_blocks.genesis->id(), link != nullptr});
             // A store that is opened now would make the next start validate all blocks.
             if (queue.is_stopped()) return;
             const auto damage = run_loop(first_blocks);
@@ -72,6 +76,7 @@ struct Node::Impl {
 
     /// Returns the damage that has ended the loop, if any.
     std::optional<LoopDamage> run_loop(const GenesisBlocks& first_blocks) {
+        manager.set_status("Reading the blocks on the disk");
         const auto& genesis = first_blocks.genesis;
         const std::string folder = disk.exists(kSnapshotFolder) ? kSnapshotFolder : "";
         chain_store::ChainStore store{
@@ -80,12 +85,14 @@ struct Node::Impl {
             return LoopDamage{"The snapshot is damaged, or does not contain the pinned block."};
         try {
             Storage storage{options, disk, store, [this] { queue.push(WakeUp{}); }, log};
-            Loop loop{{options, random_bytes, log, dir, disk, queue, signers, api, repairs},
+            Loop loop{{options, random_bytes, log, dir, disk, queue, signers, api, repairs, manager,
+                       heartbeat},
                       *network,
                       storage,
                       first_blocks};
             loop.run();
             if (queue.is_stopped()) {
+                manager.set_stopping();
                 log.write("stopped", "stopped");
                 api.remove_key_file();
             }
@@ -130,7 +137,8 @@ struct Node::Impl {
                                ". Create one with `jotchain network create`, or join one with "
                                "`jotchain join`."};
         open_network(link->id);
-        network->download_genesis(*link);
+        manager.set_status("Downloading the genesis file");
+        network->download_genesis(*link, heartbeat);
     }
 
     [[nodiscard]] std::string genesis_text() const {

@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <system_error>
 
+#include "node/tick.hpp"
+
 namespace node {
 
 void ResourceMonitor::measure(api::NodeInfo& info, std::int64_t attempts) {
@@ -20,6 +22,8 @@ void ResourceMonitor::measure(api::NodeInfo& info, std::int64_t attempts) {
     std::error_code ignored;
     const auto space = std::filesystem::space(home_, ignored);
     info.disk_free = ignored ? 0 : static_cast<std::int64_t>(space.available);
+    if (!ignored) forecast_.add(wall_clock(), info.disk_free);
+    info.disk_use_per_day = forecast_.bytes_per_day();
 }
 
 }  // namespace node

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "api/disk_forecast.hpp"
 #include "api/node_info.hpp"
 
 namespace node {
@@ -13,12 +14,13 @@ namespace node {
 class ResourceMonitor {
   public:
     explicit ResourceMonitor(std::string home) : home_{std::move(home)} {}
-    /// Sets `attempts`, `attempts_per_second` and `disk_free`.  `attempts` is the number of
-    /// attempts of the miner since its start.
+    /// Sets `attempts`, `attempts_per_second`, `disk_free` and `disk_use_per_day`.  `attempts` is
+    /// the number of attempts of the miner since its start.
     void measure(api::NodeInfo& info, std::int64_t attempts);
 
   private:
     std::string home_;
+    api::DiskForecast forecast_;
     std::int64_t attempts_ = 0;  // at `measured_at_`
     std::int64_t per_second_ = 0;
     std::chrono::steady_clock::time_point measured_at_ = std::chrono::steady_clock::now();

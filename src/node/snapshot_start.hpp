@@ -14,6 +14,7 @@ struct NewcomerContext {
     EventQueue& queue;
     const Logger& log;
     Network& network;
+    Heartbeat& heartbeat;
     base::NetworkId network_id;
     bool has_link = false;
 };

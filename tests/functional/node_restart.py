@@ -47,6 +47,6 @@ assert fetch(founder.api + "/v1/tokens", b"a" * (128 * 1024 + 1))[0] == 413
 assert fetch(founder.api + "/v1/tokens", b"a.b.c")[0] == 400
 assert fetch(founder.api + "/v1/blocks/99999")[0] == 404
 assert fetch(founder.api + "/nowhere")[0] == 404
-assert fetch(founder.api + "/healthz") == (200, b"ok\n")
+assert fetch(founder.api + "/healthz") == (200, b"ok: The loop of the node has finished a step in the last 10 s.\n")
 problem = json.loads(fetch(founder.api + "/v1/tokens", b"a.b.c")[1])
 assert problem["rule"] and problem["type"] == f"/v1/errors/{problem['code']}"

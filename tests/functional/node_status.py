@@ -49,11 +49,12 @@ founder.start("--api-rate", "1")
 limited = None
 for _ in range(100):
     try:
-        urllib.request.urlopen(founder.api + "/healthz", timeout=10).read()
+        urllib.request.urlopen(founder.api + "/v1/network", timeout=10).read()
     except urllib.error.HTTPError as error:
         limited = error
         break
 assert limited is not None and limited.code == 429, limited
 assert int(limited.headers["Retry-After"]) >= 1
 assert json.loads(limited.read())["title"] == "Too Many Requests"
+assert all(fetch(founder.api + path)[0] != 429 for path in ("/healthz", "/readyz") * 20)
 wait_for("requests to be accepted again", lambda: fetch(founder.api + "/v1/status")[0] == 200, 10)

@@ -8,6 +8,7 @@ import subprocess
 
 from harness import ENV, JOTCHAIN, Node, fetch, fetch_torrent, wait_for, wait_for_same_head
 from homes import SEGMENT_BLOCKS, build_final_chain, events_since_start, wait_until_saved, write_blocks
+from supervisor import NotifySocket, check, wait_for_check
 
 HEIGHT = 42
 chain = build_final_chain(HEIGHT)
@@ -63,8 +64,9 @@ other.kill()
 # This rebuild cannot finish: the node must not save, and it limits the unsaved blocks in memory.
 large = build_final_chain(HEIGHT, transactions=26)
 slow = write_blocks(Node("slow"), large)
+systemd = NotifySocket("systemd")
 slow.process = subprocess.Popen([JOTCHAIN, "node", "--home", slow.home, "--port", "-1", "--disk-reserve", str(1 << 30)],
-                                env=ENV, stdout=subprocess.DEVNULL)
+                                env=ENV | systemd.environment, stdout=subprocess.DEVNULL)
 wait_for("the API of the rebuilding node", (slow.home / "api.url").exists)
 slow.api = (slow.home / "api.url").read_text().strip()
 status = slow.status()
@@ -72,6 +74,10 @@ assert status["storage"]["rebuilt_percent"] < 100 and status["height"] < HEIGHT,
 assert "rebuilds its state" in slow.cli("status", code=1)
 code, problem = fetch(f"{slow.api}/v1/blocks/1", retries=0)
 assert code == 503 and "rebuilds" in json.loads(problem)["detail"], problem
+wait_for_check(slow, "/healthz", 200, "rebuilds its state, and has done about")
+code, reason = check(slow, "/readyz")
+assert code == 503 and "rebuilds" in reason, reason
+systemd.check_start_is_extended("Reading the blocks on the disk")
 slow.kill(signal.SIGTERM)
 assert slow.process.returncode == 0
 assert slow.start("--read-model", "off", mine=False).status()["head"] == large.tip.id

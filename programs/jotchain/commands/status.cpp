@@ -9,6 +9,7 @@
 #include <ranges>
 #include <utility>
 
+#include "api/time_text.hpp"
 #include "node/http_client.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
@@ -24,18 +25,11 @@ std::string count(std::int64_t number, const char* noun) {
     return fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
 }
 
-std::string duration(std::int64_t seconds) {
-    if (seconds < 120) return fmt::format("{} s", seconds);
-    if (seconds < 7'200) return fmt::format("{} min", seconds / 60);
-    if (seconds < 172'800) return fmt::format("{} h", seconds / 3'600);
-    return fmt::format("{} days", seconds / 86'400);
-}
-
 std::string describe_head(const Json& status) {
     const auto age = number_of(status, "head_age");
-    return fmt::format("block {}  {}  {}", number_of(status, "height"),
-                       text_of(status, "head").substr(0, 16),
-                       age < 0 ? duration(-age) + " in the future" : duration(age) + " old");
+    return fmt::format(
+        "block {}  {}  {}", number_of(status, "height"), text_of(status, "head").substr(0, 16),
+        age < 0 ? api::duration_text(-age) + " in the future" : api::duration_text(age) + " old");
 }
 
 std::string describe_finality(const Json& status) {
@@ -146,7 +140,7 @@ std::string describe_difficulty(const Json& status) {
 
 std::string describe_clock(const Json& status) {
     const auto error = number_of(status, "clock_error");
-    if (error == 0) return "agrees with the other miners";
+    if (error == 0) return "no difference from the other miners is known";
     return fmt::format("{} s {} the other miners", std::abs(error),
                        error > 0 ? "ahead of" : "behind");
 }
@@ -155,7 +149,7 @@ std::string describe_refusal(const Json& status) {
     const Json* last = status.find("last_refusal");
     if (last == nullptr) return "nothing since the node started";
     return fmt::format("{}: rule {} {}, {} ago", text_of(*last, "what"), text_of(*last, "rule"),
-                       text_of(*last, "name"), duration(number_of(*last, "age")));
+                       text_of(*last, "name"), api::duration_text(number_of(*last, "age")));
 }
 
 /// A line for the number of lost transactions, and one for each of the newest.
@@ -219,6 +213,12 @@ std::string describe_storage(const Json& storage) {
     return text;
 }
 
+std::string describe_disk(const Json& status) {
+    const auto free = fmt::format("{} MiB free", number_of(status, "disk_free") >> 20);
+    if (status.find("disk_full_days") == nullptr) return free;
+    return free + ", enough for " + count(number_of(status, "disk_full_days"), "day");
+}
+
 void print_status(const Json& status) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
     print_row("head", describe_head(status));
@@ -249,7 +249,7 @@ void print_status(const Json& status) {
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);
     if (const Json* storage = status.find("storage"))
         print_row("state", describe_storage(*storage));
-    print_row("disk", fmt::format("{} MiB free", number_of(status, "disk_free") >> 20));
+    print_row("disk", describe_disk(status));
     print_row("clock", describe_clock(status));
     print_row("refused", describe_refusal(status));
     for (const Json& torrent : list_of(status, "torrents"))

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/health.hpp"
+
+#include <algorithm>
+#include <ranges>
+#include <string>
+
+#include "api/time_text.hpp"
+#include "engine/clock_check.hpp"
+#include "ledger/protocol.hpp"
+
+namespace api {
+
+namespace {
+
+/// A peer always has a new block a moment earlier, so a small distance does not count.
+constexpr std::int64_t kReadyLagBlocksMax = 4;
+
+Response check_passes(const std::string& reason) {
+    return {200, "text/plain", "ok: " + reason + '\n', {{"Cache-Control", "no-store"}}};
+}
+
+Response check_fails(const std::string& reason) {
+    return problem(503, "Service Unavailable", reason);
+}
+
+std::string describe_stall(const NodeInfo& info) {
+    return "The loop of the node has not finished a step for " +
+           duration_text(info.stalled_seconds) + '.';
+}
+
+std::string describe_pauses(const engine::Pauses& pauses) {
+    if (pauses.has(engine::Pause::low_disk)) return "The disk is nearly full.";
+    if (pauses.has(engine::Pause::saving_behind))
+        return "The node takes no blocks until it has saved the final ones.";
+    if (pauses.has(engine::Pause::unvalidated_history))
+        return "The node has not validated all blocks of its chain yet.";
+    return "The node has stopped mining and voting. `jotchain status` says why.";
+}
+
+bool needs_no_peer(const engine::View& view, const NodeInfo& info) {
+    return info.alone || view.is_only_miner;
+}
+
+/// Any peer can claim a height.  If that sufficed, one peer could take all nodes out of a load
+/// balancer.  So the node must be receiving valid blocks, or all members must agree.  The claim of
+/// a stranger counts only for a node that depends on strangers.
+bool is_behind_peers(const engine::View& view, const NodeInfo& info) {
+    const auto is_far = [&](base::Height height) {
+        return height.value > view.tip->height().value + kReadyLagBlocksMax;
+    };
+    if (!is_far(view.best_peer_height)) return false;
+    if (view.is_catching_up) return true;
+    if (view.members.empty()) return !needs_no_peer(view, info);
+    return std::ranges::all_of(view.members | std::views::values, is_far,
+                               &engine::View::Member::height);
+}
+
+/// Returns an empty text if the node is ready.
+std::string why_not_ready(const engine::View& view, const NodeInfo& info) {
+    if (info.stalled_seconds > 0) return describe_stall(info);
+    if (info.storage.is_disk_full) return "The disk is full.";
+    if (view.pauses.any()) return describe_pauses(view.pauses);
+    if (view.tip->rules.version != ledger::kProtocolVersion)
+        return "The network uses a protocol version that this program does not support.";
+    if (view.has_conflict)
+        return "The witnesses have voted for a chain without the last final block of this node.";
+    if (view.clock_error != 0) return engine::describe_clock_error(view.clock_error);
+    if (view.ready_peers == 0 && !needs_no_peer(view, info)) return "No peer is connected.";
+    if (is_behind_peers(view, info))
+        return "The node is catching up: it has block " + std::to_string(view.tip->height().value) +
+               " of " + std::to_string(view.best_peer_height.value) + '.';
+    return {};
+}
+
+}  // namespace
+
+Response health_response(const NodeInfo& info) {
+    if (info.stalled_seconds > 0) return check_fails(describe_stall(info));
+    if (info.storage.rebuilt_percent)
+        return check_passes("The node rebuilds its state, and has done about " +
+                            std::to_string(*info.storage.rebuilt_percent) + " %.");
+    return check_passes("The loop of the node has finished a step in the last " +
+                        duration_text(kLoopStepSecondsMax) + '.');
+}
+
+Response readiness_response(const engine::View& view, const NodeInfo& info) {
+    if (const auto reason = why_not_ready(view, info); !reason.empty()) return check_fails(reason);
+    return check_passes("The node has block " + std::to_string(view.tip->height().value) +
+                        " and takes transactions.");
+}
+
+}  // namespace api

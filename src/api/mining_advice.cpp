@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/mining_advice.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <ranges>
+#include <vector>
+
+#include "api/advice.hpp"
+#include "api/time_text.hpp"
+#include "engine/clock_check.hpp"
+#include "ledger/members.hpp"
+
+namespace api {
+
+namespace {
+
+/// A working network finds a block within 15 intervals in all but one of three million cases.
+constexpr std::int64_t kPendingIntervalsMax = 15;
+constexpr std::int64_t kPendingSecondsMin = 30;
+/// The limit while a miner may be searching.  After a loss of hash rate, a block takes longer.
+constexpr std::int64_t kSearchSecondsMax = 300;
+constexpr std::size_t kMinersShownMax = 8;  // anyone can request the status
+constexpr std::int64_t kPeersStuckSecondsMax = 60;
+
+struct MinerState {
+    std::string text;  // follows the name of the miner
+    bool may_be_searching = false;
+};
+
+bool is_connected_member(const engine::View& view, const base::WalletId& wallet) {
+    return std::ranges::any_of(view.members | std::views::values,
+                               [&](const auto& member) { return member.wallet == wallet; });
+}
+
+MinerState state_of_own_miner(const engine::View& view, const NodeInfo& info) {
+    if (info.task != NodeInfo::Task::mine) return {"is this node, which runs without --mine"};
+    if (view.is_mining && !info.hsm_fails)
+        return {"is this node, which makes " + std::to_string(info.attempts_per_second) +
+                    " attempts per second at the difficulty " +
+                    std::to_string(chain::next_difficulty(chain::header_parent(*view.tip),
+                                                          view.tip->params())),
+                true};
+    if (view.ready_peers == 0 && !info.alone && !view.is_only_miner)
+        return {"is this node, which waits for a peer"};
+    return {"is this node, which has paused its miner"};
+}
+
+MinerState state_of_miner(const engine::View& view, const NodeInfo& info,
+                          const ledger::Wallet& miner, bool is_own,
+                          ledger::ValidationCache& cache) {
+    const auto last = view.tip->header().iat;
+    const auto next = std::max(view.now, base::Time{last.seconds + 1});
+    if (!chain::may_mine_next(*view.tip, miner.key.id(), next, cache))
+        return {"has mined a recent block, so miner_spacing makes it wait for another miner, or "
+                "until " +
+                utc_text({last.seconds + chain::kSpacingSeconds + 1})};
+    if (is_own) return state_of_own_miner(view, info);
+    if (is_connected_member(view, miner.id))
+        return {"is connected but sends no block, so run `jotchain status` there", true};
+    return {"is not connected to this node"};
+}
+
+/// A node whose clock is ahead learns that from the blocks of other miners (engine::ClockCheck).
+/// Without such blocks, the only sign is that its peers do not take its own.
+std::string refused_blocks_advice(const engine::View& view) {
+    if (!view.miner || !view.peers_stuck_since) return {};
+    const auto seconds = view.now.seconds - view.peers_stuck_since->seconds;
+    const auto first = view.best_peer_height.next();
+    // A peer that has not got the genesis file or its snapshot yet announces the height 0.
+    if (seconds <= kPeersStuckSecondsMax || view.best_peer_height.value == 0 ||
+        view.tip->summary_at(first).miner() != *view.miner)
+        return {};
+    return "For " + duration_text(seconds) + ", no peer has accepted block " +
+           std::to_string(first.value) +
+           ", which this node has mined. The clock of this machine may be ahead: it shows " +
+           utc_text(view.now) + ". If that is right, run `jotchain status` on the peers.";
+}
+
+}  // namespace
+
+std::string pending_advice(const engine::View& view, const NodeInfo& info) {
+    const auto& tip = *view.tip;
+    const auto seconds = view.now.seconds - view.pending_since.seconds;
+    if (view.pending_count == 0 ||
+        seconds <=
+            std::max(kPendingSecondsMin, kPendingIntervalsMax * tip.params().interval_seconds))
+        return {};
+    const auto own = find_own_wallet(view, info);
+    const auto is_own = [&](const base::WalletId& id) { return own && own->id == id; };
+    auto miners = ledger::wallets_with_role(tip.state, "miner");
+    std::ranges::stable_partition(miners, [&](const base::WalletId& id) {
+        return is_own(id) || is_connected_member(view, id);
+    });
+    ledger::ValidationCache cache;
+    std::string text = "Transactions have waited " + duration_text(seconds) + " for a block.";
+    for (const auto& id : miners | std::views::take(kMinersShownMax)) {
+        const auto miner = ledger::find_wallet(tip.state, id);
+        const auto state = state_of_miner(view, info, *miner, is_own(id), cache);
+        if (state.may_be_searching && seconds <= kSearchSecondsMax) return {};
+        text += " The miner " + miner->name + ' ' + state.text + '.';
+    }
+    if (miners.size() > kMinersShownMax)
+        text += " The network has " + std::to_string(miners.size()) + " miners.";
+    return text + " Make sure that a wallet that may mine has a node that runs with --mine and is "
+                  "connected to this one.";
+}
+
+std::string clock_advice(const engine::View& view) {
+    if (view.clock_error != 0)
+        return engine::describe_clock_error(view.clock_error) +
+               " Set it, for example with `timedatectl set-ntp true`.";
+    const auto last = view.tip->header().iat;
+    const auto limit = view.now.seconds + view.tip->params().future_seconds_max;
+    if (last.seconds <= limit) return refused_blocks_advice(view);
+    const auto final = view.final->header().iat;
+    return "The last block has the time " + utc_text(last) + ", which is " +
+           duration_text(last.seconds - view.now.seconds) +
+           " in the future. Either the clock of this machine was ahead when the node got it, or "
+           "the clock is behind now. Check it with `timedatectl`. If it is right, " +
+           (final.seconds <= limit
+                ? "restart the node."
+                : "wait until " + utc_text(final) + ", the time of the last final block.");
+}
+
+}  // namespace api
