@@ -36,7 +36,7 @@ set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
 endif()
-target_link_libraries(node PRIVATE jot_allocator)
+target_link_libraries(node PRIVATE jot_allocator PkgConfig::prometheus)
 target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 # The web page is part of the program: page.cpp tells the assembler to include these files.
 set(web ${PROJECT_SOURCE_DIR}/web)

@@ -142,6 +142,8 @@ Response get_openapi(const ChainRequest&) {
 
 Outcome ask_tracker(const NodeRequest&) { return TrackerRequest{}; }
 
+Outcome get_metrics(const NodeRequest&) { return MetricsRequest{}; }
+
 Outcome get_network(const NodeRequest& request) {
     return document(network_document(request.view, request.info));
 }
@@ -249,6 +251,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/openapi.json", get_openapi, anyone, "Describes this API in OpenAPI 3.1."},
     Endpoint{"GET", "/v1/errors/{code}", get_error_page, anyone,
              "Explains what an error means, and what to do."},
+    Endpoint{"GET", "/metrics", get_metrics, monitoring,
+             "Returns the metrics of this node in the text format of Prometheus."},
     Endpoint{"GET", "/announce", ask_tracker, anyone,
              "Answers BitTorrent clients, as the tracker for the torrents of this node."},
     Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,

@@ -26,6 +26,7 @@ enum class Access : std::uint8_t {
     browser_command,  // an access token with the scope `browser`
     browser_page,     // an access token with the scope `page`
     node_operator,    // api.key
+    monitoring,       // api.key, or a metrics token, which the module `node` verifies
 };
 
 /// Tells the engine to do something.  The response follows when the engine has answered.
@@ -49,10 +50,13 @@ struct PageFile {
 };
 /// A request to the BitTorrent tracker (api/tracker.hpp), whose state the module `node` keeps.
 struct TrackerRequest {};
+/// A request for the metrics (api/metrics.hpp), whose counters the module `node` keeps.
+struct MetricsRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
-                             FunctionRequest, WorkerRequest, LoginRequest, EventRequest>;
+using Outcome =
+    std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
+                 WorkerRequest, LoginRequest, EventRequest, MetricsRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

@@ -88,6 +88,11 @@ std::optional<Response> refuse_access(Access access, const Request& request) {
             return refuse_caller(request.caller,
                                  "Only the operator of the node can do this. Send "
                                  "the content of its file api.key as a bearer token.");
+        case Access::monitoring:
+            if (request.caller.has_api_key) return std::nullopt;
+            return refuse_caller(request.caller,
+                                 "This request needs a metrics token. The operator of the node "
+                                 "can create one with `jotchain metrics-token create NAME`.");
     }
     std::unreachable();
 }

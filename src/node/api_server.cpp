@@ -35,7 +35,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
                        certificate_.identity(), lists_.get(), only_status},
-        queue_, view_, info_, log_, heartbeat_);
+        queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())
         dir_.write_file("api.url", url_ + '\n', 0644);
@@ -69,6 +69,8 @@ void ApiServer::close() {
 
 void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (lists_ != nullptr) lists_->follow(view);
+    if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
+    metrics_.record_loop_step();
     view_.set(std::move(view));
 }
 
@@ -77,6 +79,7 @@ void ApiServer::publish(api::NodeInfo info) {
     info.started = started_;
     info.api_port = port_;
     info.tls = certificate_.info();
+    metrics_.record_loop_step();
     if (lists_ != nullptr) info.read_model = lists_->info();
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }

@@ -8,14 +8,15 @@
 #include "node/api_key.hpp"
 #include "node/http_api.hpp"
 #include "node/invite_links.hpp"
+#include "node/metrics.hpp"
 #include "node/tick.hpp"
 #include "store/data_dir.hpp"
 
 namespace node {
 
 /// Opens and closes the HTTP API and the read model, and gives them the views of the engine.  The
-/// port, the certificate and `api.key` stay the same when the API is opened again.  Only the loop
-/// thread may use this class.
+/// port, the certificate, the metrics and `api.key` stay when the API is opened again.  Only the
+/// loop thread may use this class.
 class ApiServer {
   public:
     /// Throws StartupError if the certificate cannot be used.
@@ -58,6 +59,7 @@ class ApiServer {
     bool was_announced_ = false;
     ApiKey key_;
     ApiCertificate certificate_;
+    Metrics metrics_;
     Latest<engine::View> view_;
     Latest<api::NodeInfo> info_;
     std::unique_ptr<read_model::ReadModel> lists_;

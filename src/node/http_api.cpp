@@ -4,16 +4,19 @@
 #include <atomic>
 #include <chrono>
 #include <ctime>
+#include <functional>
 #include <mutex>
 #include <set>
 
 #include "api/access_log.hpp"
+#include "api/credentials.hpp"
 #include "api/health.hpp"
 #include "api/limits.hpp"
 #include "api/old_blocks.hpp"
 #include "api/respond.hpp"
 #include "api/same_origin.hpp"
 #include "api/tracker.hpp"
+#include "base/buckets.hpp"
 #include "base/torrent.hpp"
 #include "node/addresses.hpp"
 #include "node/api_services.hpp"
@@ -21,6 +24,8 @@
 #include "node/file_reply.hpp"
 #include "node/http_server.hpp"
 #include "node/logins.hpp"
+#include "node/metrics.hpp"
+#include "node/metrics_tokens.hpp"
 #include "node/own_origins.hpp"
 #include "node/page.hpp"
 #include "node/shared_responses.hpp"
@@ -36,6 +41,9 @@ struct Overloaded : Functions... {
     using Functions::operator()...;
 };
 
+constexpr std::int64_t kScrapesPerSecond = 10;  // for each metrics token
+constexpr std::int64_t kScrapesBurst = 50;
+
 }  // namespace
 
 struct HttpApi::Impl {
@@ -43,11 +51,14 @@ struct HttpApi::Impl {
     EventQueue& queue;
     const Latest<engine::View>& view;
     const Latest<api::NodeInfo>& info;
+    Metrics& metrics;
     const Logger& log;
     const Heartbeat& heartbeat;
     std::mutex mutex;
-    api::Tracker tracker;  // guarded by mutex
-    api::Limits limits;    // guarded by mutex
+    api::Tracker tracker;                                     // guarded by mutex
+    api::Limits limits;                                       // guarded by mutex
+    base::Buckets scrapes{kScrapesPerSecond, kScrapesBurst};  // guarded by mutex
+    MetricsTokens metrics_tokens{options.home};
     SharedResponses responses;
     ApiServices services{options.home, options.rate, view, log};
     EventStreams events{view, [this] { return services.join_revision(); }};
@@ -58,11 +69,12 @@ struct HttpApi::Impl {
     HttpServer server;
 
     Impl(HttpApiOptions o, EventQueue& q, const Latest<engine::View>& v,
-         const Latest<api::NodeInfo>& i, const Logger& l, const Heartbeat& h)
+         const Latest<api::NodeInfo>& i, Metrics& m, const Logger& l, const Heartbeat& h)
         : options{std::move(o)},
           queue{q},
           view{v},
           info{i},
+          metrics{m},
           log{l},
           heartbeat{h},
           limits{options.rate},
@@ -71,7 +83,8 @@ struct HttpApi::Impl {
                   .identity = options.identity,
                   .handshakes_per_second = options.rate,
                   // BitTorrent clients refuse a tracker with a self-signed certificate.
-                  .plain_path = "/announce"},
+                  .plain_path = "/announce",
+                  .on_response = std::bind_front(&Metrics::record_request, &metrics)},
                  [this](const api::Request& request, const Respond& respond) {
                      if (auto error = api::catch_unreadable([&] { handle(request, respond); }))
                          respond(std::move(*error));
@@ -88,6 +101,9 @@ struct HttpApi::Impl {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names))
             return respond(std::move(*refusal));
+        if (const auto bearer = api::find_bearer(request);
+            bearer && MetricsTokens::has_prefix(*bearer))
+            return respond(answer_metrics_token(request, *bearer));
         // These answers cost no more than a refusal.  Strangers who share the address of the
         // checker must not be able to make a check fail.
         if (request.path == "/healthz" || (request.path == "/readyz" && !options.only_status))
@@ -130,6 +146,7 @@ struct HttpApi::Impl {
                 },
                 [&](api::EventRequest& what) { respond(events.open(request, std::move(what))); },
                 [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
+                [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get())); },
                 [&](api::TrackerRequest) { respond(announce(request)); }},
             outcome);
     }
@@ -141,6 +158,26 @@ struct HttpApi::Impl {
         auto stalled = std::make_shared<api::NodeInfo>(*info.get());
         stalled->stalled_seconds = seconds;
         return stalled;
+    }
+
+    /// A metrics token depends neither on the ledger nor on `logins`, which may wait for the disk.
+    /// So it also works during a rebuild.  It has its own budget, which strangers cannot use up.
+    api::Response answer_metrics_token(const api::Request& request, std::string_view token) {
+        const auto name = metrics_tokens.verify(token);
+        if (!name)
+            return charge(request).value_or(
+                api::unauthorized("This metrics token was revoked, or belongs to another node. "
+                                  "Create a new one with `jotchain metrics-token create NAME`."));
+        if (!charge_scrape(*name)) return api::too_many_requests(1);
+        if (api::route_of(request) != "/metrics")
+            return api::problem(403, "Forbidden", "A metrics token opens only GET /metrics.");
+        return metrics.scrape(*view.get(), *info.get());
+    }
+
+    bool charge_scrape(const std::string& token_name) {
+        const std::scoped_lock lock{mutex};
+        const auto now_ms = steady_ms();
+        return scrapes.of(token_name, now_ms).take(1, now_ms);
     }
 
     void log_access(const api::Request& request, const api::Response& response) const {
@@ -258,8 +295,10 @@ struct HttpApi::Impl {
 };
 
 HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-                 const Latest<api::NodeInfo>& info, const Logger& log, const Heartbeat& heartbeat)
-    : impl_{std::make_unique<Impl>(std::move(options), queue, view, info, log, heartbeat)} {}
+                 const Latest<api::NodeInfo>& info, Metrics& metrics, const Logger& log,
+                 const Heartbeat& heartbeat)
+    : impl_{
+          std::make_unique<Impl>(std::move(options), queue, view, info, metrics, log, heartbeat)} {}
 HttpApi::~HttpApi() = default;
 int HttpApi::port() const { return impl_->server.port(); }
 

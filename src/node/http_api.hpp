@@ -15,6 +15,7 @@
 
 namespace node {
 
+class Metrics;
 class TlsIdentity;
 
 struct HttpApiOptions {
@@ -36,7 +37,8 @@ struct HttpApiOptions {
 class HttpApi {
   public:
     HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-            const Latest<api::NodeInfo>& info, const Logger& log, const Heartbeat& heartbeat);
+            const Latest<api::NodeInfo>& info, Metrics& metrics, const Logger& log,
+            const Heartbeat& heartbeat);
     ~HttpApi();
     [[nodiscard]] int port() const;
     /// ADDRESS:PORT for each address of this machine at which the API is available.

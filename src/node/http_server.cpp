@@ -326,10 +326,14 @@ struct HttpServer::Impl {
         bool keep = false;
         if (status == HttpRequestReader::kComplete) {
             const auto request = reader.take_request(client, loopback);
+            const auto received = std::chrono::steady_clock::now();
             if (needs_tls(request))
                 response = refuse_without_tls();
             else
                 response = co_await call_handler(stream, request);
+            const std::chrono::duration<double> took = std::chrono::steady_clock::now() - received;
+            if (options.on_response)
+                options.on_response(request, (*response)->status, took.count());
             // After 403, a page of another site must not use up the connections of its user.
             keep =
                 reader.wants_keep_alive() && (*response)->status != 403 && !response->take_over();

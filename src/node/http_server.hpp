@@ -26,6 +26,8 @@ struct HttpOptions {
     const Latest<TlsIdentity>* identity = nullptr;
     std::int64_t handshakes_per_second = 0;  // for each address; 0: no limit
     std::string plain_path = {};  // the only path that other machines can get without TLS
+    /// Called on a thread of the server for each complete request, when its response is ready.
+    std::function<void(const api::Request&, int status, double seconds)> on_response = {};
 };
 
 /// A body that is too large for the memory.

@@ -78,6 +78,8 @@ wait_for_check(slow, "/healthz", 200, "rebuilds its state, and has done about")
 code, reason = check(slow, "/readyz")
 assert code == 503 and "rebuilds" in reason, reason
 systemd.check_start_is_extended("Reading the blocks on the disk")
+token = slow.cli("metrics-token", "create", "prometheus")
+assert b"\njotchain_rebuild_progress_ratio 0" in fetch(f"{slow.api}/metrics", headers={"Authorization": f"Bearer {token}"})[1]
 slow.kill(signal.SIGTERM)
 assert slow.process.returncode == 0
 assert slow.start("--read-model", "off", mine=False).status()["head"] == large.tip.id

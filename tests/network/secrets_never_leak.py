@@ -1,5 +1,6 @@
 """Runs the demo with trace logs, and then its nodes with HTTPS, failing commands, a crash and a restored backup.  No
-key, passphrase or private name is in any output, file, public answer or packet.  Leaks planted on purpose are found."""
+key, passphrase or private name is in any output, file, public answer, metric or packet.  Leaks planted on purpose
+are found."""
 # Threat: leaked-secret, private-ledger, private-disk, deleted-value
 import base64
 import gzip
@@ -10,6 +11,7 @@ import shutil
 import signal
 import ssl
 import subprocess
+import urllib.parse
 import urllib.request
 
 import nodes  # moves this test into its own namespaces
@@ -28,6 +30,7 @@ resource.setrlimit(resource.RLIMIT_CORE, (resource.getrlimit(resource.RLIMIT_COR
 urllib.request.install_opener(urllib.request.build_opener(
     urllib.request.HTTPSHandler(context=ssl._create_unverified_context())))
 seen = {}  # everything that must contain no secret
+metrics_tokens = {}
 
 
 def command(*arguments, env=ENV, fails=False):
@@ -106,6 +109,12 @@ for peer in peers:
                  "private/students/S009/history", "proofs/students/S009", "private/students",
                  f"blocks/{registered['height']}", f"transactions/{registered['id']}", f"disclosures/{registered['id']}"):
         seen[f"{path} of {peer.name}"] = fetch(f"{peer.api}/v1/{path}")[1]
+    # The metrics count requests, and a client can put a name into its path.
+    for path in ("", "v1/state/students/"):
+        fetch(f"{peer.api}/{path}{urllib.parse.quote(CANARY)}")
+    token = metrics_tokens[f"metrics token of {peer.name}"] = peer.cli("metrics-token", "create", "prometheus")
+    status, seen[f"metrics of {peer.name}"] = fetch(f"{peer.api}/metrics", headers={"Authorization": f"Bearer {token}"})
+    assert status == 200 and b'route="/v1/private/{collection}"' in seen[f"metrics of {peer.name}"]
 
 second.kill(signal.SIGABRT)
 shutil.copytree(second.home, FOLDER / "backup")
@@ -137,7 +146,7 @@ seen["packets"] = b"".join(capture.stop().values())
 keys = {name: value for peer in peers for name, value in peer.secrets().items()}
 assert len(keys) == 3 * 6
 seen = {name: text for text, name in {text: name for name, text in seen.items()}.items()}  # without copies
-leaks = find_leaks(keys | NAMES, seen)
+leaks = find_leaks(keys | NAMES | metrics_tokens, seen)
 api_packets = {"packets of the demo": b"".join(set(map(bytes, demo_streams.values())))}
 leaks |= find_leaks(keys, api_packets)
 assert not leaks, leaks

@@ -120,6 +120,8 @@ def check_documents():
     docs = CHROOT / "usr/share/doc/jotchain"
     for name in ("README.md", "SPEC.md", "VERIFY.md", "CONFIGURATION.md", "copyright"):
         assert (docs / name).stat().st_size > 0, name
+    for name in ("jotchain.rules.yml", "jotchain.dashboard.json"):
+        assert (CHROOT / "usr/share/jotchain" / name).read_bytes() == (ROOT / "packaging" / name).read_bytes()
     assert gzip.decompress((docs / "changelog.gz").read_bytes()) == (
         ROOT / "CHANGELOG.md").read_bytes()
     page = gzip.decompress((CHROOT / "usr/share/man/man1/jotchain.1.gz").read_bytes()).decode()

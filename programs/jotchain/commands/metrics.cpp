@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/metrics.hpp"
+
+#include "node/api_key.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/node_reply.hpp"
+#include "programs/jotchain/sign_in.hpp"
+
+namespace programs {
+
+namespace {
+
+struct MetricsOptions {
+    CommonOptions common;
+    bool reference = false;
+};
+
+std::string fetch_metrics(const CommonOptions& common) {
+    const auto origin = login_origin(common);
+    const auto key = node::find_api_key(common.home, origin);
+    if (!key)
+        throw RefusedError{"The node of " + common.home + " does not run at " + origin +
+                           ", or is not ready yet. `jotchain status` says which."};
+    auto reply = get_with_retries(origin + "/metrics", *key);
+    if (reply.status != 200) read_reply(reply);  // throws the error of the node
+    return std::move(reply.body);
+}
+
+void print_metrics(const MetricsOptions& options) {
+    if (options.common.json)
+        throw UsageError{"Metrics have no JSON format. Use `jotchain status --json`."};
+    auto text = options.reference ? api::metrics_reference() : fetch_metrics(options.common);
+    if (text.ends_with('\n')) text.pop_back();
+    print(text);
+}
+
+}  // namespace
+
+void add_metrics(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "metrics",
+         .summary = "Print the metrics of the node, as Prometheus reads them.",
+         .details = "Prometheus itself needs a token from `jotchain metrics-token create`.",
+         .example = "jotchain metrics | grep height"});
+    auto& options = command.make_options<MetricsOptions>();
+    command.add_flag("--reference", options.reference,
+                     "describe all metrics in Markdown; this needs no node");
+    add_common_options(command, options.common);
+    command.set_action([&options] { print_metrics(options); });
+}
+
+}  // namespace programs

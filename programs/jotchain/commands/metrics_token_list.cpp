@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <array>
+#include <ctime>
+#include <filesystem>
+
+#include "node/metrics_tokens.hpp"
+#include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+
+namespace programs {
+
+namespace {
+
+std::string describe_token_creation(const std::optional<base::Time>& created) {
+    const std::time_t unix_time = created ? created->seconds : 0;
+    std::tm parts{};
+    if (!created || ::gmtime_r(&unix_time, &parts) == nullptr)
+        return "Its file is damaged. Revoke it, and create a new one.";
+    std::array<char, 64> text{};
+    std::strftime(text.data(), text.size(), "created %Y-%m-%d %H:%M UTC", &parts);
+    return text.data();
+}
+
+void list_metrics_tokens(const CommonOptions& common) {
+    using base::Json;
+    if (!std::filesystem::exists(common.home))
+        throw UsageError{"The data directory " + common.home +
+                         " does not exist. Choose another one with --home."};
+    const auto tokens = node::MetricsTokens{common.home}.list();
+    if (common.json) {
+        Json::Array list;
+        for (const auto& [name, created] : tokens)
+            list.push_back(Json::object(
+                {{"created", created ? Json{created->seconds} : Json{}}, {"name", name}}));
+        return print_json(Json::object({{"tokens", std::move(list)}}));
+    }
+    if (tokens.empty()) print("There are no metrics tokens.");
+    for (const auto& [name, created] : tokens) print_row(name, describe_token_creation(created));
+}
+
+}  // namespace
+
+void add_metrics_token_list(CommandLine& line) {
+    auto& command = line.add({.name = "metrics-token list",
+                              .summary = "List the names of the metrics tokens.",
+                              .example = "jotchain metrics-token list"});
+    auto& options = command.make_options<CommonOptions>();
+    add_common_options(command, options);
+    command.set_action([&options] { list_metrics_tokens(options); });
+}
+
+}  // namespace programs
