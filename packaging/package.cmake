@@ -4,10 +4,8 @@ set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the ins
 install(TARGETS jotchain RUNTIME DESTINATION bin)
 install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
 install(FILES packaging/jotchain.rules.yml packaging/jotchain.dashboard.json DESTINATION share/jotchain)
-install(FILES docs/METRICS.md docs/MONITORING.md docs/OPERATIONS.md DESTINATION share/doc/jotchain)
-install(FILES README.md docs/SPEC.md docs/VERIFY.md docs/CONTRACTS.md docs/GLOSSARY.md packaging/copyright DESTINATION share/doc/jotchain)
-install(FILES docs/API.md docs/CERTIFICATES.md docs/ERRORS.md docs/HTTPS.md docs/IMPORT.md docs/KEYS.md
-    DESTINATION share/doc/jotchain)
+install(FILES README.md packaging/copyright DESTINATION share/doc/jotchain)
+install(DIRECTORY docs/ DESTINATION share/doc/jotchain)
 include(packaging/generated_files.cmake)
 
 set(CPACK_GENERATOR DEB)

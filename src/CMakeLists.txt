@@ -32,6 +32,7 @@ jot_module(node               USES base jose ledger chain wire private_data engi
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(ledger/protocol_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a test replaces it
 set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
@@ -42,7 +43,8 @@ target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 set(web ${PROJECT_SOURCE_DIR}/web)
 add_dependencies(node web)
 set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web};-Wa,-I${PROJECT_BINARY_DIR}/web"
-    OBJECT_DEPENDS "${web}/index.html;${PROJECT_BINARY_DIR}/web/app.pack")
+    OBJECT_DEPENDS "${web}/index.html;${PROJECT_BINARY_DIR}/web/app.pack;${PROJECT_BINARY_DIR}/web/docs.pack"
+    SKIP_UNITY_BUILD_INCLUSION ON)
 # The same holds for the parts of the OpenAPI document and for the explanations of errors.
 file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
 set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"

@@ -105,9 +105,15 @@ set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
 # Installs the .deb on a bare Debian 12.  The first run downloads that system.
 add_test(NAME package_installs COMMAND ${python} ${root}/tests/package/package_installs.py)
 set_tests_properties(package_installs PROPERTIES COST 800 LABELS package TIMEOUT 1800 SKIP_RETURN_CODE 77)
+# The first run of package_upgrades also builds the package of an earlier commit.
+add_test(NAME package_upgrades COMMAND ${python} ${root}/tests/package/package_upgrades.py /usr/bin/jotchain)
+add_test(NAME package_released COMMAND ${python} ${root}/tests/package/package_released.py)
+set_tests_properties(package_upgrades package_released PROPERTIES LABELS package TIMEOUT 3600 SKIP_RETURN_CODE 77)
+# All three run scripts/package, which has one build directory.
+set_tests_properties(package_installs package_upgrades package_released PROPERTIES RESOURCE_LOCK package_build)
 
 # These tests wait for minutes and need little processor time.  They start first, so that the others run meanwhile.
-set_tests_properties(docs_verify node_killed swarm_reconnects witness_new_key PROPERTIES COST 1000)
+set_tests_properties(docs_verify node_killed second_copy swarm_reconnects witness_new_key PROPERTIES COST 1000)
 # Each of these tests uses up to four of the eleven default ports, so they run one after the other.
 set_tests_properties(contracts_tutorial demo_json demo_story readme_commands second_client_files
     PROPERTIES RESOURCE_LOCK default_ports COST 900)

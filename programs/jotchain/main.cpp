@@ -4,6 +4,7 @@
 #include "programs/jotchain/command_line.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "store/data_format.hpp"
 #include "wallet/openssl_memory.hpp"
 #include "workbench/calls.hpp"
 
@@ -76,6 +77,8 @@ int run_command_line(int argc, char** argv) {
         return fail(error, 2);
     } catch (const RefusedError& error) {
         return fail(error, 1);
+    } catch (const store::UnknownFormat& error) {
+        return fail(error, 1);  // systemd does not restart the node after this code
     } catch (const workbench::RegistrationError& error) {
         return fail(error, 1);
     } catch (const std::exception& error) {

@@ -11,6 +11,7 @@
 #include "api/request.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
+#include "ledger/protocol_version.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
@@ -315,12 +316,12 @@ void check_protocol_version(const Json::Array& actions) {
         const Json* changes = action.find("changes");
         const Json* version = changes == nullptr ? nullptr : changes->find("protocol_version");
         const auto* number = version == nullptr ? nullptr : version->integer();
-        if (number != nullptr && *number > ledger::kProtocolVersion)
+        if (number != nullptr && *number > ledger::highest_protocol_version())
             throw RefusedError{fmt::format(
-                "This program supports only protocol version {}, so its node could not follow the "
-                "network after the change to version {}. First install a newer version of "
-                "jotchain on all nodes.",
-                ledger::kProtocolVersion, *number)};
+                "This program supports only protocol version {} and earlier ones, so its node "
+                "could not follow the network after the change to version {}. First install a "
+                "newer version of jotchain on this machine.",
+                ledger::highest_protocol_version(), *number)};
     }
 }
 

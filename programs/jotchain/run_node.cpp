@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "api/credentials.hpp"
+#include "node/file_versions.hpp"
 #include "node/log_text.hpp"
 #include "programs/jotchain/background.hpp"
 #include "programs/jotchain/errors.hpp"
@@ -285,6 +286,7 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
         print_error("Configuration file: " + options.configuration.file);
     // The node in the background has no terminal to ask for the passphrase.
     const bool signs = options.node.mine || options.node.vote;
+    node::refuse_newer_files(common.home);  // opening the keys can change their files
     NodeKeys keys;
     if (signs || options.node.member)
         keys = open_node_keys(common, options.previous_passphrase_file, signs);

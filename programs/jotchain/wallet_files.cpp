@@ -10,6 +10,7 @@
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/key_files.hpp"
 #include "store/data_dir.hpp"
+#include "store/data_format.hpp"
 
 namespace programs {
 
@@ -24,6 +25,7 @@ std::string name_path(const CommonOptions& common) {
 }  // namespace
 
 std::string wallet_path(const CommonOptions& common) {
+    store::check_data_format(common.home);  // every use of a key file or a login begins here
     if (common.wallet + ".jwe" == kDataKeysFile)
         throw UsageError{"A wallet cannot be called private, because the node uses the file "
                          "private.jwe. Choose another name."};

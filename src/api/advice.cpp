@@ -7,10 +7,13 @@
 
 #include "api/history_status.hpp"
 #include "api/mining_advice.hpp"
+#include "api/protocol_advice.hpp"
+#include "api/second_copy_status.hpp"
 #include "api/storage_status.hpp"
 #include "api/time_text.hpp"
 #include "chain/finality.hpp"
 #include "ledger/approvals.hpp"
+#include "ledger/protocol_version.hpp"
 #include "ledger/witnesses.hpp"
 
 namespace api {
@@ -265,12 +268,10 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
             "operators which chain is right. On a node that has it, "
             "`jotchain chain` prints the final block as HEIGHT.ID. Stop each node that has the "
             "other chain, run `jotchain chain pin HEIGHT.ID` there, and start it again.");
-    if (view.tip->rules.version != ledger::kProtocolVersion)
-        add("Install a newer version of jotchain: from block " +
-            std::to_string(view.tip->height().next().value) +
-            " on, the network uses protocol version " + std::to_string(view.tip->rules.version) +
-            ", but this program supports only version " + std::to_string(ledger::kProtocolVersion) +
-            '.');
+    add(second_copy_advice(view, info));
+    add(protocol_advice(*view.tip));
+    // The node lacks the later blocks, so the following advice would be wrong.
+    if (!ledger::supports_protocol(view.tip->rules.version)) return sentences;
     add(approval_advice(view, info));
     const auto peers = peer_advice(view, info);
     add(peers);

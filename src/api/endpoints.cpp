@@ -119,6 +119,11 @@ Response get_jwks(const ChainRequest& request) {
 Outcome get_page(const NodeRequest&) { return PageFile{"index.html"}; }
 Outcome get_style_sheet(const NodeRequest&) { return PageFile{"main.css"}; }
 Outcome get_script(const NodeRequest& request) { return PageFile{request.path.at("script")}; }
+Outcome get_docs_index(const NodeRequest&) { return PageFile{"docs/"}; }
+Outcome get_docs_style(const NodeRequest&) { return PageFile{"docs/style.css"}; }
+Outcome get_docs_page(const NodeRequest& request) {
+    return PageFile{"docs/" + request.path.at("document")};
+}
 
 template <LoginRequest request>
 Outcome ask_logins(const NodeRequest&) {
@@ -245,6 +250,10 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/app/main.css", get_style_sheet, anyone,
              "Returns the style sheet of the web page."},
     Endpoint{"GET", "/app/{script}", get_script, anyone, "Returns a script of the web page."},
+    Endpoint{"GET", "/docs", get_docs_index, anyone, "Lists the documents of this program."},
+    Endpoint{"GET", "/docs/style.css", get_docs_style, anyone,
+             "Returns the style sheet of the documents."},
+    Endpoint{"GET", "/docs/{document}", get_docs_page, anyone, "Returns a document as a web page."},
     Endpoint{"GET", "/healthz", get_health, anyone, "Says whether the loop of the node runs."},
     Endpoint{"GET", "/readyz", get_readiness, anyone,
              "Says whether the node is synchronised and takes transactions."},

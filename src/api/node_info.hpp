@@ -116,6 +116,7 @@ struct NodeInfo {
     bool alone = false;              // --alone: it mines without peers
     bool has_locked_values = false;  // it has a `private.log`, but runs without its key
     bool hsm_fails = false;          // the node cannot sign now
+    std::string second_copy;         // address of the peer for which Pause::second_copy applies
     enum class Task { mine, vote, member };
     Task task = Task::mine;  // for which it uses the wallet
     base::Time started;

@@ -10,6 +10,7 @@
 #include "api/history_status.hpp"
 #include "api/lost.hpp"
 #include "api/private_values.hpp"
+#include "api/second_copy_status.hpp"
 #include "api/storage_status.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
@@ -44,6 +45,8 @@ Json torrent_document(const TorrentInfo& torrent) {
 }
 
 std::string witness_state(const engine::View& view) {
+    if (view.witness != engine::WitnessStatus::none && view.pauses.has(engine::Pause::second_copy))
+        return "does not vote until `jotchain resume`, because another node has the same wallet";
     switch (view.witness) {
         case engine::WitnessStatus::none: return "none";
         case engine::WitnessStatus::not_active: return "not in the list of witnesses";
@@ -156,6 +159,8 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     if (const auto days = days_until_disk_is_full(info)) document.set("disk_full_days", *days);
     if (info.history) document.set("history", history_status(info));
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
+    if (view.pauses.has(engine::Pause::second_copy))
+        document.set("second_copy", second_copy_document(view, info));
     if (view.private_values) document.set("private", private_status(view));
     if (info.read_model.is_on)
         document.set("read_model", Json::object({{"height", info.read_model.height.value}}));

@@ -7,6 +7,7 @@
 #include "base/work.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
+#include "ledger/protocol_version.hpp"
 
 namespace chain {
 
@@ -23,13 +24,13 @@ std::vector<base::KeyId> first_witnesses(const GenesisOptions& options) {
     return {keys.begin(), keys.end()};
 }
 
-ledger::State genesis_state(const GenesisOptions& options) {
+ledger::State genesis_state(const GenesisOptions& options, std::int64_t version) {
     const ledger::State empty;
     ledger::Overlay changes{&empty};
     const auto added = ledger::add_wallet(changes, options.founder, options.founder_name,
                                           {"admin", "miner", "witness"});
     JOT_ASSERT(added.has_value());
-    ledger::write_rules(changes, {ledger::kProtocolVersion, options.params});
+    ledger::write_rules(changes, {version, options.params});
     ledger::write_first_finality(changes, first_witnesses(options),
                                  options.params.checkpoint_interval);
     return empty.with(changes.diff());
@@ -49,10 +50,8 @@ base::RuleResult<std::vector<base::KeyId>> parse_witnesses(const Json& value) {
     return keys;
 }
 
-}  // namespace
-
-Header genesis_header(const GenesisOptions& options) {
-    const auto state = genesis_state(options);
+Header make_genesis_header(const GenesisOptions& options, std::int64_t version) {
+    const auto state = genesis_state(options, version);
     Header header;
     header.iat = options.time;
     header.difficulty = options.difficulty;
@@ -68,9 +67,15 @@ Header genesis_header(const GenesisOptions& options) {
                                                              {"name", options.founder_name}})},
                                    {"name", options.name},
                                    {"params", to_json(options.params)},
-                                   {"protocol_version", ledger::kProtocolVersion},
+                                   {"protocol_version", version},
                                    {"witnesses", std::move(witnesses)}});
     return header;
+}
+
+}  // namespace
+
+Header genesis_header(const GenesisOptions& options) {
+    return make_genesis_header(options, ledger::highest_protocol_version());
 }
 
 base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
@@ -90,8 +95,10 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
     const auto key = jose::PublicKey::from_jwk(*founder.find("jwk"));
     if (!key) return Refusal{key.fault(), "founder"};
     const auto* version = network->find("protocol_version")->integer();
-    if (version == nullptr || *version != ledger::kProtocolVersion)
-        return Refusal{Fault::bad_genesis, "this program only supports protocol version 1"};
+    if (version == nullptr || !ledger::supports_protocol(*version))
+        return Refusal{Fault::bad_genesis, "this program only supports protocol version " +
+                                               std::to_string(ledger::highest_protocol_version()) +
+                                               " and earlier ones"};
     const auto* name = network->find("name")->string();
     const auto* founder_name = founder.find("name")->string();
     if (name == nullptr || !ledger::is_label(*name) || founder_name == nullptr ||
@@ -108,7 +115,7 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
     if (!witnesses) return witnesses.error();
     const GenesisOptions options{
         *name, *founder_name, *key, *params, token.header.difficulty, token.header.iat, *witnesses};
-    Header expected = genesis_header(options);
+    Header expected = make_genesis_header(options, *version);
     expected.nonce = token.header.nonce;
     if (payload(expected) != token.jws.payload || !block.entries.empty())
         return Refusal{
@@ -117,7 +124,7 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
     if (!base::meets_difficulty(token.work_hash, token.header.difficulty))
         return Refusal{Fault::no_work, "block 0"};
     if (!cache.verifier.verify(token.jws, *key)) return Refusal{Fault::block_signature, "block 0"};
-    const auto state = genesis_state(options);
+    const auto state = genesis_state(options, *version);
     auto summary = summary_of_state(token, state);
     summary.network = token.id;
     summary.miner_wallet = {key->id().hash};

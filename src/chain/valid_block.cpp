@@ -14,6 +14,7 @@
 #include "chain/prepared_entries.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
+#include "ledger/protocol_version.hpp"
 
 namespace chain {
 
@@ -234,7 +235,7 @@ base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Bloc
         return Refusal{why.fault, "block " + std::to_string(header.height.value) +
                                       (why.detail.empty() ? "" : ": " + why.detail)};
     };
-    if (parent->rules.version != ledger::kProtocolVersion)
+    if (!ledger::supports_protocol(parent->rules.version))
         return in_block(
             {Fault::unknown_protocol, "protocol version " + std::to_string(parent->rules.version)});
     const auto header_before = header_parent(*parent);

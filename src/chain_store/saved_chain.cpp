@@ -9,19 +9,18 @@
 #include <utility>
 
 #include "base/assert.hpp"
+#include "chain_store/saved_format.hpp"
 
 namespace chain_store {
 
 namespace {
 
-/// A program rebuilds `state/` if the files have another format.
-constexpr std::uint64_t kSavedFormat = 1;
 constexpr std::string_view kSavePointName = "saved";
 
 SavePoint read_save_point(const StoreFolder& folder) {
     const DerivedFile file{folder, kSavePointName};
     const auto point = from_raw_bytes<SavePoint>(file.read_with_sum(0, sizeof(SavePoint)));
-    if (point.format != kSavedFormat) file.throw_damage();
+    if (std::cmp_not_equal(point.format, kSavedFormat)) file.throw_damage();
     return point;
 }
 
@@ -78,6 +77,12 @@ class SavedArchive final : public chain::Archive {
 };
 
 }  // namespace
+
+std::optional<std::int64_t> parse_saved_format(std::string_view bytes) {
+    if (bytes.size() < sizeof(std::int64_t) + sizeof(ShortSum) || !ends_with_sum(bytes))
+        return std::nullopt;
+    return from_raw_bytes<std::int64_t>(bytes);
+}
 
 std::unique_ptr<SavedChain> SavedChain::open(const StoreFolder& folder,
                                              const StoreOptions& options) {

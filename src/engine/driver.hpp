@@ -34,6 +34,8 @@ class Host {
     virtual void perform(const StopMining& effect) = 0;
     virtual void perform(const StoreBlock& effect) = 0;
     virtual void perform(StorePrivate effect) = 0;
+    /// Only a host that sets Options::wallet_key needs this effect.
+    virtual void perform(const StoreSecondCopy&) {}
     /// Only a host that can start from a snapshot needs this effect.
     virtual void perform(ForwardHistory) {}
     virtual void perform(PublishView effect) = 0;

@@ -9,6 +9,7 @@
 
 #include "engine/answers.hpp"
 #include "engine/known_blocks.hpp"
+#include "ledger/protocol_version.hpp"
 #include "private_data/exchange.hpp"
 #include "private_data/submission.hpp"
 
@@ -60,7 +61,8 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
       voters_{options.witnesses.begin(), options.witnesses.end()},
       miner_{options.miner, options.alone},
       pauses_{std::move(options.pauses)},
-      exchange_{std::move(options.exchange)} {
+      exchange_{std::move(options.exchange)},
+      wallet_key_{options.wallet_key} {
     cache_.verifiers = options.verifiers;
     if (options.saved) chain_.resume_at(options.saved);
 }
@@ -100,6 +102,11 @@ Effects Engine::step(Event event, base::Time now) {
 void Engine::on(const TokenSubmitted& event) {
     if (pauses_.has(Pause::low_disk))
         return replies_.push_back(Reply{event.ticket, Refusal{Fault::low_disk_space}});
+    if (!ledger::supports_protocol(chain_.tip()->rules.version))
+        return replies_.push_back(Reply{
+            event.ticket,
+            Refusal{Fault::unknown_protocol,
+                    "install a newer version of jotchain on this node, or use another node"}});
     const auto check_disclosures = [&](const auto& tx,
                                        const auto& written) -> base::RuleResult<void> {
         if (!event.disclosures.empty() && chain_.tip()->first_height().value > 0)

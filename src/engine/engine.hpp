@@ -47,6 +47,8 @@ struct Options {
     Pauses pauses = {};  // that apply from the first event on
     /// Verifies the transactions of large blocks.  It may be null, and must outlive the engine.
     ledger::TxVerifiers* verifiers = nullptr;
+    /// The key that signs this node's link tokens.  The engine pauses if a peer proves it too.
+    std::optional<base::KeyId> wallet_key = std::nullopt;
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,
@@ -226,6 +228,7 @@ class Engine {
     Pauses pauses_;
     SnapshotOffers snapshot_offers_;
     std::shared_ptr<private_data::Exchange> exchange_;  // may be null
+    std::optional<base::KeyId> wallet_key_;
 
     bool is_restoring_ = false;     // this event brings something from the disk at start
     bool is_reading_file_ = false;  // the same, or a block of a file that a peer offered

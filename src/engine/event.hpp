@@ -173,6 +173,11 @@ struct SetPeerWallet {
     wire::PeerId peer;
     std::optional<base::WalletId> wallet;
 };
+/// This peer has proved the wallet of this node, so the engine has paused (Pause::second_copy).
+/// Write that to the disk, so that the pause also applies after a restart.
+struct StoreSecondCopy {
+    wire::PeerId peer;
+};
 /// Download a file, then read its blocks to the engine (FileBlock, FileEnd).  It must not replace a
 /// file of this node before ShareFile.
 struct DownloadFile {
@@ -246,7 +251,7 @@ struct LogLine {
 };
 using Effect = std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile,
                             ShareFile, RequestDraft, StartMining, StopMining, SignVote, StoreBlock,
-                            StorePrivate, ForwardHistory, PublishView, LogLine>;
+                            StorePrivate, StoreSecondCopy, ForwardHistory, PublishView, LogLine>;
 /// The node performs effects in order.
 using Effects = std::vector<Effect>;
 

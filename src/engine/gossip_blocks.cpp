@@ -20,6 +20,7 @@
 #include "engine/answers.hpp"
 #include "engine/engine.hpp"
 #include "engine/known_blocks.hpp"
+#include "ledger/protocol_version.hpp"
 
 namespace engine {
 
@@ -87,7 +88,7 @@ bool Engine::is_new_block(const chain::BlockToken& block) const {
 
 bool Engine::may_forward(const chain::BlockToken& block) const {
     const auto& tip = *chain_.tip();
-    return block.header.prev == tip.id() && tip.rules.version == ledger::kProtocolVersion &&
+    return block.header.prev == tip.id() && ledger::supports_protocol(tip.rules.version) &&
            !failed_miners_.contains(tip.state, block.jws.kid) && is_new_block(block);
 }
 

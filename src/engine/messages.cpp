@@ -12,6 +12,7 @@
 #include "engine/answers.hpp"
 #include "engine/engine.hpp"
 #include "engine/history_answers.hpp"
+#include "ledger/protocol_version.hpp"
 #include "private_data/exchange.hpp"
 
 namespace engine {
@@ -67,7 +68,7 @@ void Engine::on(PeerMessage event) {
 void Engine::disconnect(wire::PeerId peer, Refusal why) {
     // Under a protocol version that this program does not know, it cannot say who is right.
     const bool can_decide =
-        chain_.tip()->rules.version == ledger::kProtocolVersion || why.fault == Fault::wrong_chain;
+        ledger::supports_protocol(chain_.tip()->rules.version) || why.fault == Fault::wrong_chain;
     if (!can_decide) return remember_refusal(why, "message");
     if (!peers_.contains(peer)) return;
     on(PeerDown{peer});
@@ -104,6 +105,11 @@ void Engine::update_wallet(wire::PeerId peer) {
     const auto wallet = wallets_.wallet_of(peer);
     sync_.set_member(peer, wallet.has_value());
     effects_.push_back(SetPeerWallet{peer, wallet});
+    // A replayed token of ours does not get here.  It names a TLS key that the peer does not have,
+    // and the swarm closes a connection that leads back to this process.
+    if (!wallet || wallets_.key_of(peer) != wallet_key_) return;
+    pauses_.set(Pause::second_copy, true);
+    effects_.push_back(StoreSecondCopy{peer});
 }
 
 void Engine::describe_peers(View& view) const {

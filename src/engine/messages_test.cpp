@@ -122,6 +122,32 @@ TEST(Engine, keeps_peers_whose_blocks_have_an_unknown_protocol_version) {
     EXPECT_EQ(nodes.observed.disconnect_reasons, std::vector{Fault::wrong_chain});
 }
 
+TEST(Engine, pauses_only_for_a_peer_that_proves_its_own_wallet) {
+    TestNetwork net;
+    const auto own_key = net.key("founder").id();
+    Engine engine{{.miner = own_key, .alone = true, .wallet_key = own_key}, net.chain->genesis()};
+    for (const std::int64_t height : {1, 2})
+        engine.step(BlockRestored{net.chain->tip()->ancestor({height})->content}, net.now);
+    wire::PeerId peer{0};
+    const auto receive_token = [&](const char* wallet, const char* for_tls_key) {
+        ++peer.value;
+        engine.step(PeerUp{peer, base::sha256("of the peer")}, net.now);
+        LinkSigner link{net.signer(wallet), net.network(), base::sha256(for_tls_key)};
+        return engine.step(PeerMessage{peer, wire::Identity{*link.renew(net.now)}}, net.now);
+    };
+    const auto is_paused = [](const Effects& effects) {
+        return find_effect<PublishView>(effects)->view->pauses.has(Pause::second_copy);
+    };
+    const auto member = receive_token("bob", "of the peer");
+    EXPECT_TRUE(has_effect<SetPeerWallet>(member) && !is_paused(member));
+    const auto replayed = receive_token("founder", "of the node before its restart");
+    EXPECT_TRUE(has_effect<Disconnect>(replayed) && !is_paused(replayed));
+    const auto copy = receive_token("founder", "of the peer");
+    EXPECT_TRUE(has_effect<StoreSecondCopy>(copy) && is_paused(copy));
+    EXPECT_FALSE(has_effect<Disconnect>(copy)) << "the copy must get our token too";
+    EXPECT_TRUE(is_paused(engine.step(PeerDown{peer}, net.now)));
+}
+
 // Otherwise, a peer could keep the node busy, or use up the allowance of the wallet.
 TEST(Engine, does_not_execute_a_failed_transaction_again_for_a_peer) {
     TestNetwork net;

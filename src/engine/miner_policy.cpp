@@ -5,6 +5,7 @@
 
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
+#include "ledger/protocol_version.hpp"
 
 namespace engine {
 
@@ -47,7 +48,7 @@ bool MinerPolicy::clock_allows_block(const chain::ValidBlock& tip, base::Time no
 bool MinerPolicy::wants_block(const chain::ValidBlock& tip, const Situation& situation,
                               base::Time now, ledger::ValidationCache& cache) {
     if (!key_ || situation.is_paused || situation.is_catching_up || situation.clock_is_wrong ||
-        tip.rules.version != ledger::kProtocolVersion)
+        !ledger::supports_protocol(tip.rules.version))
         return false;
     if (situation.has_peers && turns_.must_wait(now)) return false;
     if (situation.pending_gas == 0) {

@@ -13,6 +13,8 @@ enum class Pause {
     saving_behind,
     /// The node has started from a snapshot, or it rebuilds its state.
     unvalidated_history,
+    /// Another node has proved the wallet of this node, and no operator has resumed this one since.
+    second_copy,
 };
 
 /// The reasons that apply now.  They begin and end independently.

@@ -6,12 +6,9 @@
 
 namespace ledger {
 
-/// The protocol version that this program implements.
-inline constexpr std::int64_t kProtocolVersion = 1;
-
 /// The consensus rules for a block: a protocol version and the network's parameters.
 struct Rules {
-    std::int64_t version = kProtocolVersion;
+    std::int64_t version = 1;  // see protocol_version.hpp
     Params params;
 };
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "api/protocol_advice.hpp"
 #include "node/mining_log.hpp"
 #include "node/no_space.hpp"
 #include "node/pending_file.hpp"
@@ -54,6 +55,8 @@ engine::Options Loop::engine_options() {
     engine::Options to;
     to.saved = storage_.take_saved();
     to.pauses.set(Pause::unvalidated_history, true);
+    to.pauses.set(Pause::second_copy, second_copy_.exists());
+    to.wallet_key = key;
     to.verifiers = &verifiers_;
     to.alone = options.alone;
     to.pinned = PinnedBlock{node_.dir, network}.read();
@@ -106,6 +109,11 @@ void Loop::restore() {
 }
 
 void Loop::serve() {
+    if (second_copy_.exists())
+        node_.log.write("second_copy",
+                        "This node does not mine or vote, because it has met another node with the "
+                        "same wallet. Stop that node, and run `jotchain resume`.",
+                        Json::object(), Level::warning);
     share_bases();
     const auto restore_transaction = [this](engine::TransactionRestored event) {
         driver_.handle(std::move(event));
@@ -197,6 +205,8 @@ void Loop::tick() {
     node_.api.refresh_certificate();
     replay_.update_gap_file();
     set_pause(Pause::unvalidated_history, !has_whole_chain());
+    resume_if_allowed();
+    log_protocol_advice();
     storage_.log_repairs();
     share_bases();
     if (history_) history_->tick(storage_.is_disk_low());
@@ -222,8 +232,21 @@ void Loop::renew_link_token() {
         driver_.handle(std::move(*link));
 }
 
+void Loop::resume_if_allowed() {
+    if (!node_.api.view()->pauses.has(Pause::second_copy) || second_copy_.exists()) return;
+    node_.log.write("resumed", "The operator has allowed this node to mine and vote again.");
+    set_pause(Pause::second_copy, false);
+}
+
+void Loop::log_protocol_advice() {
+    const auto text = api::protocol_advice(*driver_.engine().chain().tip());
+    if (std::exchange(logged_protocol_advice_, text) != text && !text.empty())
+        node_.log.write("upgrade_needed", text, Json::object(), Level::warning);
+}
+
 void Loop::refresh_info() {
     api::NodeInfo info;
+    info.second_copy = second_copy_.read_address();
     info.alone = node_.options.alone;
     info.has_locked_values = !history_ && private_file_ == nullptr &&
                              std::filesystem::exists(node_.options.home + "/private.log");
@@ -329,7 +352,23 @@ void Loop::perform(const engine::StopMining&) {
 }
 
 void Loop::perform(const engine::StoreBlock& block) {
-    write_when_possible([&] { storage_.append(block); });
+    write_when_possible([&] {
+        protocol_version_.raise_to(driver_.engine().chain().tip()->rules.version);
+        storage_.append(block);
+    });
+}
+
+void Loop::perform(const engine::StoreSecondCopy& what) {
+    if (second_copy_.exists()) return;
+    const auto address = network_.address_of(what.peer);
+    write_when_possible([&] { second_copy_.write(address); });
+    node_.log.write(
+        "second_copy",
+        "The node at " + address +
+            " has the same wallet as this node, so both stop "
+            "mining and voting. Stop one of them, and run `jotchain resume` on the other.",
+        Json::object(), Level::error);
+    refresh_info();
 }
 
 void Loop::perform(engine::StorePrivate what) {

@@ -10,6 +10,7 @@
 #include "node/api_server.hpp"
 #include "node/base_seeds.hpp"
 #include "node/draft_budget.hpp"
+#include "node/file_versions.hpp"
 #include "node/genesis_file.hpp"
 #include "node/heartbeat.hpp"
 #include "node/history_validation.hpp"
@@ -20,6 +21,7 @@
 #include "node/repair_limit.hpp"
 #include "node/replay.hpp"
 #include "node/resource_monitor.hpp"
+#include "node/second_copy_file.hpp"
 #include "node/segment_repair.hpp"
 #include "node/signers.hpp"
 #include "node/storage.hpp"
@@ -71,6 +73,7 @@ class Loop final : engine::Host {
     void perform(const engine::StopMining& what) override;
     void perform(const engine::StoreBlock& block) override;
     void perform(engine::StorePrivate what) override;
+    void perform(const engine::StoreSecondCopy& what) override;
     void perform(engine::ForwardHistory answer) override;
     void perform(engine::PublishView what) override;
     void perform(const engine::LogLine& line) override;
@@ -96,6 +99,8 @@ class Loop final : engine::Host {
     void tick();
     void share_bases();
     void renew_link_token();
+    void resume_if_allowed();
+    void log_protocol_advice();
     void refresh_info();
     [[nodiscard]] bool has_whole_chain() const { return !history_ && !replay_.lacks_blocks(); }
     [[nodiscard]] bool is_ending() const { return reopen_ || node_.queue.is_stopped(); }
@@ -110,6 +115,9 @@ class Loop final : engine::Host {
     std::optional<HistoryValidation> history_;   // set if the store is provisional
     std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
     LostFile lost_file_{node_.dir};
+    SecondCopyFile second_copy_{node_.options.home};
+    ProtocolVersionFile protocol_version_{node_.options.home};
+    std::string logged_protocol_advice_;
     VerifierThreads verifiers_;
     ResourceMonitor resources_;
     miner::Miner miner_;

@@ -37,6 +37,10 @@ class Network {
     void observe(const wire::SwarmEvent& event);
     void disconnect(const engine::Disconnect& what);
     void set_wallet(const engine::SetPeerWallet& what);
+    /// Requires: the peer is connected.
+    [[nodiscard]] const std::string& address_of(wire::PeerId peer) const {
+        return addresses_.at(peer);
+    }
 
     /// `apis` has each ADDRESS:PORT of the node's API.  `view` may be null.
     void describe(api::NodeInfo& info, const engine::View* view,

@@ -7,11 +7,14 @@
 
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
+#include "node/file_versions.hpp"
 #include "node/genesis_repair.hpp"
 #include "node/loop.hpp"
+#include "node/no_space.hpp"
 #include "node/pinned_block.hpp"
 #include "node/provisional_store.hpp"
 #include "node/snapshot_start.hpp"
+#include "store/data_format.hpp"
 #include "store/system_disk.hpp"
 
 namespace node {
@@ -45,6 +48,9 @@ struct Node::Impl {
 
     void run(const wire::Magnet* link) {
         manager.set_status("Starting");
+        // A missing file means format 1, so a node whose disk is full can start without it.
+        static_assert(store::kDataFormat == 1, "write the file before any file of the new format");
+        write_if_space([this] { store::write_data_format(options.home); });
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
         const bool is_missing = !dir.read_file(kGenesisFile, kGenesisBytesMax) &&
                                 !repair_genesis_file(options.home, wall_clock(), log);
@@ -177,9 +183,11 @@ struct Node::Impl {
 
 Node::Node(Options options, std::unique_ptr<jose::Signer> key,
            std::unique_ptr<jose::Signer> previous_key,
-           std::function<std::string(std::size_t)> random_bytes)
-    : impl_{std::make_unique<Impl>(std::move(options), std::move(key), std::move(previous_key),
-                                   std::move(random_bytes))} {}
+           std::function<std::string(std::size_t)> random_bytes) {
+    refuse_newer_files(options.home);
+    impl_ = std::make_unique<Impl>(std::move(options), std::move(key), std::move(previous_key),
+                                   std::move(random_bytes));
+}
 
 Node::~Node() = default;
 

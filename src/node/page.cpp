@@ -14,6 +14,7 @@ asm(R"(
     .incbin "index.html"
     jot_page_pack:
     .incbin "app.pack"
+    .incbin "docs.pack"
     jot_page_end:
     .byte 0
     .popsection
@@ -37,7 +38,12 @@ struct File {
     std::string etag = '"' + base::hex(base::sha256(bytes)) + '"';
 };
 
-/// The script web/bundle describes the format of the pack.
+std::string type_of_page_file(std::string_view name) {
+    if (name.ends_with(".css")) return "text/css";
+    return name.starts_with("docs/") ? "text/html" : "text/javascript";
+}
+
+/// The script web/bundle describes the format of the packs.
 std::map<std::string, File> read_page_files() {
     std::map<std::string, File> files{
         {"index.html", {"text/html", {jot_page_html, jot_page_pack}, false}}};
@@ -45,7 +51,7 @@ std::map<std::string, File> read_page_files() {
         const std::string line{rest.substr(0, rest.find('\n') + 1)};
         const auto name = line.substr(0, line.find(' '));
         const auto bytes = rest.substr(line.size(), std::stoul(line.substr(name.size())));
-        files.emplace(name, File{name.ends_with(".css") ? "text/css" : "text/javascript", bytes});
+        files.emplace(name, File{type_of_page_file(name), bytes});
         rest.remove_prefix(line.size() + bytes.size());
     }
     return files;
@@ -62,7 +68,10 @@ bool matches(std::string_view if_none_match, std::string_view etag) {
 api::Response page(const std::string& name, std::string_view if_none_match) {
     static const auto kFiles = read_page_files();
     if (!kFiles.contains(name))
-        return api::problem(404, "Not Found", "The web application has no such file.");
+        return api::problem(404, "Not Found",
+                            name.starts_with("docs/")
+                                ? "There is no such document. /docs lists all documents."
+                                : "The web application has no such file.");
     const File& file = kFiles.at(name);
     api::Response response{matches(if_none_match, file.etag) ? 304 : 200,
                            file.type + "; charset=utf-8",

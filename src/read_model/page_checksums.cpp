@@ -82,6 +82,18 @@ const char* register_checked_vfs() {
 
 }  // namespace
 
+std::optional<std::int64_t> parse_user_version(std::string_view first_page) {
+    constexpr std::size_t kOffset = 60;  // https://www.sqlite.org/fileformat.html
+    PageWords page{};
+    if (first_page.size() != sizeof page) return std::nullopt;
+    std::memcpy(page.data(), first_page.data(), sizeof page);
+    if (page.back() != checksum_of_page(page, 0)) return std::nullopt;
+    std::int64_t version = 0;
+    for (const char byte : first_page.substr(kOffset, 4))
+        version = version * 256 + static_cast<unsigned char>(byte);
+    return version;
+}
+
 const char* vfs_with_checksums() {
     static const char* const kVfsName = register_checked_vfs();
     return kVfsName;

@@ -9,7 +9,7 @@
 
 namespace read_model {
 
-/// A file with another version is made again.  Raise it when the schema or terms.cpp changes.
+/// A file with an older version is made again.  Raise it when the schema or terms.cpp changes.
 inline constexpr std::int64_t kSchemaVersion = 3;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;

@@ -79,7 +79,8 @@ void named_offline(ScenarioRun& run) {
 
 bool is_witness_excluded(ScenarioRun& run) { return !run.measurements().to_exclude.empty(); }
 
-/// Nodes 3 and 4 have the same wallet, and each votes in its part of the network.
+/// Nodes 3 and 4 have the same wallet, and each votes in its part of the network.  They are
+/// attackers, so they do not stop when they meet: simulated nodes set no Options::wallet_key.
 void votes_twice(ScenarioRun& run) {
     for (const NodeIndex index : {3U, 4U}) run.mark_attacker(index);
     run.start();

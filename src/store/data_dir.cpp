@@ -13,6 +13,8 @@
 #include <system_error>
 #include <utility>
 
+#include "store/data_format.hpp"
+
 namespace store {
 
 [[noreturn]] void throw_errno(const std::string& what) {
@@ -100,6 +102,7 @@ void create_data_dir(const std::string& folder) {
 }
 
 DataDir::DataDir(std::string folder) : folder_{std::move(folder)} {
+    check_data_format(folder_);
     create_data_dir(folder_);
     const std::string path = folder_ + "/lock";
     lock_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);

@@ -22,7 +22,8 @@ using NextPart = std::function<std::string()>;
 class DataDir {
   public:
     /// Creates the directory if necessary and locks it.  Throws std::runtime_error if another
-    /// process has locked it, and std::system_error for all other errors.
+    /// process has locked it, UnknownFormat if a newer program has written it, and
+    /// std::system_error for all other errors.
     explicit DataDir(std::string folder);
     ~DataDir();
     DataDir(const DataDir&) = delete;

@@ -19,6 +19,7 @@ notices = (TESTS.parent / "packaging/copyright").read_text()
 for path, package in json.loads((WEB / "package-lock.json").read_text())["packages"].items():
     if path:
         assert package["license"] == "MIT" and package["integrity"] and "resolved" not in package, path
+    if path and not package.get("dev"):  # no code of a build tool is in the program
         holder = re.search(r"Copyright \(c\) (.*)", (WEB / path / "LICENSE").read_text())[1]
         assert holder in notices and path.removeprefix("node_modules/") in notices, f"packaging/copyright lacks {path}"
 

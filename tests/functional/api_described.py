@@ -53,7 +53,7 @@ node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
-            "script": "main.js",
+            "script": "main.js", "document": "OPERATIONS.md",
             "key": "S001", "transaction": transaction, "wallet": alice.id}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")

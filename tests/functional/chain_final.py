@@ -17,6 +17,8 @@ for node in nodes:
                                   node.name))["id"]
     wallets += ["--wallet", f"{token}=miner,registrar,witness"] if node is not nodes[0] else []
 founder, second, third = nodes
+listener = Node("listener")
+wallets += listener.new_wallet("registrar")
 facts = json.loads(founder.cli("network", "create", "--json", "--name", "final", "--difficulty",
                                "256", "--interval", "1", "--single-admin", *wallets))
 assert (facts["witnesses"], facts["offline_tolerated"], facts["malicious_tolerated"]) == (3, 1, 0), facts
@@ -60,7 +62,7 @@ wait_for("its next vote", lambda: json.loads((third.home / "votes.json").read_te
 
 # One of three witnesses is not enough.  `submit --final` says how many have voted, and stops waiting in time.
 # It needs a second member that has the block.
-listener = Node("listener").with_wallet_of(third).start("--member", link=founder.magnet, mine=False)
+listener.start("--member", link=founder.magnet, mine=False)
 wait_for_same_head([founder, listener])
 for node in (second, third):
     node.kill()

@@ -165,9 +165,16 @@ class Node:
         return self
 
     def with_wallet_of(self, other):
+        """If both nodes prove this wallet and meet, they stop mining and voting (second_copy.py)."""
         self.home.mkdir(0o700, exist_ok=True)
         shutil.copy(other.home / "wallet.jwe", self.home)
         return self
+
+    def new_wallet(self, roles):
+        """Creates a wallet.  Returns the options with which `network create` registers it."""
+        token = FOLDER / f"{self.name}.token"
+        self.cli("wallet", "new", "--token", token, "--name", self.name)
+        return "--wallet", f"{token}={roles}"
 
     def events(self, offset=0):
         return read_events(self.log.name, offset)

@@ -32,6 +32,12 @@ def write_blocks(node, chain):
     return node
 
 
+def hash_home(node):
+    """Returns the time of the last change of each file and folder in the data directory, and the hash of each file."""
+    return {path: (path.stat().st_mtime_ns, path.is_file() and hashlib.sha256(path.read_bytes()).hexdigest())
+            for path in [node.home, *node.home.rglob("*")]}
+
+
 def wait_until_saved(node):
     """Waits until the last final block is saved, and returns its height."""
     def saved_height():

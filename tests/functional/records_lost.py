@@ -6,7 +6,8 @@ from jotchain import LostError
 from libraries import CLIENTS, fails, run
 from wallets import client_of
 
-founder, second = create_network("lost", 2)
+reader = Node("reader")
+founder, second = create_network("lost", 2, *reader.new_wallet("reads_students"))
 founder.start("--alone")
 second.start(link=founder.magnet)
 wait_for_same_head([founder, second])
@@ -14,7 +15,7 @@ second.kill()
 (second.home / "peers.json").unlink()  # otherwise, the node would connect to the other half
 
 second.start("--alone")
-reader = Node("reader").start(link=second.magnet, mine=False)
+reader.start(link=second.magnet, mine=False)
 lost = second.cli("submit", "--no-wait", student(1)).split()[-1]
 height = wait_for("a block", lambda: second.get(f"/v1/transactions/{lost}").get("height"))
 
@@ -22,7 +23,7 @@ height = wait_for("a block", lambda: second.get(f"/v1/transactions/{lost}").get(
 wait_for("the stranger to announce the block", lambda: second.status()["best_peer_height"] >= height)
 assert not second.get(f"/v1/transactions/{lost}")["shared"]
 reader.kill()
-reader.with_wallet_of(founder).start("--member", mine=False)
+reader.start("--member", mine=False)
 wait_for("the member to confirm the block", lambda: second.get(f"/v1/transactions/{lost}")["shared"])
 
 output = jotchain("submit", "--no-wait", student(2), "--home", second.home, "--node", founder.api)

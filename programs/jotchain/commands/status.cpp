@@ -121,6 +121,7 @@ std::string describe_mining(const Json& status) {
     const bool pending = number_of(status, "pending") > 0;
     if (status.find("history") != nullptr) return "off: the history is not validated";
     if (!flag_of(status, "mine_option")) return "off";
+    if (status.find("second_copy") != nullptr) return "off until `jotchain resume`";
     if (!flag_of(status, "may_mine")) return "off: the wallet may not mine the next block";
     if (flag_of(status, "mining"))
         return fmt::format("{} attempts/s at difficulty {}",

@@ -65,7 +65,11 @@ export function Sidebar() {
       pageLink("members", "members", hasRole("admin") ? requests.length : 0),
       pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
       pageLink("network", "network")]}/>
-    <div class="me"><Account/></div>
+    <div class="me">
+      {/* A new tab keeps the session and unsaved forms of this one. */}
+      <a href="/docs" target="_blank"><Icon name="paper"/>{t.navigation.documentation}</a>
+      <Account/>
+    </div>
   </nav>;
 }
 

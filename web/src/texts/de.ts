@@ -57,6 +57,7 @@ const texts: typeof english = {
     approvals: "Freigaben",
     network: "Netzwerk",
     guide: "Anleitung",
+    documentation: "Dokumentation (Englisch)",
     settings: "Einstellungen",
   },
 

@@ -45,6 +45,7 @@ const texts = {
     approvals: "Approvals",
     network: "Network",
     guide: "Guide",
+    documentation: "Documentation",
     settings: "Settings",
   },
 

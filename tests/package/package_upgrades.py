@@ -1,0 +1,128 @@
+"""dpkg upgrades the package of an earlier commit while two of its nodes run.  The nodes restart one after the other.
+They keep their blocks, saved state, wallets, private values and votes, and old and new nodes work together.
+
+package_upgrades.py /usr/bin/jotchain
+
+The test builds the old package once, and keeps it in build/package/.  $JOT_OLD_PACKAGE and $JOT_NEW_PACKAGE name
+packages that exist already.  dpkg changes only overlays of /etc, /usr and /var in a private mount namespace.
+The test needs root, and the old commit in the history.  Otherwise it is skipped (exit code 77)."""
+import os
+import pathlib
+import signal
+import subprocess
+import sys
+import tempfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+OLD_COMMIT = "eef2728f489c3d34b3909fd3f538d5aec3d348c1"
+OWN_MOUNTS = ["unshare", "--mount", "--propagation", "private"]
+
+
+def skip(why):
+    print("skipped:", why)
+    sys.exit(77)
+
+
+def run(*command, **options):
+    result = subprocess.run([*map(str, command)], capture_output=True, text=True, **options)
+    assert result.returncode == 0, f"{command}: exit {result.returncode}\n{result.stdout}{result.stderr}"
+    return result.stdout
+
+
+def build_package(sources):
+    return sources / run(sources / "scripts/package").splitlines()[-1]
+
+
+def build_old_package():
+    kept = ROOT / f"build/package/{OLD_COMMIT}.deb"
+    if kept.exists():
+        return kept
+    if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", OLD_COMMIT], stderr=subprocess.DEVNULL).returncode:
+        skip(f"the history does not contain the commit {OLD_COMMIT}")
+    kept.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=kept.parent) as folder:
+        run("git", "-C", ROOT, "archive", "--output", f"{folder}/sources.tar", OLD_COMMIT)
+        run("tar", "-xf", "sources.tar", cwd=folder)
+        build_package(pathlib.Path(folder)).rename(kept)
+    return kept
+
+
+def mount_overlays():
+    """An empty /run hides the systemd of this machine from the scripts of the package."""
+    run("mount", "-t", "tmpfs", "tmpfs", "/run")
+    for name in "etc", "usr", "var":
+        upper, work = pathlib.Path(f"/run/{name}.upper"), pathlib.Path(f"/run/{name}.work")
+        upper.mkdir()
+        work.mkdir()
+        options = f"lowerdir=/{name},upperdir={upper},workdir={work}"
+        if subprocess.run(["mount", "-t", "overlay", "overlay", "-o", options, f"/{name}"]).returncode:
+            skip("this machine does not allow overlays")
+
+
+def install(package):
+    run("dpkg", "--no-triggers", "--path-include=/usr/share/*", "--install", package)
+    assert run("dpkg-query", "-W", "-f", "${db:Status-Status}", "jotchain") in ("installed", "triggers-awaited")
+    assert not run("dpkg", "--verify", "jotchain")
+
+
+def check_upgrade(old, new):
+    install(old)
+    sys.path.insert(0, str(ROOT / "tests/functional"))
+    import harness
+    from harness import FOLDER, Node, student, wait_for, wait_until_idle
+    harness.check_answer = lambda *_: None  # each version has its own OpenAPI document
+
+    def register(node, number):
+        assert "final after" in node.cli("submit", "--final", student(number, f"Student {number}"))
+
+    def restart(node):
+        """Stops the node as systemd does.  It must continue from its saved state, and repair nothing."""
+        head = wait_until_idle(nodes)
+        saved = wait_for("a saved state", lambda: node.status()["storage"]["saved"])
+        node.kill(signal.SIGTERM)
+        assert node.process.returncode == 0
+        base, offset = (node.home / "state/base-0").stat(), os.path.getsize(node.log.name)
+        node.start(port=node.port)
+        status = node.status()
+        assert status["storage"]["saved"] >= saved and status["storage"]["repairs"] == 0, status
+        assert (node.home / "state/base-0").stat().st_mtime_ns == base.st_mtime_ns
+        assert node.get(f"/v1/blocks/{head['height']}")["id"] == head["head"]
+        assert not [event for event in node.events(offset) if event["event"] == "damaged"]
+        harness.wait_for_peers(*nodes)
+
+    second = Node("second")
+    first, = harness.create_network("upgrade", 1, "--interval", 1, *second.new_wallet("miner,registrar,reads_students"))
+    nodes = [first.start(), second.start(link=first.magnet)]
+    harness.wait_for_peers(*nodes)
+    register(first, 1)
+    keys = {path: path.read_bytes() for path in FOLDER.glob("*/*.jwe")}
+    old_program = pathlib.Path(harness.JOTCHAIN).read_bytes()
+
+    install(new)
+    assert pathlib.Path(harness.JOTCHAIN).read_bytes() != old_program
+    for document in (ROOT / "docs").rglob("*.md"):
+        assert ("/usr/share/doc/jotchain" / document.relative_to(ROOT / "docs")).exists(), document
+    for number, node in enumerate(nodes, 2):
+        assert os.readlink(f"/proc/{node.process.pid}/exe").endswith("(deleted)"), "the old program still runs"
+        restart(node)
+        assert (node.home / "format_version").exists()
+        register(node, number)  # `first` is the only witness, so its votes.json has survived
+    wait_until_idle(nodes)
+    for node in nodes:
+        wait_for("all names", lambda: all(f"Student {n}" in node.cli("state", "students") for n in (1, 2, 3)))
+    assert len(keys) == 4 and all(path.read_bytes() == content for path, content in keys.items())
+
+    # Both versions have the same formats, so the operator can go back.
+    install(old)
+    restart(first)
+    register(first, 4)
+
+
+if os.geteuid() != 0 or subprocess.run([*OWN_MOUNTS, "true"]).returncode:
+    skip("root and a mount namespace are needed")
+if "--in-namespace" not in sys.argv:
+    packages = (os.environ.get("JOT_OLD_PACKAGE") or build_old_package(),
+                os.environ.get("JOT_NEW_PACKAGE") or build_package(ROOT))
+    os.execvp("unshare", [*OWN_MOUNTS, sys.executable, __file__, sys.argv[1], "--in-namespace", *map(str, packages)])
+mount_overlays()
+check_upgrade(*sys.argv[3:])

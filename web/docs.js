@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// node docs.js FILE: renders docs/, README.md and CHANGELOG.md as web pages without scripts, and
+// writes them to FILE in the format of app.pack (see web/bundle).  The node serves each page as
+// /docs/NAME.md, so a message that names a document also gives its address.
+import {execFileSync} from "node:child_process";
+import {readdirSync, readFileSync, writeFileSync} from "node:fs";
+import {basename, dirname, extname, join, resolve} from "node:path";
+import {fileURLToPath} from "node:url";
+import {gzipSync} from "node:zlib";
+import {Marked} from "marked";
+
+const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const DOCS = join(ROOT, "docs");
+const PICTURE_TYPES = {".svg": "image/svg+xml", ".webp": "image/webp", ".png": "image/png"};
+
+const listMarkdown = (folder) => readdirSync(folder, {withFileTypes: true}).flatMap((entry) =>
+  entry.isDirectory() ? listMarkdown(join(folder, entry.name))
+    : entry.name.endsWith(".md") ? [join(folder, entry.name)] : []).sort();
+
+const PATHS = [join(ROOT, "README.md"), ...listMarkdown(DOCS), join(ROOT, "CHANGELOG.md")];
+if (new Set(PATHS.map((path) => basename(path))).size < PATHS.length)
+  throw new Error("Two documents have the same file name. Rename one of them.");
+
+const addressOf = (path) => `/docs/${basename(path)}`;
+const withoutTags = (html) => html.replace(/<[^>]*>/g, "");
+
+/** Returns the address of a link in the document at `path`, or null if the node has no such page. */
+function resolveLink(path, href) {
+  if (/^(#|https?:)/.test(href)) return href;
+  const [file, fragment] = href.split("#");
+  const target = resolve(dirname(path), file);
+  if (PATHS.includes(target)) return addressOf(target) + (fragment ? `#${fragment}` : "");
+  return dirname(target) === DOCS && PATHS.some((one) => dirname(one) === target)
+    ? `/docs#${basename(target)}` : null;
+}
+
+function inlinePicture(path, href) {
+  const bytes = readFileSync(resolve(dirname(path), href));
+  return `data:${PICTURE_TYPES[extname(href)]};base64,${bytes.toString("base64")}`;
+}
+
+/** Returns the HTML of a document, and its headings.  They get the same ids as on GitHub. */
+function render(path) {
+  const headings = [];
+  const uses = new Map();
+  const renderer = {
+    heading({tokens, depth}) {
+      const html = this.parser.parseInline(tokens);
+      const text = withoutTags(html);
+      const words = text.toLowerCase().replace(/&#?\w+;|[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-");
+      const id = uses.has(words) ? `${words}-${uses.get(words)}` : words;
+      uses.set(words, (uses.get(words) ?? 0) + 1);
+      headings.push({depth, id, text});
+      return `<h${depth} id="${id}">${html}</h${depth}>\n`;
+    },
+    link({href, tokens}) {
+      const html = this.parser.parseInline(tokens);
+      const address = resolveLink(path, href);
+      return address ? `<a href="${address}">${html}</a>`
+        : `<span title="${href.replaceAll("../", "")} in the source code">${html}</span>`;
+    },
+  };
+  const html = new Marked({renderer}).parse(readFileSync(path, "utf8"))
+    .replace(/<img src="([^"]+)"/g, (_, href) => `<img src="${inlinePicture(path, href)}"`)
+    .replaceAll("<table>", '<div class="table" tabindex="0"><table>')
+    .replaceAll("</table>", "</table></div>")
+    .replaceAll("<pre>", '<pre tabindex="0">');
+  return {path, html, headings, title: headings[0]?.text ?? basename(path)};
+}
+
+const listLinks = (links) =>
+  `<ul>${links.map(([address, html]) => `<li><a href="${address}">${html}</a></li>`).join("")}</ul>`;
+
+function writePage({title, html, headings}) {
+  const sections = headings.filter(({depth}) => depth === 2).map(({id, text}) => [`#${id}`, text]);
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title} · jotchain</title>
+<link rel="icon" href="data:,">
+<link rel="stylesheet" href="/docs/style.css">
+</head>
+<body>
+<nav aria-label="Documents">
+${listLinks([["/", "Application"], ["/docs", "All documents"]])}
+${sections.length ? `<p>On this page</p>${listLinks(sections)}` : ""}
+</nav>
+<main>${html}</main>
+</body>
+</html>
+`;
+}
+
+/** Lists the documents, with a section for each folder in docs/. */
+function renderIndex(documents) {
+  const folderOf = ({path}) => dirname(dirname(path)) === DOCS ? basename(dirname(path)) : "guides";
+  const headings = [...new Set(documents.map(folderOf))].map((id) =>
+    ({depth: 2, id, text: id[0].toUpperCase() + id.slice(1)}));
+  const sections = headings.map(({id, text}) => `<h2 id="${id}">${text}</h2>` + listLinks(
+    documents.filter((one) => folderOf(one) === id).map(({path, title}) => [addressOf(path), title])));
+  const html = `<h1>Documentation</h1><p>These documents describe the version of jotchain that runs
+on this node. If the node does not work as it should, read <a href="/docs/OPERATIONS.md">Running a
+node</a>.</p>${sections.join("")}`;
+  return {title: "Documentation", html, headings};
+}
+
+const documents = PATHS.map(render);
+const files = [
+  ["", writePage(renderIndex(documents))],
+  ["style.css", execFileSync("esbuild", [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
+  ...documents.map((one) => [basename(one.path), writePage(one)]),
+];
+writeFileSync(process.argv[2], Buffer.concat(files.flatMap(([name, content]) => {
+  const bytes = gzipSync(content, {level: 9});
+  return [Buffer.from(`docs/${name} ${bytes.length}\n`), bytes];
+})));
