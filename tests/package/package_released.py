@@ -1,0 +1,86 @@
+"""scripts/release signs the package with a temporary key.  The commands in docs/OPERATIONS.md accept the result, and
+notice a changed file and another key.  The licences name each library whose headers or code are in the program.
+
+$JOT_NEW_PACKAGE names a package that exists already.  Otherwise the test builds it."""
+import json
+import os
+import pathlib
+import re
+import runpy
+import shutil
+import subprocess
+import tempfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+# How packaging/copyright names the libraries of FOREIGN in scripts/tidy.py.
+LIBRARIES = {"CLI/": "CLI11", "boost/": "Boost", "p11-kit/": "pkcs11.h", "toml++/": "toml++", "libtorrent/": "libtorrent",
+             "prometheus/": "prometheus-cpp", "jemalloc/": "jemalloc", "sqlite3.h": "SQLite", "openssl/": "OpenSSL",
+             "libpq-fe.h": "libpq"}
+
+
+def run(*command, code=0, **options):
+    result = subprocess.run([*map(str, command)], capture_output=True, text=True, **options)
+    assert result.returncode == code, f"{command}: exit {result.returncode}\n{result.stdout}{result.stderr}"
+    return result.stdout + result.stderr
+
+
+def create_key(user):
+    run("gpg", "--batch", "--passphrase", "", "--quick-generate-key", user, "ed25519", "sign")
+
+
+def release(key, output, code=0):
+    return run(ROOT / "scripts/release", "--key", key, "--package", package, "--output", output, code=code)
+
+
+def verify(folder, code=0):
+    guide = (ROOT / "docs/OPERATIONS.md").read_text()
+    return run("bash", "-ec", re.search(r"```bash\n(gpgv .*?)```", guide, re.S)[1], cwd=folder, code=code)
+
+
+def check_licences(text):
+    lock = json.loads((ROOT / "web/package-lock.json").read_text())["packages"]
+    bundled = [path.removeprefix("node_modules/") for path, about in lock.items() if path and not about.get("dev")]
+    headers = runpy.run_path(str(ROOT / "scripts/tidy.py"))["FOREIGN"]
+    for name in [*bundled, *(LIBRARIES[header] for header in headers), "fmt"]:
+        assert name in text, f"packaging/copyright does not name {name}"
+    used = {name for line in re.findall(r"^License: (.*)", text, re.M) for name in line.split(" and ")}
+    assert used == set(re.findall(r"^License: (\S+)\n ", text, re.M)), "the text of a licence is missing"
+    assert "TERMS AND CONDITIONS FOR USE" in text
+
+
+def check_release(folder):
+    create_key("Maintainer <maintainer@example.org>")
+    create_key("Attacker <attacker@example.org>")
+    create_key("Anonymous")
+    good, forged = folder / "good", folder / "forged"
+    assert "no secret key" in release("nobody@example.org", good, code=2)
+    assert "several keys" in release("example.org", good, code=2)
+    assert "no e-mail address" in release("Anonymous", good, code=2)
+    assert release("maintainer@example.org", good).splitlines()[-1] == str(good)
+    assert "exists already" in release("maintainer@example.org", good, code=2)
+
+    deb, = good.glob("*.deb")
+    assert deb.read_bytes() == package.read_bytes()
+    output = verify(good)
+    assert 'Good signature from "Maintainer' in output and f"{deb.name}: OK" in output, output
+    run("gpgv", "--keyring", good / "release-key.gpg", f"{deb}.asc", deb)
+    check_licences((good / "LICENSES.txt").read_text())
+    assert "## Reporting a vulnerability" in (good / "SECURITY.md").read_text()
+    assert "maintainer@example.org" in run("gpg", "--show-keys", good / "release-key.gpg")
+
+    release("attacker@example.org", forged)
+    shutil.copy(good / "release-key.gpg", forged)
+    assert "No public key" in verify(forged, code=2)
+    deb.write_bytes(deb.read_bytes() + b"x")
+    assert f"{deb.name}: FAILED" in verify(good, code=1)
+    (good / "SHA256SUMS").write_text(run("sha256sum", deb.name, cwd=good))
+    assert "BAD signature" in verify(good, code=1)
+
+
+package = pathlib.Path(os.environ.get("JOT_NEW_PACKAGE") or ROOT / run(ROOT / "scripts/package").splitlines()[-1])
+with tempfile.TemporaryDirectory() as temporary:
+    os.environ |= {"GNUPGHOME": temporary, "LC_ALL": "C"}
+    try:
+        check_release(pathlib.Path(temporary))
+    finally:
+        run("gpgconf", "--kill", "gpg-agent")  # the one of this GNUPGHOME
