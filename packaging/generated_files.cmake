@@ -24,4 +24,3 @@ jot_install_output(share/zsh/vendor-completions/_jotchain ${built_program} compl
 jot_install_output(share/fish/vendor_completions.d/jotchain.fish ${built_program} completion fish)
 # packaging/conffiles lists this file, so dpkg keeps the operator's changes in an upgrade.
 jot_install_output(/etc/jotchain/jotchain.toml ${built_program} config example --service)
-install(FILES docs/CONFIGURATION.md DESTINATION share/doc/jotchain)

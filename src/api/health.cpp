@@ -7,7 +7,7 @@
 
 #include "api/time_text.hpp"
 #include "engine/clock_check.hpp"
-#include "ledger/protocol.hpp"
+#include "ledger/protocol_version.hpp"
 
 namespace api {
 
@@ -61,7 +61,7 @@ std::string why_not_ready(const engine::View& view, const NodeInfo& info) {
     if (info.stalled_seconds > 0) return describe_stall(info);
     if (info.storage.is_disk_full) return "The disk is full.";
     if (view.pauses.any()) return describe_pauses(view.pauses);
-    if (view.tip->rules.version != ledger::kProtocolVersion)
+    if (!ledger::supports_protocol(view.tip->rules.version))
         return "The network uses a protocol version that this program does not support.";
     if (view.has_conflict)
         return "The witnesses have voted for a chain without the last final block of this node.";
