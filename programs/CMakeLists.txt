@@ -12,7 +12,7 @@ target_include_directories(jot_contracts PUBLIC jotc)
 file(GLOB sources CONFIGURE_DEPENDS jotchain/*.cpp jotchain/commands/*.cpp demo/*.cpp dev/*.cpp site/*.cpp tables/*.cpp)
 add_executable(jotchain ${sources})
 target_include_directories(jotchain PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(jotchain PRIVATE csv read_model workbench node wallet miner jot_contracts fmt::fmt Threads::Threads)
+target_link_libraries(jotchain PRIVATE csv read_model postgres workbench node wallet miner jot_contracts fmt::fmt Threads::Threads)
 target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 # The assembler includes the check page.  The file is compiled separately, because the page often changes.
 add_dependencies(jotchain web)

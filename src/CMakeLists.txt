@@ -23,6 +23,8 @@ jot_module(sim       PURE     USES base jose ledger chain testnet wire disk chai
 jot_module(store              USES base disk)
 jot_module(read_model         USES base contract ledger chain private_data engine api
                          TESTS_USE testnet lang disk chain_store LINKS PkgConfig::sqlite Threads::Threads)
+jot_module(postgres       HOT USES base contract ledger chain private_data engine api lang
+                         LINKS PkgConfig::libpq Threads::Threads)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
@@ -33,6 +35,8 @@ jot_module(node               USES base jose ledger chain wire private_data engi
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(ledger/protocol_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a test replaces it
+set_source_files_properties(postgres/schema.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
+    OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/src/postgres/schema.sql SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)

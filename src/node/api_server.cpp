@@ -22,6 +22,10 @@ void ApiServer::open(int swarm_port) {
             options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
                 log_.write("read_model", text, Json::object(), Level::warning);
             });
+    if (options_.make_view_observer) {
+        observer_ = options_.make_view_observer(log_);
+        observer_(view_.get());
+    }
     listen(swarm_port, false);
 }
 
@@ -64,11 +68,13 @@ void ApiServer::log_addresses(const char* event, const InviteLinks& links) const
 void ApiServer::close() {
     http_.reset();
     lists_.reset();
+    observer_ = nullptr;
     view_.set(nullptr);
 }
 
 void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (lists_ != nullptr) lists_->follow(view);
+    if (observer_) observer_(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
     metrics_.record_loop_step();
     view_.set(std::move(view));

@@ -63,6 +63,7 @@ class ApiServer {
     Latest<engine::View> view_;
     Latest<api::NodeInfo> info_;
     std::unique_ptr<read_model::ReadModel> lists_;
+    ViewObserver observer_;
     std::unique_ptr<HttpApi> http_;
 };
 

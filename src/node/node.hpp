@@ -12,7 +12,15 @@
 #include "node/logger.hpp"
 #include "wire/magnet.hpp"
 
+namespace engine {
+struct View;
+}
+
 namespace node {
+
+/// Gets each view of the engine, on the loop thread.  It must not block.  An exception ends the
+/// node.
+using ViewObserver = std::function<void(std::shared_ptr<const engine::View>)>;
 
 /// The options of a node.
 struct Options {
@@ -51,6 +59,9 @@ struct Options {
     std::int64_t base_changes = 100'000;
     /// With fewer free MiB, the node does not mine, vote or accept transactions.
     std::int64_t disk_reserve = 128;
+    /// May be null.  Called whenever the node has opened its files.  The node destroys the observer
+    /// before it closes them, and no view may be read afterwards.
+    std::function<ViewObserver(const Logger&)> make_view_observer;
     bool full = false;       // validate all blocks first, and do not start from a snapshot
     bool only_join = false;  // stop after the genesis file has been downloaded and validated
     std::string log_file;    // log to this file after the node is ready; empty: to the terminal

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "base/bencode.hpp"
-#include "base/torrent.hpp"
-#include "node/http_client.hpp"
 #include "programs/jotchain/background.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/join_link.hpp"
 #include "programs/jotchain/run_node.hpp"
 
 namespace programs {
@@ -16,39 +12,8 @@ struct JoinOptions {
     std::string link;
 };
 
-/// Reads a magnet link, a .torrent file, or the HTTP address of one.  Adds their trackers to
-/// `trackers`.
-wire::Magnet read_link(const std::string& link, std::vector<std::string>& trackers) {
-    if (link.empty())
-        throw UsageError{"The link is empty. If another command should have printed it, check that "
-                         "its node is running."};
-    if (link.starts_with("magnet:")) {
-        const auto magnet = wire::parse_magnet(link);
-        if (!magnet)
-            throw RefusedError{
-                std::string{RefusedError{base::Refusal{magnet.fault()}}.what()} +
-                ". The link may be incomplete. Copy the whole link, and put it in quotes."};
-        trackers.insert(trackers.end(), magnet->trackers.begin(), magnet->trackers.end());
-        return *magnet;
-    }
-    const bool remote = link.starts_with("http://") || link.starts_with("https://");
-    // The file decides which network is joined, so an unknown certificate is not enough.
-    const std::string text = remote ? node::http_request("GET", link, {}, node::kHttpTimeoutSeconds,
-                                                         node::FirstUse::refuse)
-                                          .body
-                                    : read_text(link);
-    const auto torrent = base::read_torrent(text);
-    if (!torrent || !torrent->v2)
-        throw RefusedError{
-            base::Refusal{base::Fault::bad_torrent, link + " is not a BitTorrent v2 file"}};
-    const auto fields = base::parse_bencode(text);
-    if (const auto* announce = fields->find("announce"); announce && announce->bytes())
-        trackers.push_back(*announce->bytes());
-    return {*torrent->v2, {}, {}, {}};
-}
-
 void join_network(JoinOptions options) {
-    const auto magnet = read_link(options.link, options.node.node.trackers);
+    const auto magnet = read_join_link(options.link, options.node.node.trackers);
     run_node(options.node, &magnet);
     if (options.node.detach && !options.node.node.only_join) wait_for_sync(options.node.common);
 }

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "postgres/replicator.hpp"
+
+#include <pthread.h>
+
+#include <utility>
+
+namespace postgres {
+
+namespace {
+
+/// Between two attempts to connect, and two looks at an idle database.
+constexpr std::chrono::seconds kIdleTime{1};
+
+}  // namespace
+
+Replicator::Replicator(Options options, Log log)
+    : options_{std::move(options)},
+      log_{std::move(log)},
+      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+
+void Replicator::follow(std::shared_ptr<const engine::View> view) {
+    const std::scoped_lock lock{mutex_};
+    if (mismatch_) std::rethrow_exception(mismatch_);
+    if (view_ == nullptr || view_->final->id() != view->final->id()) changed_.notify_all();
+    view_.swap(view);
+}
+
+void Replicator::run(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "replicator");
+    while (!stop.stop_requested()) {
+        try {
+            run_session(stop);
+        } catch (const Mismatch&) {
+            const std::scoped_lock lock{mutex_};
+            mismatch_ = std::current_exception();
+            return;
+        } catch (const std::exception& error) {
+            if (!stop.stop_requested() && std::exchange(problem_, error.what()) != error.what())
+                log_({"replication_failed",
+                      "The replication is interrupted, and tries again every second. " + problem_,
+                      LogLine::Level::warning});
+        }
+        std::unique_lock lock{mutex_};
+        changed_.wait_for(lock, stop, kIdleTime, [] { return false; });
+    }
+}
+
+void Replicator::run_session(const std::stop_token& stop) {
+    std::unique_lock lock{mutex_};
+    if (!changed_.wait(lock, stop, [this] { return view_ != nullptr; })) return;
+    lock.unlock();
+    Session session{options_, log_, stop};
+    if (problem_.empty()) log_({"replicating", "connected to PostgreSQL"});
+    while (!stop.stop_requested()) {
+        lock.lock();
+        auto view = view_;
+        lock.unlock();
+        const auto final = view->final->id();
+        const bool has_more = session.step(*view);
+        view.reset();  // An old view would keep deleted files on the disk.
+        if (!std::exchange(problem_, {}).empty())
+            log_({"replication_resumed", "The replication works again."});
+        lock.lock();
+        if (!has_more)
+            changed_.wait_for(lock, stop, kIdleTime, [&] { return view_->final->id() != final; });
+        lock.unlock();
+    }
+}
+
+}  // namespace postgres

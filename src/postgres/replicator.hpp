@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copies the final blocks of a node into PostgreSQL.  docs/POSTGRESQL.md describes the result.
+//
+// There is no queue between the node and the database.  The node leaves its newest view here, and a
+// thread compares the database with it.  So a slow or absent database costs the node neither time
+// nor a growing amount of memory.
+#pragma once
+#include <condition_variable>
+#include <exception>
+#include <memory>
+#include <mutex>
+#include <thread>
+
+#include "postgres/session.hpp"
+
+namespace postgres {
+
+/// The thread that writes to the database.  It connects again after any failure except a Mismatch.
+class Replicator {
+  public:
+    /// The thread calls `log`.
+    Replicator(Options options, Log log);
+
+    /// Does not wait for the database.  Throws the Mismatch that has ended the thread, if any.
+    void follow(std::shared_ptr<const engine::View> view);
+
+  private:
+    void run(const std::stop_token& stop);
+    void run_session(const std::stop_token& stop);
+
+    const Options options_;
+    const Log log_;
+    std::string problem_;  // that the thread has logged, and that still exists
+
+    std::mutex mutex_;  // guards the next three members
+    std::condition_variable_any changed_;
+    std::shared_ptr<const engine::View> view_;
+    std::exception_ptr mismatch_;
+
+    std::jthread thread_;
+};
+
+}  // namespace postgres
