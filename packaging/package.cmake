@@ -2,7 +2,7 @@
 include(GNUInstallDirs)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the installed targets
 install(TARGETS jotchain RUNTIME DESTINATION bin)
-install(FILES docs/POSTGRESQL.md src/postgres/schema.sql DESTINATION share/doc/jotchain)
+install(FILES src/postgres/schema.sql DESTINATION share/doc/jotchain)
 install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
 install(FILES packaging/jotchain.rules.yml packaging/jotchain.dashboard.json DESTINATION share/jotchain)
 install(FILES README.md packaging/copyright DESTINATION share/doc/jotchain)
