@@ -115,5 +115,6 @@ set_tests_properties(package_installs package_upgrades package_released PROPERTI
 # These tests wait for minutes and need little processor time.  They start first, so that the others run meanwhile.
 set_tests_properties(docs_verify node_killed second_copy swarm_reconnects witness_new_key PROPERTIES COST 1000)
 # Each of these tests uses up to four of the eleven default ports, so they run one after the other.
-set_tests_properties(contracts_tutorial demo_json demo_story readme_commands replicate_tutorial second_client_files
+set_tests_properties(contracts_tutorial demo_json demo_story readme_commands replicate_tutorial restore_guide
+    second_client_files
     PROPERTIES RESOURCE_LOCK default_ports COST 900)

@@ -25,7 +25,7 @@ void DemoPeer::create_wallet() {
     const auto passphrase = base::hex(wallet::random_bytes(16));
     store::write_file(home + "/passphrase", passphrase + '\n', 0600);
     run({"wallet", "new", "--home", home, "--passphrase-file", home + "/passphrase", "--token",
-         token_file, "--name", name});
+         token_file, "--name", name, "--no-recovery-sheet"});
     auto opened = wallet::open_key_file(home + "/wallet.jwe", passphrase);
     if (!opened) throw RefusedError{base::Refusal{opened.fault()}};
     signer = std::move(*opened);

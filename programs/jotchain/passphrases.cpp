@@ -1,13 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/passphrases.hpp"
 
+#include <filesystem>
+
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/recovery_sheet.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/passphrase.hpp"
 
 namespace programs {
+
+namespace {
+
+std::string describe_wrong_passphrase(const std::string& path) {
+    const RefusedError wrong{base::Refusal{base::Fault::wrong_passphrase, path}};
+    return std::string{wrong.what()} +
+           (std::filesystem::exists(recovery_path(path))
+                ? ". If it is lost, take the recovery sheet and run `jotchain wallet recover`."
+                : ". If it is lost, this file cannot be opened, because it has no recovery sheet. "
+                  "The admins can give a wallet a new key: see `jotchain wallet set-key --help`.");
+}
+
+}  // namespace
 
 Passphrase read_passphrase(const std::string& file) {
     if (file.empty()) return nullptr;
@@ -65,8 +81,7 @@ std::unique_ptr<DecryptedFile> decrypt_file(const std::string& path, const std::
     for (int attempt = 1;; ++attempt) {
         if (auto file = try_passphrases(path, text, {given ? given : ask_passphrase(path)}))
             return file;
-        if (given || attempt == kAttempts)
-            throw RefusedError{base::Refusal{base::Fault::wrong_passphrase, path}};
+        if (given || attempt == kAttempts) throw RefusedError{describe_wrong_passphrase(path)};
         print_error("This passphrase does not open " + path + ". Try again.");
     }
 }

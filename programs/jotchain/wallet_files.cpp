@@ -9,6 +9,7 @@
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/key_files.hpp"
+#include "programs/jotchain/recovery_sheet.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 
@@ -29,6 +30,10 @@ std::string wallet_path(const CommonOptions& common) {
     if (common.wallet + ".jwe" == kDataKeysFile)
         throw UsageError{"A wallet cannot be called private, because the node uses the file "
                          "private.jwe. Choose another name."};
+    if ((common.wallet + ".jwe").ends_with(kRecoverySuffix))
+        throw UsageError{
+            "The name of a wallet cannot end with .recovery, because such files belong "
+            "to recovery sheets. Choose another name."};
     return common.home + '/' + (common.wallet.empty() ? "wallet" : common.wallet) + ".jwe";
 }
 

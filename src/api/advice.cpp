@@ -175,6 +175,7 @@ std::string describe_silent(const engine::View& view, const std::string& own) {
 /// Says what to do if nothing becomes final because votes are missing.  Some votes are always
 /// missing for a short time, so only the distance to the last final block shows a problem.
 std::string finality_advice(const engine::View& view, const NodeInfo& info) {
+    if (view.pauses.has(engine::Pause::vote_recovery)) return {};
     const auto missing = missing_votes(view);
     const auto final = view.final->height().value;
     const auto blocks = view.tip->height().value - final;
@@ -262,6 +263,11 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (!info.tls.fingerprint.empty() && info.tls.expires.seconds < view.now.seconds)
         add("The certificate of the API has expired. Renew it. The node needs no restart.");
     if (info.history && info.history->failure) add(invalid_block_advice(*info.history->failure));
+    if (view.pauses.has(engine::Pause::vote_recovery))
+        add("This node was restored from a backup. It neither mines nor votes until it has the "
+            "blocks and votes of every peer that it can reach, which takes at least 20 seconds. "
+            "Its log says what it waits for. If the network has no other node, restart it once "
+            "with --alone.");
     if (view.has_conflict)
         add("Two thirds of the witnesses have voted for a chain that does not contain the last "
             "final block of this node. The node keeps its own chain. Agree with the other "

@@ -47,6 +47,8 @@ Json torrent_document(const TorrentInfo& torrent) {
 std::string witness_state(const engine::View& view) {
     if (view.witness != engine::WitnessStatus::none && view.pauses.has(engine::Pause::second_copy))
         return "does not vote until `jotchain resume`, because another node has the same wallet";
+    if (view.pauses.has(engine::Pause::vote_recovery))
+        return "does not vote until it has asked its peers, because it was restored from a backup";
     switch (view.witness) {
         case engine::WitnessStatus::none: return "none";
         case engine::WitnessStatus::not_active: return "not in the list of witnesses";

@@ -65,6 +65,8 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
       wallet_key_{options.wallet_key} {
     cache_.verifiers = options.verifiers;
     if (options.saved) chain_.resume_at(options.saved);
+    if (options.restored) recovery_.emplace(*options.restored, options.alone);
+    pauses_.set(Pause::vote_recovery, recovery_.has_value());
 }
 
 Effects Engine::step(Event event, base::Time now) {
@@ -191,6 +193,7 @@ void Engine::on(const Tick&) {
     // A chain that is only partly restored must not decide which private values are deleted.
     if (exchange_ && !pauses_.has(Pause::unvalidated_history))
         perform(exchange_->tick(private_situation()));
+    if (pauses_.has(Pause::vote_recovery)) recover_votes();
     std::vector<wire::PeerId> late;
     std::vector<wire::PeerId> silent;
     for (const auto peer : peers_.all()) {
@@ -275,7 +278,29 @@ base::RuleResult<bool> Engine::add_vote(const std::string& token) {
 }
 
 void Engine::vote_seen(const ledger::Vote& vote) {
-    for (auto& voter : voters_) voter.vote_seen(vote);
+    for (auto& voter : voters_) {
+        voter.vote_seen(vote);
+        if (recovery_ && voter.key() == vote.jws.kid) recovery_->vote_found(vote);
+    }
+}
+
+void Engine::recover_votes() {
+    std::vector<VoteRecovery::Peer> peers;
+    for (const auto peer : peers_.all())
+        peers.push_back({peer, peers_.hello(peer), wallets_.wallet_of(peer).has_value()});
+    auto other_pauses = pauses_;
+    other_pauses.set(Pause::vote_recovery, false);
+    const auto before = recovery_->state();
+    recovery_->tick(peers, chain_, other_pauses.any() || sync_.is_catching_up(now_));
+    if (recovery_->state() != before) log(recovery_->describe());
+    if (recovery_->state() != VoteRecovery::State::done) return;
+    pauses_.set(Pause::vote_recovery, false);
+    std::vector<base::KeyId> keys;
+    for (const auto& voter : voters_) keys.push_back(voter.key());
+    // If the other witnesses can make a block final, it is safer to wait for that block.
+    for (auto& voter : voters_)
+        if (voter.last_vote() || are_votes_needed(keys, chain_))
+            voter.continue_after(recovery_->found());
 }
 
 base::RuleResult<bool> Engine::keep_early_vote(ledger::Vote vote) {
@@ -288,6 +313,7 @@ base::RuleResult<bool> Engine::keep_early_vote(ledger::Vote vote) {
     if (early_votes_.contains(vote)) return false;
     if (const auto good = ledger::verify_vote(vote, signer->key, cache_); !good)
         return good.error();
+    if (recovery_) vote_seen(vote);  // its block may never arrive
     early_votes_.add(std::move(vote));
     return false;
 }

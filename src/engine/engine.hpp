@@ -24,6 +24,7 @@
 #include "engine/scheduler.hpp"
 #include "engine/snapshot_offers.hpp"
 #include "engine/sync.hpp"
+#include "engine/vote_recovery.hpp"
 #include "engine/voter.hpp"
 
 namespace private_data {
@@ -49,6 +50,8 @@ struct Options {
     ledger::TxVerifiers* verifiers = nullptr;
     /// The key that signs this node's link tokens.  The engine pauses if a peer proves it too.
     std::optional<base::KeyId> wallet_key = std::nullopt;
+    /// Set after a restore from a backup: the votes that earlier starts have found since then.
+    std::optional<VoteMemory> restored = std::nullopt;
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,
@@ -72,6 +75,9 @@ class Engine {
     /// The memory for headers and blocks of peers that are not in the chain yet.
     [[nodiscard]] std::int64_t download_bytes() const { return sync_.bytes() + relay_.bytes(); }
     [[nodiscard]] const chain::Chain& chain() const { return chain_; }
+    /// Set if the node was restored from a backup, also after the recovery has ended.
+    [[nodiscard]] const std::optional<VoteRecovery>& vote_recovery() const { return recovery_; }
+    [[nodiscard]] const std::vector<Voter>& voters() const { return voters_; }
 
     /// If this is true after a step, the caller must perform the effects, and then send
     /// BlockForwarded before any other message of a peer.
@@ -139,6 +145,7 @@ class Engine {
     base::RuleResult<bool> add_vote(const std::string& token);
     base::RuleResult<bool> keep_early_vote(ledger::Vote vote);
     void vote_seen(const ledger::Vote& vote);
+    void recover_votes();
     void tip_changed(const chain::ValidBlockPtr& old_tip, const Source& source);
 
     [[nodiscard]] MinerPolicy::Situation situation();
@@ -222,6 +229,7 @@ class Engine {
     DetachedBlocks detached_;
     EarlyVotes early_votes_;
     std::vector<Voter> voters_;  // the present key of our wallet first
+    std::optional<VoteRecovery> recovery_;
     MinerPolicy miner_;
     ClockCheck clock_;
     PeerProgress peer_progress_;

@@ -6,6 +6,8 @@ namespace engine {
 
 /// A reason for which a node neither mines nor votes.  It goes on answering its peers.
 enum class Pause {
+    /// The node was restored from a backup, and asks its peers for its earlier votes.
+    vote_recovery,
     /// The node also refuses submits and new blocks, and cancels the download of a file.
     low_disk,
     /// Too many final blocks wait to be saved.  The node also takes no blocks from peers.  The

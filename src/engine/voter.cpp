@@ -35,9 +35,13 @@ void Voter::tip_changed(const chain::ValidBlock& common, const chain::ValidBlock
 }
 
 void Voter::vote_seen(const ledger::Vote& vote) {
-    if (vote.jws.kid != key_ || !last_vote_) return;
-    last_vote_->source = std::max(last_vote_->source, vote.source.height);
-    last_vote_->target = std::max(last_vote_->target, vote.target.height);
+    if (vote.jws.kid == key_ && last_vote_)
+        continue_after({vote.source.height, vote.target.height});
+}
+
+void Voter::continue_after(const VoteMemory& found) {
+    const auto known = last_vote_.value_or(found);
+    last_vote_ = {std::max(known.source, found.source), std::max(known.target, found.target)};
 }
 
 std::optional<SignVote> Voter::next_vote(const chain::Chain& chain, bool is_catching_up,

@@ -39,6 +39,8 @@ class Voter {
     void tip_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip);
     /// Remembers a vote that another process signed with our key, such as one before a crash.
     void vote_seen(const ledger::Vote& vote);
+    /// Takes the result of a VoteRecovery as the last vote, unless a higher one is known.
+    void continue_after(const VoteMemory& found);
 
     /// Returns the vote that should be signed now, if there is one.
     std::optional<SignVote> next_vote(const chain::Chain& chain, bool is_catching_up,

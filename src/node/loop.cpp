@@ -72,6 +72,7 @@ engine::Options Loop::engine_options() {
     }
     if (options.mine) to.miner = key;
     to.witnesses = node_.signers.read_witnesses(node_.dir, network);
+    to.restored = node_.signers.begin_recovery(node_.dir);
     return to;
 }
 
@@ -216,6 +217,7 @@ void Loop::tick() {
         driver_.handle(engine::VoteSigned{std::move(vote)});
     renew_link_token();
     driver_.handle(engine::Tick{});
+    write_if_space([this] { node_.signers.save_recovery(node_.dir, driver_.engine()); });
     refresh_info();
 }
 

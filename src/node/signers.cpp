@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/signers.hpp"
 
+#include <filesystem>
+
+#include "node/restore_mark.hpp"
 #include "node/tick.hpp"
 #include "private_data/exchange.hpp"
 
@@ -43,6 +46,27 @@ std::optional<engine::VoteMemory> Signers::read_last_vote(const VoteStore& store
         if (!options_.vote_without_history) throw;
     }
     return engine::VoteMemory{};
+}
+
+std::optional<engine::VoteMemory> Signers::begin_recovery(const store::DataDir& dir) {
+    restore_mark_ = voting_keys_.empty() ? std::nullopt : read_restore_mark(dir);
+    if (restore_mark_)
+        log_.write("log", engine::VoteRecovery{*restore_mark_, options_.alone}.describe());
+    return restore_mark_;
+}
+
+void Signers::save_recovery(const store::DataDir& dir, const engine::Engine& engine) {
+    const auto& recovery = engine.vote_recovery();
+    if (!restore_mark_ || !recovery) return;
+    if (recovery->state() != engine::VoteRecovery::State::done) {
+        if (recovery->found() != *restore_mark_) write_restore_mark(dir, recovery->found());
+        restore_mark_ = recovery->found();
+        return;
+    }
+    for (const auto& voter : engine.voters())
+        if (voter.last_vote()) voting_keys_.at(voter.key()).last_vote.write(*voter.last_vote());
+    std::filesystem::remove(options_.home + '/' + kRestoreMarkFile);
+    restore_mark_.reset();
 }
 
 std::string Signers::sign_vote(const engine::SignVote& vote) {

@@ -26,6 +26,10 @@ class Signers {
     /// Returns the keys with which the node votes, and reads their last votes from the disk.
     std::vector<engine::Witness> read_witnesses(const store::DataDir& dir,
                                                 const base::NetworkId& network);
+    /// Returns the content of `restored.json` if the node votes.  Call `read_witnesses` first.
+    std::optional<engine::VoteMemory> begin_recovery(const store::DataDir& dir);
+    /// Saves what the recovery of the votes has found.  At its end, deletes `restored.json`.
+    void save_recovery(const store::DataDir& dir, const engine::Engine& engine);
 
     /// Writes to the disk what the vote is for, then signs it.  If the HSM fails, returns an empty
     /// text, and `take_late_votes` returns the vote later.
@@ -55,6 +59,7 @@ class Signers {
     std::unique_ptr<jose::Signer> key_;
     std::unique_ptr<jose::Signer> previous_key_;
     std::map<base::KeyId, VotingKey> voting_keys_;
+    std::optional<engine::VoteMemory> restore_mark_;  // as it is on the disk
     std::optional<engine::LinkSigner> link_;
 };
 

@@ -58,8 +58,12 @@ class Journal {
                                         "old or its new passphrase."};
         for (const auto& entry : *journal->array()) {
             const auto& name = *entry.find("name")->string();
-            if (hash_file(name) == *entry.find("old")->string())
-                write(name, *entry.find("new")->string(), name);
+            const auto& text = *entry.find("new")->string();
+            if (hash_file(name) != *entry.find("old")->string()) continue;
+            if (!text.empty())
+                write(name, text, name);
+            else if (fs::remove(folder_ / name))
+                check(fsync(directory_.descriptor()));
         }
         fs::remove(path);
         check(fsync(directory_.descriptor()));
@@ -75,16 +79,18 @@ class Journal {
     }
 
     [[nodiscard]] std::string hash_file(const std::string& name) const {
-        if (!fs::exists(folder_ / name)) return "missing";
+        if (!fs::exists(folder_ / name)) return base::hex(base::sha256(""));
         return base::hex(base::sha256(read_file(folder_ / name, kJournalBytesMax)));
     }
 
-    /// The file gets the owner of `model`, so that a service can read what root has changed.
+    /// The file gets the owner of `model`, so that a service can read what root has changed.  If
+    /// `model` does not exist, it gets the owner of the directory.
     void write(const std::string& name, std::string_view text, const std::string& model) const {
         const File file{folder_ / kUnfinishedName, O_WRONLY | O_CREAT | O_EXCL, 0600};
         if (geteuid() == 0) {
             struct stat old {};
-            check(lstat((folder_ / model).c_str(), &old));
+            if (lstat((folder_ / model).c_str(), &old) != 0)
+                check(fstat(directory_.descriptor(), &old));
             check(fchown(file.descriptor(), old.st_uid, old.st_gid));
         }
         write_all(file, text);

@@ -13,9 +13,9 @@ namespace wallet {
 // are, and the next process that reads a key file completes the change.
 
 struct Replacement {
-    std::string name;  // of a file in the directory; it ends with .jwe
-    std::string old_text;
-    std::string new_text;
+    std::string name;      // of a file in the directory; it ends with .jwe
+    std::string old_text;  // empty if the file does not exist
+    std::string new_text;  // empty to delete the file
 };
 
 /// Returns when all new files are on the disk.  They keep their owner.  Throws Error, and changes

@@ -1,8 +1,10 @@
 // Decrypts the key files of jotchain with npm jose, and writes a new key in the forms that jotchain reads.
+const crypto = require("crypto");
 const jose = require("jose");
 
-async function main({ passphrase, wallet, exported, dataKeys }) {
-    const secret = new TextEncoder().encode(passphrase);
+async function main({ code, recovery, wallet, exported, dataKeys }) {
+    const codeKey = crypto.createHash("sha256").update(code).digest();
+    const secret = (await jose.compactDecrypt(recovery, codeKey)).plaintext;
     const alg = "PBES2-HS512+A256KW";
     const decrypt = async (jwe) => {
         const options = { keyManagementAlgorithms: [alg], maxPBES2Count: 600000 };
@@ -23,6 +25,7 @@ async function main({ passphrase, wallet, exported, dataKeys }) {
         dataKeys: await encrypt({ keys: await Promise.all(keys.map(jose.exportJWK)) }, "jwk-set+json"),
         id: await jose.calculateJwkThumbprint(jwk),
         jwk,
+        passphrase: Buffer.from(secret).toString(),
         wallet: await encrypt(jwk, "jwk+json"),
     };
 }

@@ -6,7 +6,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import ENV, FOLDER, create_network, jotchain
-from keyfiles import write_line
+from keyfiles import find_recovery_code, write_line
 from npm import node as run_js
 
 PASSPHRASE = ENV["JOTCHAIN_PASSPHRASE"]
@@ -27,9 +27,11 @@ def openssl(*arguments):
 
 
 node.cli("wallet", "export", FOLDER / "key.jwe", "--format", "jwk", "--new-passphrase-file", FILE)
-theirs = run_js("key_files.cjs", passphrase=PASSPHRASE, wallet=(node.home / "wallet.jwe").read_text(),
+node.cli("wallet", "passwd", "--new-passphrase-file", FILE, "--recovery-sheet", FOLDER / "sheet")
+theirs = run_js("key_files.cjs", code=find_recovery_code((FOLDER / "sheet").read_text()),
+                recovery=(node.home / "wallet.recovery.jwe").read_text(), wallet=(node.home / "wallet.jwe").read_text(),
                 exported=(FOLDER / "key.jwe").read_text(), dataKeys=(node.home / "private.jwe").read_text())
-assert theirs["ids"] == [own_id, own_id]
+assert theirs["ids"] == [own_id, own_id] and theirs["passphrase"] == PASSPHRASE
 
 (node.home / "wallet.jwe").write_text(theirs["wallet"])
 (node.home / "private.jwe").write_text(theirs["dataKeys"])

@@ -22,10 +22,13 @@ int fdatasync(int file) {
 }
 
 // The process also kills itself at the call of fsync whose number, from 1 on, is in DIE_AT_FSYNC.
+// With STOP_AT_FSYNC, it stops at the first call, until it gets SIGCONT.
 int fsync(int file) {
     static int calls = 0;
     const char* number = getenv("DIE_AT_FSYNC");
-    if (number != NULL && ++calls == atoi(number)) raise(SIGKILL);
+    ++calls;
+    if (number != NULL && calls == atoi(number)) raise(SIGKILL);
+    if (calls == 1 && getenv("STOP_AT_FSYNC") != NULL) raise(SIGSTOP);
     int (*sync)(int) = (int (*)(int))dlsym(RTLD_NEXT, "fsync");
     return sync(file);
 }

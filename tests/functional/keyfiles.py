@@ -3,7 +3,9 @@ import base64
 import functools
 import hashlib
 import json
+import re
 
+from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap
 
@@ -27,6 +29,21 @@ def decrypt(path, passphrase):
     except InvalidUnwrap:
         return None
     return json.loads(AESGCM(key).decrypt(iv, ciphertext + tag, parts[0].encode()))
+
+
+def find_recovery_code(sheet):
+    code, = re.findall(r"\b(?:[0-9A-Z]{4}-){7}[0-9A-Z]{4}\b", sheet)
+    return code
+
+
+def recover_passphrase(path, code):
+    """Returns the passphrase in a recovery file, or None if the file is for another code."""
+    header, _, iv, ciphertext, tag = path.read_text().split(".")
+    cipher = AESGCM(hashlib.sha256(code.encode()).digest())
+    try:
+        return cipher.decrypt(decode(iv), decode(ciphertext) + decode(tag), header.encode()).decode()
+    except InvalidTag:
+        return None
 
 
 def write_line(name, text):

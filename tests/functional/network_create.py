@@ -4,6 +4,7 @@ from harness import Node, claims_of, student
 
 founder = Node("founder")
 founder.cli("wallet", "new")
+(founder.home / "restored.json").write_text("{}")  # as if the wallet came from a backup
 founder.cli("network", "create", "--name", "quick", "--single-admin")
 tokens = (founder.home / "registration_blocks.txt").read_text().splitlines()
 blocks = [output for output in map(claims_of, tokens) if "height" in output]
@@ -17,3 +18,4 @@ founder.cli("submit", "--wait", 110, student(1))  # on a busy machine, the miner
 assert founder.get("/v1/blocks/3")["difficulty"] == lowest
 assert founder.event("mining_kernel")["kernel"] in ("AVX-512", "SHA-NI", "AVX2", "portable")
 assert not founder.event("mining_kernel_failed")
+assert not (founder.home / "restored.json").exists()

@@ -2,8 +2,8 @@
 # Threat: key-loss
 import shutil
 
-from harness import ENV, Node, create_network
-from keyfiles import decode, decrypt, write_line
+from harness import ENV, FOLDER, Node, create_network
+from keyfiles import decode, decrypt, find_recovery_code, recover_passphrase, write_line
 
 FIRST, SECOND = ENV["JOTCHAIN_PASSPHRASE"], "the second passphrase"
 node, = create_network("keys")
@@ -20,8 +20,11 @@ assert "cannot be called private" in node.cli("wallet", "new", "--wallet", "priv
 backup = file.read_text()
 other, second = Node("other"), write_line("second", SECOND)
 other.cli("wallet", "new", "--passphrase-file", second)
-node.cli("wallet", "set-key", other.home / "wallet.jwe", "--install", "--new-passphrase-file", second)
+node.cli("wallet", "set-key", other.home / "wallet.jwe", "--install", "--new-passphrase-file", second,
+         "--recovery-sheet", FOLDER / "sheet")
 assert node.process.wait(60) == 0 and decrypt(file, SECOND) == keys
+assert recover_passphrase(node.home / "wallet.recovery.jwe", find_recovery_code((FOLDER / "sheet").read_text())) == SECOND
+assert not list(other.home.glob("*.jwe"))
 
 # If the operator has moved the new key by hand, the node does the same at its next start.
 file.write_text(backup)

@@ -1,4 +1,5 @@
-"""`wallet passwd` is killed at each of its syncs.  Afterwards, all key files have the same passphrase."""
+"""`wallet passwd` is killed at each of its syncs.  Afterwards, all key files have the same passphrase, and
+the old recovery sheet works only if that is the old one."""
 # Threat: key-loss
 import itertools
 import os
@@ -8,12 +9,15 @@ import signal
 import subprocess
 
 from harness import ENV, FOLDER, JOTCHAIN, build_library, create_network, jotchain
-from keyfiles import decrypt, write_line
+from keyfiles import decrypt, find_recovery_code, recover_passphrase, write_line
 
 OLD, NEW = ENV["JOTCHAIN_PASSPHRASE"], "the new passphrase"
 NAMES = ["private.jwe", "wallet.jwe"]
+RECOVERY = "wallet.recovery.jwe"
 LIBRARY, NEW_FILE = build_library("die_at_sync"), write_line("new", NEW)
 node, = create_network("passwd")
+node.cli("wallet", "passwd", "--new-passphrase-file", write_line("old", OLD), "--recovery-sheet", FOLDER / "sheet")
+old_code = find_recovery_code((FOLDER / "sheet").read_text())
 node.start("--alone").kill()
 keys = [decrypt(node.home / name, OLD) for name in NAMES]
 assert all(keys)
@@ -28,7 +32,7 @@ outcomes = []
 for number in itertools.count(1):
     home = FOLDER / f"killed{number}"
     home.mkdir()
-    for name in NAMES:
+    for name in (*NAMES, RECOVERY):
         shutil.copy(node.home / name, home)
     result = subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", home, "--new-passphrase-file", NEW_FILE],
                             env={**ENV, "LD_PRELOAD": LIBRARY, "DIE_AT_FSYNC": str(number)}, capture_output=True)
@@ -38,10 +42,12 @@ for number in itertools.count(1):
     read_wallet(home)
     outcomes.append(NEW if decrypt(home / "wallet.jwe", NEW) else OLD)
     assert [decrypt(home / name, outcomes[-1]) for name in NAMES] == keys, number
-    assert sorted(os.listdir(home)) == NAMES, os.listdir(home)
+    assert recover_passphrase(home / RECOVERY, old_code) == (OLD if outcomes[-1] == OLD else None), number
+    assert sorted(os.listdir(home)) == [*NAMES, RECOVERY], os.listdir(home)
     if result.returncode == 0:
+        assert recover_passphrase(home / RECOVERY, find_recovery_code(result.stderr.decode())) == NEW
         break
-assert outcomes == [OLD] + [NEW] * 7, outcomes
+assert outcomes == [OLD] + [NEW] * 9, outcomes
 
 # An interrupted change does not overwrite a wallet that was put there afterwards.
 home = FOLDER / "interrupted"

@@ -5,7 +5,7 @@ import signal
 import sys
 
 from harness import ENV, FOLDER, JOTCHAIN, Node, build_library
-from keyfiles import decode, decrypt, write_line
+from keyfiles import decode, decrypt, find_recovery_code, write_line
 
 if any(name in pathlib.Path(JOTCHAIN).read_bytes() for name in (b"__asan_init", b"__tsan_init")):
     sys.exit(77)  # a sanitizer has its own `free`
@@ -17,13 +17,14 @@ node = Node(PLANTED)
 node.env = {**ENV, "LD_PRELOAD": build_library("dump_memory"), "DUMP_MEMORY": str(DUMP)}
 
 
-def check_memory(command):
+def check_memory(command, *codes):
     jwk = decrypt(node.home / "wallet.jwe", PASSPHRASE)
     numbers = {name: jwk[name] for name in ("d", "p", "q", "dp", "dq", "qi")}
     if (node.home / "private.jwe").exists():
         store, agreement = decrypt(node.home / "private.jwe", PASSPHRASE)["keys"]
         numbers |= {"store": store["k"], "agreement": agreement["d"]}
     secrets = {"passphrase": PASSPHRASE.encode(), "planted": PLANTED.encode()}
+    secrets |= {code: code.encode() for code in codes}
     for name, text in numbers.items():
         secrets |= {f"{name} as text": text.encode(), name: decode(text), f"{name} reversed": decode(text)[::-1]}
     memory = DUMP.read_bytes()
@@ -40,5 +41,6 @@ for command in (("wallet", "new"),
     check_memory(command)
 
 node.start("--member", "--passphrase-file", FILE, mine=False, environment={"LD_PRELOAD": ""}).kill(signal.SIGTERM)
-node.cli("wallet", "passwd", "--passphrase-file", FILE, "--new-passphrase-file", FILE)
-check_memory("wallet passwd")
+node.cli("wallet", "passwd", "--passphrase-file", FILE, "--new-passphrase-file", FILE, "--recovery-sheet", FOLDER / "sheet")
+code = find_recovery_code((FOLDER / "sheet").read_text())
+check_memory("wallet passwd", code)

@@ -41,15 +41,16 @@ assert "final after" in founder.cli("submit", "--final", student(1))
 
 # The command prints what the operator must enter.
 file, key = new_key("second")
+early_file, _ = new_key("early")  # the old key votes only for a few seconds
 output = founder.cli("wallet", "set-key", file)
 assert "The old key must vote until the new one is in the list of witnesses" in output, output
 assert "has replaced the key that the node uses" in founder.cli("status", code=1)
 commands = re.findall(r"^  (.+)$", output, re.M)
-assert len(commands) == 4, output
+assert len(commands) == 5, output
 subprocess.run(["bash", "-ec", "\n".join(commands)], env={**ENV, "PATH": PATH}, check=True, timeout=60)
 founder.start("--alone")
 assert "its old key still votes" in wallet_line(), wallet_line()
-assert "that old key still votes" in founder.cli("wallet", "set-key", new_key("early")[0], code=1)
+assert "that old key still votes" in founder.cli("wallet", "set-key", early_file, code=1)
 assert "final after" in founder.cli("submit", "--final", student(2))
 check_that_key_votes(key, 3)
 

@@ -8,6 +8,7 @@
 #include "contracts.hpp"
 #include "ledger/witnesses.hpp"
 #include "miner/miner.hpp"
+#include "node/restore_mark.hpp"
 #include "node/vote_store.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -206,6 +207,8 @@ void create_network(NetworkCreateOptions options) {
     // An empty file says that this witness has not voted yet, so it may vote at once.
     const store::DataDir dir{common.home};
     node::VoteStore{dir, genesis.network(), signer->key().id()}.write({});
+    // A wallet from a backup has no earlier votes in a new network.
+    std::filesystem::remove(common.home + '/' + node::kRestoreMarkFile);
     write_text(common.home + "/registration_blocks.torrent", torrent.text);
     write_text(common.home + "/registration_blocks.v1.torrent",
                base::torrent_v1(name, genesis.text()).text);

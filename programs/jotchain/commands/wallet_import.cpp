@@ -4,6 +4,7 @@
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/key_files.hpp"
+#include "programs/jotchain/recovery_sheet.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/file.hpp"
@@ -19,6 +20,7 @@ struct WalletImportOptions {
     std::string file;
     std::string key_passphrase_file;
     std::string generated_file;
+    SheetOptions sheet;
 };
 
 std::string read_imported_file(const std::string& file) {
@@ -46,8 +48,10 @@ base::Result<std::string> read_imported_key(const WalletImportOptions& options) 
 
 void import_wallet(const WalletImportOptions& options) {
     const auto& common = options.common;
-    if (options.file.starts_with("pkcs11:"))
+    if (options.file.starts_with("pkcs11:")) {
+        refuse_sheet_for_hsm(options.sheet);
         return print_hsm_wallet(common, *create_hsm_wallet(common, options.file, std::nullopt));
+    }
     auto read = read_imported_key(options);
     if (!read && read.fault() == base::Fault::wrong_passphrase)
         throw RefusedError{
@@ -59,11 +63,13 @@ void import_wallet(const WalletImportOptions& options) {
                            "format, or be a JWK that allows RS256 signatures."};
     const jose::Secret der{std::move(*read)};
     const auto path = prepare_wallet_file(common);
+    RecoverySheet sheet{options.sheet, path};
     const auto passphrase = options.generated_file.empty()
                                 ? choose_passphrase(given_passphrase(common), path)
                                 : generate_passphrase_file(options.generated_file);
     const auto signer = wallet::import_key_file(path, passphrase->bytes, der.bytes);
     if (!signer) throw RefusedError{base::Refusal{signer.fault(), options.file}};
+    sheet.save_and_print(passphrase);
     const auto& key = (*signer)->key();
     if (common.json) return print_json(key_document(key));
     print("Created the wallet " + path + " with the key of " + options.file + ".\nid " +
@@ -86,6 +92,7 @@ void add_wallet_import(CommandLine& line) {
         "--key-passphrase-file FILE", options.key_passphrase_file,
         "file whose first line is the passphrase of the imported key (default: a prompt)");
     add_generate_option(command, options.generated_file);
+    add_sheet_options(command, options.sheet);
     add_common_options(command, options.common, {.wallet = true});
     command.set_action([&options] { import_wallet(options); });
 }

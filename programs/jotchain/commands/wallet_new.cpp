@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/key_files.hpp"
+#include "programs/jotchain/recovery_sheet.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "wallet/key_file.hpp"
 
@@ -14,17 +15,22 @@ struct WalletNewOptions {
     std::string token_file;
     std::string hsm;
     std::string generated_file;
+    SheetOptions sheet;
     int bits = wallet::kBitsDefault;
 };
 
 std::unique_ptr<jose::Signer> create_wallet_key(const WalletNewOptions& options) {
     const auto& common = options.common;
+    if (!options.hsm.empty()) refuse_sheet_for_hsm(options.sheet);
     if (!options.hsm.empty()) return create_hsm_wallet(common, options.hsm, options.bits);
     const auto path = prepare_wallet_file(common);
+    RecoverySheet sheet{options.sheet, path};
     const auto passphrase = options.generated_file.empty()
                                 ? choose_passphrase(given_passphrase(common), path)
                                 : generate_passphrase_file(options.generated_file);
-    return wallet::create_key_file(path, passphrase->bytes, options.bits);
+    auto signer = wallet::create_key_file(path, passphrase->bytes, options.bits);
+    sheet.save_and_print(passphrase);
+    return signer;
 }
 
 void create_wallet(const WalletNewOptions& options) {
@@ -38,10 +44,9 @@ void create_wallet(const WalletNewOptions& options) {
         write_text(options.token_file, sign_wallet_token(*signer, options.name, nullptr) + '\n');
     if (!options.hsm.empty()) return print_hsm_wallet(common, *signer);
     if (common.json) return print_json(key_document(signer->key()));
-    print(
-        "Created the wallet " + path + ".\n" +
-        "Make a backup of this file. Without it and its passphrase, nobody can use the wallet.\n" +
-        "id " + base::text(signer->key().id()));
+    print("Created the wallet " + path + ".\n" +
+          "Make a backup with `jotchain backup`. Without this file, nobody can use the wallet.\n" +
+          "id " + base::text(signer->key().id()));
 }
 
 }  // namespace
@@ -53,7 +58,8 @@ void add_wallet_new(CommandLine& line) {
                   .details = "A wallet is an RSA key pair. The private key is in a file "
                              "that is encrypted with a passphrase, or in a hardware security "
                              "module (HSM). A passphrase has at least 12 characters. Leave it "
-                             "empty at the prompt to get a random one.",
+                             "empty at the prompt to get a random one. The command also prints a "
+                             "recovery sheet, with which you can replace a lost passphrase.",
                   .example = "jotchain wallet new --name Alice --token alice.token"});
     auto& options = command.make_options<WalletNewOptions>();
     add_common_options(command, options.common, {.wallet = true});
@@ -73,6 +79,7 @@ void add_wallet_new(CommandLine& line) {
         "create the key in the HSM with this pkcs11: URI (RFC 7512). The PIN comes from the file "
         "in pin-source or $JOTCHAIN_PIN_FILE, or from a prompt.");
     add_generate_option(command, options.generated_file).excludes(hsm);
+    add_sheet_options(command, options.sheet);
     command.set_action([&options] { create_wallet(options); });
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
+#include <optional>
 #include <utility>
 
 #include "ledger/tx.hpp"
@@ -10,6 +11,7 @@
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/key_files.hpp"
 #include "programs/jotchain/members.hpp"
+#include "programs/jotchain/recovery_sheet.hpp"
 #include "programs/jotchain/transactions.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "wallet/key_file.hpp"
@@ -28,6 +30,7 @@ struct WalletSetKeyOptions {
     std::string wallet;  // empty: the wallet that signs
     std::string new_passphrase_file;
     bool install = false;
+    SheetOptions sheet;
 };
 
 /// The result has no signer if the user has passed only a token.
@@ -84,6 +87,7 @@ class KeySwitch {
         if (!keeps_old_) {
             print("To use the new key in this data directory, run: mv " + new_file_ + ' ' +
                   wallet_);
+            if (const auto move = move_recovery_file(); !move.empty()) print("Then run: " + move);
             return print("If a node uses this wallet, restart it. If the two keys have different "
                          "passphrases, pass the old one once with --previous-passphrase-file.");
         }
@@ -94,6 +98,7 @@ class KeySwitch {
         print("  mv " + home_ + '/' + node::VoteStore::kFile + ' ' + home_ + '/' +
               node::VoteStore::kPreviousFile);
         print("  mv " + new_file_ + ' ' + wallet_);
+        if (const auto move = move_recovery_file(); !move.empty()) print("  " + move);
         print("Then start the node again as before.");
         print_end();
     }
@@ -113,6 +118,10 @@ class KeySwitch {
         // The new key has never voted, so it may vote at once.
         if (keeps_old_) node::VoteStore{dir, network, new_key}.write({});
         std::filesystem::remove(new_file_);
+        if (const auto old = recovery_path(new_file_);
+            std::filesystem::weakly_canonical(old) !=
+            std::filesystem::weakly_canonical(recovery_path(wallet_)))
+            std::filesystem::remove(old);
     }
     void print_installed() const {
         print("Moved the new key to " + wallet_ +
@@ -122,6 +131,13 @@ class KeySwitch {
 
   private:
     static constexpr std::size_t kFileBytesMax = 65'536;
+
+    /// Returns the command that keeps the recovery sheet of the new key valid, if it has one.
+    [[nodiscard]] std::string move_recovery_file() const {
+        const auto file = recovery_path(new_file_);
+        if (!std::filesystem::exists(file)) return {};
+        return "mv " + file.string() + ' ' + recovery_path(wallet_).string();
+    }
 
     void print_end() const {
         print("If the two keys have different passphrases, start the node with "
@@ -141,8 +157,14 @@ class KeySwitch {
 /// Replaces the key of the wallet that signs.
 void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const std::string& url,
                  const std::string& id, const std::string& token,
-                 const std::vector<wallet::Replacement>& files) {
+                 std::vector<wallet::Replacement> files, const Passphrase& new_passphrase) {
     const auto& common = options.common;
+    std::optional<RecoverySheet> sheet;
+    if (!new_passphrase) refuse_sheet_for_hsm(options.sheet);
+    if (options.install && new_passphrase) {
+        sheet.emplace(options.sheet, wallet_path(common));
+        files.push_back(sheet->make_replacement(new_passphrase));
+    }
     const auto voting = find_voting_keys(url)[id];
     // The node can use only one old key.
     if (voting.old)
@@ -157,6 +179,7 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
     if (options.install)
         change.install(parse_network_id(text_of(get(url, "/v1/network"), "id")),
                        jose::parse_jws(token, jose::Typ::wallet)->kid, files);
+    if (sheet) sheet->print();
     if (common.json) return;
     if (options.install)
         change.print_installed();
@@ -169,6 +192,8 @@ void set_key(const WalletSetKeyOptions& options) {
     if (options.key_file.empty() && options.token_file.empty())
         throw UsageError{
             "No new key given. Pass its wallet file, or its wallet token with --token."};
+    if (!options.install && !options.sheet.file.empty())
+        throw UsageError{"--recovery-sheet needs --install."};
     const auto url = node_url(common);
     const auto other = options.wallet.empty() ? "" : find_wallet_id(url, options.wallet);
     const auto [signer, passphrase] = unlock_key(common, find_wallet_file(common));
@@ -180,7 +205,8 @@ void set_key(const WalletSetKeyOptions& options) {
                                       : read_wallet_token(options.token_file);
     if (other.empty())
         return set_own_key(options, *signer, url, id, token,
-                           prepare_install(options, passphrase, new_key.passphrase));
+                           prepare_install(options, passphrase, new_key.passphrase),
+                           new_key.passphrase);
     const bool is_applied =
         submit_actions(common, *signer, {ledger::set_key_action(parse_wallet_id(id), token)});
     if (is_applied && !common.json)
@@ -215,12 +241,12 @@ void add_wallet_set_key(CommandLine& line) {
         "--of WALLET", options.wallet,
         "wallet whose key is replaced: its id or name (default: the wallet that signs)");
     command
-        .add_flag(
-            "--install", options.install,
-            "also stop the node of this data directory, and move the new key there. Start the "
-            "node again afterwards.")
+        .add_flag("--install", options.install,
+                  "also stop the node of this data directory, move the new key there, and print a "
+                  "new recovery sheet. Start the node again afterwards.")
         .needs(file)
         .excludes(other);
+    add_sheet_options(command, options.sheet);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { set_key(options); });
 }

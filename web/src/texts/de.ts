@@ -499,7 +499,9 @@ const texts: typeof english = {
     toOffice: "Zur Startseite",
     signOut: "Abmelden",
     chooseFile: "Wählen Sie Ihre Wallet-Datei.",
-    wrongPassphrase: "Diese Passphrase öffnet das Wallet nicht.",
+    wrongPassphrase: "Diese Passphrase öffnet das Wallet nicht. Wenn sie verloren ist, " +
+      "verwenden Sie das Wiederherstellungsblatt mit „jotchain wallet recover“, oder bitten Sie " +
+      "einen Admin um einen neuen Schlüssel.",
     noWallet: "Diese Datei ist kein Wallet.",
     inHsm: "Diese Datei enthält keinen Schlüssel. Nutzen Sie für ein HSM den Befehl unten.",
     replaced: "Dieser Schlüssel wurde ersetzt. Öffnen Sie Ihre neuere Wallet-Datei.",

@@ -474,7 +474,8 @@ const texts = {
     toOffice: "Go to your office",
     signOut: "Sign out",
     chooseFile: "Choose your wallet file.",
-    wrongPassphrase: "This passphrase does not open the wallet.",
+    wrongPassphrase: "This passphrase does not open the wallet. If it is lost, use the " +
+      "recovery sheet with “jotchain wallet recover”, or ask an admin for a new key.",
     noWallet: "This file is not a wallet.",
     inHsm: "This file contains no key. For a wallet in an HSM, use the command below.",
     replaced: "This key was replaced. Open your newer wallet file.",

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/backup_manifest.hpp"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <optional>
+#include <set>
+
+#include "base/blocks_file.hpp"
+#include "node/checked_json.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "store/data_dir.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kBackupFormat = 1;
+constexpr std::size_t kManifestBytesMax = 16 << 20;                  // more than 100,000 segments
+constexpr std::int64_t kBackupFileBytesMax = std::int64_t{1} << 44;  // so that no sum overflows
+
+bool may_be_in_backup(std::string_view name) {
+    constexpr std::string_view kSegments = "segments/";
+    if (name.starts_with(kSegments))
+        return base::segment_number(name.substr(kSegments.size())).has_value();
+    return is_copied_unchanged(name) || name == "blocks.log" || name == "private.log" ||
+           name == kMachineConfigCopy;
+}
+
+std::optional<BackupFile> parse_backup_file(const Json& json) {
+    if (!base::has_members(json, {"bytes", "name", "sha256"})) return std::nullopt;
+    const auto* name = json.find("name")->string();
+    const auto* bytes = json.find("bytes")->integer();
+    const auto* digits = json.find("sha256")->string();
+    if (name == nullptr || bytes == nullptr || digits == nullptr) return std::nullopt;
+    const auto hash = base::hash_from_hex(*digits);
+    if (!hash || *bytes < 0 || *bytes > kBackupFileBytesMax) return std::nullopt;
+    return BackupFile{*name, *bytes, *hash};
+}
+
+}  // namespace
+
+bool BackupManifest::contains(std::string_view name) const {
+    return std::ranges::any_of(files, [&](const BackupFile& file) { return file.name == name; });
+}
+
+std::int64_t BackupManifest::total_bytes() const {
+    std::int64_t sum = 0;
+    for (const auto& file : files) sum += file.bytes;
+    return sum;
+}
+
+bool is_copied_unchanged(std::string_view name) {
+    // Old votes would let a witness contradict itself, and old sessions would undo revocations.  So
+    // votes.json and the files of logins must never be in this list.
+    constexpr std::array<std::string_view, 14> kNames{
+        "format_version",   "full_sync",      "join_requests.txt",      "jotchain.toml",
+        "keys.journal",     "missing_blocks", "missing_blocks.ignored", "peers.json",
+        "pinned.copy.json", "pinned.json",    "protocol_version",       "registration_blocks.txt",
+        "tls.crt",          "tls.key"};
+    if (std::ranges::find(kNames, name) != kNames.end()) return true;
+    return (name.ends_with(".jwe") || name.ends_with(".name")) &&
+           name.find_first_of("/\\") == name.npos && base::is_utf8(name) &&
+           !base::has_control(name);
+}
+
+std::string write_manifest(const BackupManifest& manifest) {
+    Json::Array files;
+    for (const auto& file : manifest.files)
+        files.push_back(Json::object(
+            {{"bytes", file.bytes}, {"name", file.name}, {"sha256", base::hex(file.sha256)}}));
+    return node::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
+                                                  {"created", manifest.created.seconds},
+                                                  {"files", files},
+                                                  {"format", kBackupFormat},
+                                                  {"height", manifest.height.value}})) +
+           '\n';
+}
+
+std::string write_checksums(const std::vector<BackupFile>& files) {
+    std::string text;
+    for (const auto& file : files) text += base::hex(file.sha256) + "  " + file.name + '\n';
+    return text;
+}
+
+BackupManifest read_manifest(const std::string& folder) {
+    namespace fs = std::filesystem;
+    const auto path = folder + '/' + kManifestFile;
+    if (!fs::is_regular_file(fs::symlink_status(path)))
+        throw RefusedError{folder + " is not a complete backup, because it has no file " +
+                           kManifestFile +
+                           ". Pass a directory that `jotchain backup` has written."};
+    const RefusedError damaged{path + " is damaged. Use another backup."};
+    if (fs::file_size(path) > kManifestBytesMax) throw damaged;
+    const auto json =
+        node::parse_checked_json(store::read_file(path, kManifestBytesMax).value_or(""));
+    const auto* format = json ? json->find("format") : nullptr;
+    if (format != nullptr && format->integer() != nullptr && *format->integer() > kBackupFormat)
+        throw RefusedError{"A newer version of jotchain has written " + folder +
+                           ". Install this version to restore the backup."};
+    if (format == nullptr || *format != Json{kBackupFormat} ||
+        !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"}))
+        throw damaged;
+    const auto* all_blocks = json->find("all_blocks")->boolean();
+    const auto* created = json->find("created")->integer();
+    const auto* files = json->find("files")->array();
+    const auto* height = json->find("height")->integer();
+    if (all_blocks == nullptr || created == nullptr || files == nullptr || height == nullptr)
+        throw damaged;
+    BackupManifest manifest{{*created}, {*height}, *all_blocks, {}};
+    std::set<std::string> names;
+    for (const auto& entry : *files) {
+        auto file = parse_backup_file(entry);
+        if (!file || !names.insert(file->name).second) throw damaged;
+        if (!may_be_in_backup(file->name))
+            throw RefusedError{path + " lists the file " + base::quote_json(file->name) +
+                               ", which does not belong in a backup. Do not trust this backup."};
+        manifest.files.push_back(std::move(*file));
+    }
+    return manifest;
+}
+
+}  // namespace programs

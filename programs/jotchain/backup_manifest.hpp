@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/hash.hpp"
+#include "base/id.hpp"
+
+namespace programs {
+
+// The list of the files in a backup.  SPEC.md, section 10, defines its format.
+
+inline constexpr const char* kManifestFile = "manifest.json";
+inline constexpr const char* kChecksumsFile = "SHA256SUMS";
+/// The configuration of the machine, and its name in a backup.
+inline constexpr const char* kMachineConfigPath = "/etc/jotchain/jotchain.toml";
+inline constexpr const char* kMachineConfigCopy = "etc/jotchain.toml";
+
+struct BackupFile {
+    std::string name;  // relative to the backup
+    std::int64_t bytes = 0;
+    base::Hash sha256{};
+};
+
+struct BackupManifest {
+    base::Time created;
+    base::Height height;         // of the highest block
+    bool has_all_blocks = true;  // false if the node needs peers for older blocks
+    std::vector<BackupFile> files;
+
+    [[nodiscard]] bool contains(std::string_view name) const;
+    [[nodiscard]] std::int64_t total_bytes() const;
+};
+
+/// Returns true for the key files of a data directory, and for its other small files that nothing
+/// can make again.
+bool is_copied_unchanged(std::string_view name);
+
+std::string write_manifest(const BackupManifest& manifest);
+/// Returns the lines for `sha256sum -c`.
+std::string write_checksums(const std::vector<BackupFile>& files);
+/// Reads the manifest of a backup that anyone may have written.  The result names only files that
+/// `jotchain backup` writes, each once.  Throws RefusedError.
+BackupManifest read_manifest(const std::string& folder);
+
+}  // namespace programs

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+// A backup does not stop the node and does not talk to it.  It is consistent because of the order
+// in which it reads, and because an open file stays readable when the node replaces it.
+//
+// - The node drops blocks from `blocks.log` only after their segment is in `segments/`, where it
+//   never changes.  So the backup opens the log first, and lists the segments afterwards.
+// - A node that has started from a snapshot moves its blocks to the ordinary store, and then
+// deletes
+//   `snapshot/`.  So the backup opens the log in this folder before the ordinary one.
+// - The node appends a changed private value before it overwrites the old line.  So the backup
+// reads
+//   `private.log` up to its latest end, and leaves out lines that were being overwritten.
+// - Key files change together, under a lock on the directory.  The backup takes this lock.
+// - The manifest is written last, so an interrupted backup cannot be restored by mistake.
+#include "programs/jotchain/backup_writer.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <limits>
+#include <memory>
+#include <optional>
+#include <system_error>
+
+#include "base/blocks_file.hpp"
+#include "chain/block.hpp"
+#include "chain/merkle.hpp"
+#include "chain_store/block_records.hpp"
+#include "node/provisional_store.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/output_folder.hpp"
+#include "store/data_dir.hpp"
+#include "store/system_disk.hpp"
+
+namespace programs {
+
+namespace {
+
+class BackupWriter {
+  public:
+    BackupWriter(const std::string& home, const std::string& folder)
+        : home_{home}, disk_{home}, output_{folder} {}
+
+    BackupResult write(bool with_segments) {
+        manifest_.created = now();
+        const auto provisional = disk_.open(disk::join(node::kSnapshotFolder, "blocks.log"));
+        const auto log = disk_.open("blocks.log");
+        copy_segments(with_segments);
+        if (log || provisional)
+            add(output_.write("blocks.log", [&](const wallet::File& to) {
+                if (log) copy_block_records(*log, "blocks.log", to);
+                if (provisional) copy_block_records(*provisional, "snapshot/blocks.log", to);
+            }));
+        if (provisional || !damaged_.empty()) manifest_.has_all_blocks = false;
+        copy_private_values();  // before the keys: private.jwe is older than the first value
+        copy_small_files();
+        if (reads_machine_config()) copy_file(kMachineConfigCopy, kMachineConfigPath);
+        write_lists();
+        return {manifest_, damaged_};
+    }
+
+  private:
+    void add(BackupFile file) { manifest_.files.push_back(std::move(file)); }
+
+    /// Only the systemd service reads the file in /etc, and only if it has no file of its own.
+    [[nodiscard]] bool reads_machine_config() const {
+        std::error_code is_missing;
+        return !manifest_.contains("jotchain.toml") &&
+               std::filesystem::equivalent(home_, "/var/lib/jotchain", is_missing);
+    }
+
+    /// Returns null if the file does not exist.
+    static std::unique_ptr<wallet::File> open_if_exists(const std::string& path) {
+        try {
+            return std::make_unique<wallet::File>(path, O_RDONLY | O_NONBLOCK);
+        } catch (const std::system_error& error) {
+            if (error.code() != std::errc::no_such_file_or_directory) throw;
+            return nullptr;
+        }
+    }
+
+    void copy_file(const std::string& name, const std::string& path) {
+        if (const auto file = open_if_exists(path))
+            add(output_.copy(name, *file, std::numeric_limits<std::int64_t>::max()));
+    }
+
+    void copy_segments(bool with_segments) {
+        std::int64_t count = 0;
+        for (const auto& name : disk_.list("segments"))
+            if (const auto number = base::segment_number(name))
+                count = std::max(count, *number + 1);
+        if (!with_segments) {
+            manifest_.has_all_blocks = count == 0;
+            return;
+        }
+        for (std::int64_t number = 0; number < count; ++number) {
+            const auto name = "segments/" + base::segment_name(number);
+            bool is_intact = false;
+            if (disk_.exists(name)) {
+                copy_file(name, home_ + '/' + name);
+                output_.read(name, [&](std::string_view text) { is_intact = check_segment(text); });
+            }
+            if (!is_intact) damaged_.push_back(name);
+        }
+    }
+
+    /// A checksum of the copy would hide damage that the original already had.
+    bool check_segment(std::string_view text) {
+        std::optional<base::BlockId> parent;
+        do {
+            const auto block = chain::read_next_block(text);
+            if (!block) return false;
+            const auto& header = block->token.header;
+            if ((parent && header.prev != *parent) ||
+                header.entries_root != chain::merkle_root(block->entries))
+                return false;
+            parent = block->token.id;
+            manifest_.height = std::max(manifest_.height, header.height);
+        } while (!text.empty());
+        return true;
+    }
+
+    /// Copies the intact records.  Leaves out the offset of the log, which only `state/` needs.
+    void copy_block_records(const disk::File& log, const char* name, const wallet::File& to) {
+        constexpr std::size_t kHeaderBytesMax = 128;
+        const auto start = log.read_at(0, kHeaderBytesMax);
+        const auto begin = start.starts_with("# offset ") ? start.find('\n') + 1 : 0;
+        chain_store::BlockRecords records{log, begin, log.size()};
+        while (const auto lines = records.next()) {
+            wallet::write_all(to, chain_store::make_record_frame(*lines) + *lines);
+            const auto first_line = std::string_view{*lines}.substr(0, lines->find('\n'));
+            if (const auto token = chain::parse_block_token(first_line))
+                manifest_.height = std::max(manifest_.height, token->header.height);
+        }
+        if (records.skipped_bytes() > 0 || !records.is_rest_unfinished())
+            damaged_.emplace_back(name);
+    }
+
+    void copy_private_values() {
+        constexpr std::size_t kPartBytes = 256 * 1024;
+        const auto from = open_if_exists(home_ + "/private.log");
+        if (!from) return;
+        add(output_.write("private.log", [&](const wallet::File& to) {
+            for (std::string text; wallet::read_some(*from, kPartBytes, text);) {
+                std::string kept;
+                std::size_t at = 0;
+                for (std::size_t end = 0; (end = text.find('\n', at)) != text.npos; at = end + 1) {
+                    const auto line = std::string_view{text}.substr(at, end + 1 - at);
+                    if (std::ranges::count(line, ' ') == 1) kept += line;  // KEY JWE
+                }
+                wallet::write_all(to, kept);
+                text.erase(0, at);
+            }
+        }));
+    }
+
+    void copy_small_files() {
+        const wallet::File folder{home_, O_RDONLY | O_DIRECTORY};
+        if (flock(folder.descriptor(), LOCK_SH) != 0) store::throw_errno(home_);
+        for (const auto& name : disk_.list(""))
+            if (is_copied_unchanged(name))
+                copy_file(name, home_ + '/' + name);
+            else if (name.ends_with(".jwe"))
+                print_error("warning: The backup lacks " + name + ", because of its unusual name.");
+    }
+
+    void write_lists() {
+        const auto write_list = [this](const char* name, const std::string& text) {
+            output_.sync();
+            output_.write(name, [&](const wallet::File& to) { wallet::write_all(to, text); });
+        };
+        const auto text = write_manifest(manifest_);
+        auto files = manifest_.files;
+        files.push_back({kManifestFile, std::ssize(text), base::sha256(text)});
+        write_list(kChecksumsFile, write_checksums(files));
+        write_list(kManifestFile, text);
+        output_.sync();
+        output_.keep();
+    }
+
+    std::string home_;
+    store::SystemDisk disk_;
+    OutputFolder output_;
+    BackupManifest manifest_;
+    std::vector<std::string> damaged_;
+};
+
+}  // namespace
+
+BackupResult write_backup(const std::string& home, const std::string& folder, bool with_segments) {
+    return BackupWriter{home, folder}.write(with_segments);
+}
+
+}  // namespace programs

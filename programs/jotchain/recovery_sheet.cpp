@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/recovery_sheet.hpp"
+
+#include <unistd.h>
+
+#include <array>
+#include <cstdio>
+#include <ctime>
+
+#include "base/invisible.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
+#include "wallet/file.hpp"
+#include "wallet/key_file.hpp"
+#include "wallet/recovery_code.hpp"
+
+namespace programs {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+std::string describe_time_and_host() {
+    const std::time_t seconds = now().seconds;
+    std::tm parts{};
+    std::array<char, 32> date{};
+    std::strftime(date.data(), date.size(), "%Y-%m-%d %H:%M UTC", gmtime_r(&seconds, &parts));
+    std::array<char, 256> host{};
+    if (gethostname(host.data(), host.size() - 1) != 0) return date.data();
+    return std::string{date.data()} + " on " + host.data();
+}
+
+}  // namespace
+
+void add_sheet_options(Command& command, SheetOptions& options) {
+    const auto file = command.add_text(
+        "--recovery-sheet FILE", options.file,
+        "write the recovery sheet, which replaces a lost passphrase, to this new file (default: "
+        "standard error)");
+    command
+        .add_flag("--no-recovery-sheet", options.none,
+                  "make no recovery sheet; then nothing replaces a lost passphrase")
+        .excludes(file);
+}
+
+void refuse_sheet_for_hsm(const SheetOptions& options) {
+    if (!options.file.empty())
+        throw UsageError{"A key in an HSM has no passphrase, so it gets no recovery sheet. "
+                         "`jotchain wallet passwd` prints one for private.jwe."};
+}
+
+fs::path recovery_path(const fs::path& key_file) {
+    const auto name = key_file.filename();
+    const bool follows_wallet = name == kDataKeysFile || name == kPreviousKeyFile;
+    return key_file.parent_path() /
+           (follows_wallet ? std::string{"wallet"} : name.stem().string()).append(kRecoverySuffix);
+}
+
+RecoverySheet::RecoverySheet(const SheetOptions& options, const fs::path& key_file)
+    : options_{options}, key_file_{key_file}, code_{wallet::generate_recovery_code()} {
+    if (options_.file.empty()) return;
+    if (fs::exists(fs::symlink_status(options_.file)))
+        throw UsageError{options_.file + " exists already. Choose a new file for the sheet."};
+    wallet::write_new_file(options_.file, jose::Secret{make_text()}.bytes);
+}
+
+RecoverySheet::~RecoverySheet() {
+    if (!is_valid_ && !options_.file.empty()) unlink(options_.file.c_str());
+}
+
+wallet::Replacement RecoverySheet::make_replacement(const Passphrase& passphrase) const {
+    const auto path = recovery_path(key_file_);
+    return {path.filename(), fs::exists(path) ? wallet::read_key_file(path) : "",
+            options_.none ? "" : wallet::encrypt_passphrase(passphrase->bytes, code_.bytes)};
+}
+
+void RecoverySheet::print() {
+    is_valid_ = true;
+    if (options_.none) return;
+    if (!options_.file.empty())
+        return print_error("Wrote the recovery sheet to " + options_.file +
+                           ". Print it, and delete the file.");
+    const jose::Secret text{make_text()};  // print_error would leave a copy in freed memory
+    std::fwrite(text.bytes.data(), 1, text.bytes.size(), stderr);
+}
+
+void RecoverySheet::save_and_print(const Passphrase& passphrase) {
+    const auto file = make_replacement(passphrase);
+    if (file.old_text != file.new_text) wallet::replace_files(key_file_.parent_path(), {file});
+    print();
+}
+
+std::string RecoverySheet::make_text() const {
+    const auto file = recovery_path(key_file_).filename().string();
+    const auto name = file.substr(0, file.size() - kRecoverySuffix.size());
+    const auto head = base::escape_invisible(
+        "--------------------------- jotchain recovery sheet ---------------------------\n"
+        "Print this sheet or copy the code by hand. Keep it apart from the backups.\n\n"
+        "  File     " +
+        fs::absolute(key_file_).lexically_normal().string() + "\n  Created  " +
+        describe_time_and_host() + "\n  Code     ");
+    const auto tail = base::escape_invisible(
+        "\n\nIf the passphrase is lost, this command asks for the code and sets a new one:\n\n"
+        "    jotchain wallet recover --home DIR" +
+        (name == "wallet" ? "" : " --wallet " + name) + "\n\nIt needs the files " +
+        key_file_.filename().string() + " and " + file +
+        ".\nAnyone who has them and this sheet can read the passphrase and use the keys.\n"
+        "A new passphrase comes with a new sheet. This one then opens only older backups.\n"
+        "-------------------------------------------------------------------------------\n");
+    std::string text;
+    text.reserve(head.size() + code_.bytes.size() + tail.size());  // no copy of the code remains
+    text.append(head).append(code_.bytes).append(tail);
+    return text;
+}
+
+}  // namespace programs

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/vote_recovery.hpp"
+
+#include <algorithm>
+
+#include "engine/known_blocks.hpp"
+
+namespace engine {
+
+void VoteRecovery::vote_found(const ledger::Vote& vote) {
+    found_.source = std::max(found_.source, vote.source.height);
+    found_.target = std::max(found_.target, vote.target.height);
+}
+
+bool VoteRecovery::update_peer(const Peer& peer, const chain::Chain& chain) {
+    if (peer.hello == nullptr) return false;
+    const auto& hello = *peer.hello;
+    auto& claimed = peer.is_member ? claimed_by_members_ : claimed_by_strangers_;
+    claimed = std::max(claimed, hello.justified);
+    // The node does not download a chain with less work.  The peer lists the votes in it.
+    auto& seconds = seconds_in_sync_[peer.id];
+    if (hello.work < chain.tip()->work() || is_known(chain, hello.head, hello.height)) ++seconds;
+    return seconds > kRecoveryListSeconds;
+}
+
+void VoteRecovery::tick(const std::vector<Peer>& peers, const chain::Chain& chain, bool is_busy) {
+    ++seconds_;
+    idle_seconds_ = is_busy ? 0 : idle_seconds_ + 1;
+    std::erase_if(seconds_in_sync_, [&](const auto& known) {
+        return std::ranges::find(peers, known.first, &Peer::id) == peers.end();
+    });
+    bool waits_for_member = false;
+    bool waits_for_stranger = false;
+    for (const auto& peer : peers) {
+        if (update_peer(peer, chain))
+            has_asked_peer_ = true;
+        else
+            (peer.is_member ? waits_for_member : waits_for_stranger) = true;
+    }
+    // An earlier key of the wallet may have justified this checkpoint.
+    const auto justified = chain.justified()->height();
+    found_.target = std::max(found_.target, justified);
+    if (seconds_ < kRecoveryConnectSeconds) return;
+    if (waits_for_member || claimed_by_members_ > justified)
+        state_ = State::waits_for_member;
+    else if ((waits_for_stranger || claimed_by_strangers_ > justified) &&
+             idle_seconds_ < kRecoveryStrangerSeconds)
+        state_ = State::waits_for_stranger;
+    else if (!has_asked_peer_ && !alone_)
+        state_ = State::no_peer;
+    else if (!is_busy)
+        state_ = State::done;
+}
+
+std::string VoteRecovery::describe() const {
+    const std::string waits = "restored from a backup: the node neither mines nor votes until it ";
+    switch (state_) {
+        case State::starting: return waits + "has asked its peers for its earlier votes";
+        case State::no_peer:
+            return waits + "has reached a peer. Pass the address of one with --peer. If the "
+                           "network has no other node, pass --alone.";
+        case State::waits_for_member: return waits + "has the blocks and votes of a member";
+        case State::waits_for_stranger:
+            return waits + "has the blocks and votes of a peer without a wallet, or none has "
+                           "arrived for 10 minutes";
+        case State::done: break;
+    }
+    return "restored from a backup: the node has caught up, and votes only above block " +
+           std::to_string(found_.target.value);
+}
+
+bool are_votes_needed(const std::vector<base::KeyId>& keys, const chain::Chain& chain) {
+    const auto& voters = chain.tip()->finality.voters;
+    const auto others = std::ranges::count_if(
+        voters, [&](const auto& voter) { return std::ranges::find(keys, voter) == keys.end(); });
+    return !ledger::two_thirds(static_cast<std::size_t>(others), voters.size());
+}
+
+}  // namespace engine

@@ -1,0 +1,28 @@
+"""The backup of the systemd service has the configuration in /etc, and that of another node does not."""
+import pathlib
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
+from harness import ENV, FOLDER, JOTCHAIN
+
+UNSHARE = ["unshare", "--map-root-user", "--mount"]
+if subprocess.run([*UNSHARE, "true"]).returncode != 0:
+    sys.exit(77)
+subprocess.run([*UNSHARE, "bash", "-ec", """
+    cp /etc/ld.so.cache "$1"
+    mount -t tmpfs none /var/lib
+    mount -t tmpfs none /etc
+    cp "$1/ld.so.cache" /etc
+    mkdir -p /etc/jotchain /var/lib/private/jotchain "$1/other"
+    ln -s private/jotchain /var/lib/jotchain
+    echo "# settings" > /etc/jotchain/jotchain.toml
+    touch /var/lib/jotchain/wallet.jwe "$1/other/wallet.jwe"
+    "$0" backup "$1/of_service" --home /var/lib/jotchain
+    "$0" backup "$1/of_other" --home "$1/other"
+    rm -r /etc/jotchain /var/lib/jotchain/*
+    "$0" restore "$1/of_service" --home /var/lib/jotchain --old-node-is-gone > "$1/output"
+    test ! -e /etc/jotchain
+    $(grep -o 'install -D.*' "$1/output")
+    grep -q settings /etc/jotchain/jotchain.toml""", JOTCHAIN, FOLDER], env=ENV, check=True)
+assert not (FOLDER / "of_other/etc").exists()
