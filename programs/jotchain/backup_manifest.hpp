@@ -15,7 +15,6 @@ namespace programs {
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
 /// The configuration of the machine, and its name in a backup.
-inline constexpr const char* kMachineConfigPath = "/etc/jotchain/jotchain.toml";
 inline constexpr const char* kMachineConfigCopy = "etc/jotchain.toml";
 
 struct BackupFile {

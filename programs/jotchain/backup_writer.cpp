@@ -29,6 +29,7 @@
 #include "chain/merkle.hpp"
 #include "chain_store/block_records.hpp"
 #include "node/provisional_store.hpp"
+#include "programs/jotchain/config_file.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/output_folder.hpp"
 #include "store/data_dir.hpp"
@@ -56,20 +57,14 @@ class BackupWriter {
         if (provisional || !damaged_.empty()) manifest_.has_all_blocks = false;
         copy_private_values();  // before the keys: private.jwe is older than the first value
         copy_small_files();
-        if (reads_machine_config()) copy_file(kMachineConfigCopy, kMachineConfigPath);
+        if (find_config_file(home_) == kServiceConfigFile)
+            copy_file(kMachineConfigCopy, kServiceConfigFile);
         write_lists();
         return {manifest_, damaged_};
     }
 
   private:
     void add(BackupFile file) { manifest_.files.push_back(std::move(file)); }
-
-    /// Only the systemd service reads the file in /etc, and only if it has no file of its own.
-    [[nodiscard]] bool reads_machine_config() const {
-        std::error_code is_missing;
-        return !manifest_.contains("jotchain.toml") &&
-               std::filesystem::equivalent(home_, "/var/lib/jotchain", is_missing);
-    }
 
     /// Returns null if the file does not exist.
     static std::unique_ptr<wallet::File> open_if_exists(const std::string& path) {

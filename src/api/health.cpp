@@ -35,6 +35,8 @@ std::string describe_pauses(const engine::Pauses& pauses) {
         return "The node takes no blocks until it has saved the final ones.";
     if (pauses.has(engine::Pause::unvalidated_history))
         return "The node has not validated all blocks of its chain yet.";
+    if (pauses.has(engine::Pause::vote_recovery))
+        return "The node was restored from a backup, and asks its peers for its earlier votes.";
     return "The node has stopped mining and voting. `jotchain status` says why.";
 }
 

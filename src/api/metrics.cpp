@@ -38,7 +38,9 @@ Samples read_pauses(Sources in) {
     const auto& pauses = in.view.pauses;
     return {labelled(pauses.has(Pause::low_disk), "low_disk"),
             labelled(pauses.has(Pause::saving_behind), "saving_behind"),
-            labelled(pauses.has(Pause::unvalidated_history), "unvalidated_history")};
+            labelled(pauses.has(Pause::unvalidated_history), "unvalidated_history"),
+            labelled(pauses.has(Pause::second_copy), "second_copy"),
+            labelled(pauses.has(Pause::vote_recovery), "vote_recovery")};
 }
 
 Samples read_transactions(Sources in) {
@@ -93,8 +95,8 @@ std::vector<Metric> node_metrics() {
          "the other metrics of the node are that old.",
          [](Sources in) { return sample(in.loop_step_age_seconds); }},
         {"jotchain_paused", gauge,
-         "1 while the node neither mines nor votes for this reason: `low_disk`, `saving_behind` "
-         "or `unvalidated_history`.",
+         "1 while the node neither mines nor votes for this reason: `low_disk`, `saving_behind`, "
+         "`unvalidated_history`, `second_copy` or `vote_recovery`.",
          read_pauses, {"reason"}},
         {"jotchain_time_seconds", gauge,
          "The clock of the node, as Unix time.",

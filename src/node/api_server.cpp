@@ -76,7 +76,6 @@ void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (lists_ != nullptr) lists_->follow(view);
     if (observer_) observer_(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
-    metrics_.record_loop_step();
     view_.set(std::move(view));
 }
 
@@ -85,7 +84,6 @@ void ApiServer::publish(api::NodeInfo info) {
     info.started = started_;
     info.api_port = port_;
     info.tls = certificate_.info();
-    metrics_.record_loop_step();
     if (lists_ != nullptr) info.read_model = lists_->info();
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }

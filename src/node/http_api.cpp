@@ -146,7 +146,7 @@ struct HttpApi::Impl {
                 },
                 [&](api::EventRequest& what) { respond(events.open(request, std::move(what))); },
                 [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
-                [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get())); },
+                [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get(), heartbeat)); },
                 [&](api::TrackerRequest) { respond(announce(request)); }},
             outcome);
     }
@@ -171,7 +171,7 @@ struct HttpApi::Impl {
         if (!charge_scrape(*name)) return api::too_many_requests(1);
         if (api::route_of(request) != "/metrics")
             return api::problem(403, "Forbidden", "A metrics token opens only GET /metrics.");
-        return metrics.scrape(*view.get(), *info.get());
+        return metrics.scrape(*view.get(), *info.get(), heartbeat);
     }
 
     bool charge_scrape(const std::string& token_name) {

@@ -44,11 +44,6 @@ api::ProcessUsage measure_process() {
 
 }  // namespace
 
-void Metrics::record_loop_step() {
-    const std::scoped_lock lock{mutex_};
-    last_step_ = Clock::now();
-}
-
 void Metrics::record_tip(const chain::ValidBlock& old_tip, const chain::ValidBlock& new_tip) {
     const std::scoped_lock lock{mutex_};
     chain_.add(old_tip, new_tip);
@@ -62,14 +57,14 @@ void Metrics::record_request(const api::Request& request, int status, double ela
     registry_.observe(api::kHttpDurationMetric, {route}, elapsed_seconds);
 }
 
-api::Response Metrics::scrape(const engine::View& view, const api::NodeInfo& info) const {
+api::Response Metrics::scrape(const engine::View& view, const api::NodeInfo& info,
+                              const Heartbeat& loop) const {
     api::MetricSources sources{view, info, {}, measure_process(), wall_clock()};
     {
         const std::scoped_lock lock{mutex_};
         sources.chain = chain_;
-        sources.loop_step_age_seconds =
-            std::chrono::duration<double>{Clock::now() - last_step_}.count();
     }
+    sources.loop_step_age_seconds = static_cast<double>(loop.silence().count());
     return {200,
             "text/plain; version=0.0.4; charset=utf-8",
             registry_.text(sources),

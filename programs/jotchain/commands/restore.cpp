@@ -11,6 +11,7 @@
 #include "node/genesis_file.hpp"
 #include "node/restore_mark.hpp"
 #include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/config_file.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/output_folder.hpp"
@@ -139,7 +140,7 @@ void restore_backup(const RestoreOptions& options) {
     if (manifest.contains(kMachineConfigCopy))
         print("The old machine had a configuration file. Read it, and install it with: install -D "
               "-m 644 " +
-              home + '/' + kMachineConfigCopy + ' ' + kMachineConfigPath);
+              home + '/' + kMachineConfigCopy + ' ' + kServiceConfigFile);
     if (!manifest.contains(node::kGenesisFile))
         return print("The backup has no network. Join one with `jotchain join`.");
     print("Start the node as usual, while the other nodes are reachable. It rebuilds its state, "
