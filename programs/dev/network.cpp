@@ -113,13 +113,9 @@ bool DevNetwork::start(const StopSignals& signals) {
 
 void DevNetwork::create_wallet(Wallet& wallet) const {
     wallet.file = common_.home + '/' + wallet.name + ".jwe";
-    std::vector<std::string> arguments{"wallet",
-                                       "new",
-                                       "--json",
-                                       "--home",
-                                       common_.home,
-                                       "--passphrase-file",
-                                       common_.passphrase_file};
+    std::vector<std::string> arguments{
+        "wallet", "new",        "--no-recovery-sheet", "--json",
+        "--home", common_.home, "--passphrase-file",   common_.passphrase_file};
     if (wallet.name != kFounder)
         arguments.insert(arguments.end(), {"--wallet", wallet.name, "--name", wallet.name,
                                            "--token", common_.home + '/' + wallet.name + ".token"});

@@ -30,6 +30,7 @@
 #include "chain_store/block_records.hpp"
 #include "node/provisional_store.hpp"
 #include "programs/jotchain/config_file.hpp"
+#include "programs/jotchain/home_owner.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/output_folder.hpp"
 #include "store/data_dir.hpp"
@@ -67,9 +68,11 @@ class BackupWriter {
     void add(BackupFile file) { manifest_.files.push_back(std::move(file)); }
 
     /// Returns null if the file does not exist.
-    static std::unique_ptr<wallet::File> open_if_exists(const std::string& path) {
+    std::unique_ptr<wallet::File> open_if_exists(const std::string& path) const {
         try {
-            return std::make_unique<wallet::File>(path, O_RDONLY | O_NONBLOCK);
+            auto file = std::make_unique<wallet::File>(path, O_RDONLY | O_NONBLOCK);
+            if (path != kServiceConfigFile) refuse_foreign_file(home_, file->descriptor(), path);
+            return file;
         } catch (const std::system_error& error) {
             if (error.code() != std::errc::no_such_file_or_directory) throw;
             return nullptr;

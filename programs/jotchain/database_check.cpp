@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "chain/unsigned_proof.hpp"
+#include "node/log_text.hpp"
 #include "postgres/check.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
@@ -73,7 +74,8 @@ chain::BlockToken prove_final_block(const std::string& url, const ledger::Checkp
     print("NOT VERIFIED");
     print(reason);
     if (!hints.empty()) print("These rows differ from their last version in jotchain.versions:");
-    for (const auto& [record, kind] : hints) print_row(kind, record);
+    for (const auto& [record, kind] : hints)
+        print_row(node::escape_for_log(kind), node::escape_for_log(record));
     throw ExitCode{1};
 }
 
@@ -126,8 +128,8 @@ void check_database(const std::string& database_url, const CheckTrust& trust,
             fmt::format("The database is behind: the node's last final block is {}.", last_final));
     print_row("block", block.id.hex());
     print_row("state root", base::hex(block.header.state_root));
-    print_row("rests on", start.height.value == 0 ? "the network " + start.id.hex()
-                                                  : "the pin " + pin_text(start));
+    print_row("trusted", start.height.value == 0 ? "the network " + start.id.hex()
+                                                 : "the pin " + pin_text(start));
 }
 
 }  // namespace programs

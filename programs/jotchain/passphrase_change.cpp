@@ -70,6 +70,7 @@ void change_passphrase(const PassphraseChangeOptions& options, const std::vector
     sheet.print();
     if (options.common.json) return print_json(base::Json::object({{"changed", changed}}));
     for (const auto& path : changed) print("Changed the passphrase of " + *path.string() + '.');
+    print("If a node reads the passphrase from a file, write the new one into it.");
     print("Make a new backup. Older copies still open with the old passphrase, "
           "and with the old recovery sheet.");
 }

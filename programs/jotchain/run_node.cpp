@@ -12,6 +12,7 @@
 #include "node/file_versions.hpp"
 #include "node/log_text.hpp"
 #include "programs/jotchain/background.hpp"
+#include "programs/jotchain/backup_manifest.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/key_files.hpp"
@@ -101,6 +102,9 @@ void add_node_options(Command& command, NodeOptions& options) {
         "--vote-without-history", node.vote_without_history,
         "vote at once although votes.json is lost. A witness whose new vote contradicts "
         "an old one can lose its role.");
+    command.add_flag("--only-member", node.only_member,
+                     "after a restore, do not wait for the node of another member. If an "
+                     "unreachable node has later final blocks, the network gets two final chains.");
     command.add_text("--previous-passphrase-file FILE", options.previous_passphrase_file,
                      "passphrase of the wallet before `wallet set-key`, if previous.jwe or "
                      "private.jwe still has it");
@@ -233,7 +237,7 @@ void add_node_options(Command& command, NodeOptions& options) {
         .if_on("The node needs more disk space and processor time.");
     command
         .add_number("--disk-reserve MIB", node.disk_reserve, {1, 1 << 30},
-                    "with less free disk space, do not mine, vote or accept transactions")
+                    "with fewer free MiB on the disk, do not mine, vote or accept transactions")
         .too_low("The warning comes late, and other programs on the machine find a full disk.")
         .too_high("The node stops working although the disk has space.");
     command
@@ -286,6 +290,10 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
         print_error("Configuration file: " + options.configuration.file);
     // The node in the background has no terminal to ask for the passphrase.
     const bool signs = options.node.mine || options.node.vote;
+    if (std::error_code ignored;
+        std::filesystem::exists(common.home + '/' + kManifestFile, ignored))
+        throw UsageError{common.home + " is a backup, not a data directory. Make a data directory "
+                                       "from it with `jotchain restore`."};
     node::refuse_newer_files(common.home);  // opening the keys can change their files
     NodeKeys keys;
     if (signs || options.node.member)

@@ -26,10 +26,8 @@ constexpr std::int64_t kRecentSeconds = 120;  // since the last refusal
 constexpr std::int64_t kConnectSeconds = 5;   // after the start
 constexpr std::int64_t kCheckpointsMax = 3;   // above the last final block
 
-/// Whether a block was refused recently because its time is in the future.  Then the clock of this
-/// machine may be behind.
-bool refused_future_block(const engine::View& view) {
-    return view.last_refusal && view.last_refusal->why.fault == Fault::time_in_future &&
+bool was_refused_lately(const engine::View& view, Fault fault) {
+    return view.last_refusal && view.last_refusal->why.fault == fault &&
            view.now.seconds - view.last_refusal->when.seconds < kRecentSeconds;
 }
 
@@ -100,16 +98,26 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
     return text;
 }
 
-std::string sync_advice(const engine::View& view) {
+std::string sync_advice(const engine::View& view, const NodeInfo& info) {
+    // Any stranger can claim a height.  A node that needs no peers believes only valid blocks.
+    if (view.members.empty() && (info.alone || view.is_only_miner) && !view.is_catching_up)
+        return {};
     const auto height = view.tip->height();
     const auto best = std::max(view.best_peer_height, height);
     if (!view.is_downloading && best == height) return {};
+    if (!view.members.empty() && !view.is_catching_up &&
+        was_refused_lately(view, Fault::below_final))
+        return "A member has a longer chain without the last final block of this node, which is "
+               "block " +
+               std::to_string(view.final->height().value) +
+               ". The network may have two final chains, and waiting does not help. Stop "
+               "submitting, and see \"Two final chains\" in OPERATIONS.md.";
     std::string text =
         "This node is catching up: it has block " + std::to_string(height.value) + " of " +
         std::to_string(best.value) +
         ". Wait. If the number does not rise, see `peers` and `refused` in the output "
         "of `jotchain status`.";
-    if (refused_future_block(view))
+    if (was_refused_lately(view, Fault::time_in_future))
         text += " A block was refused because its time is in the future. Check the clock of this "
                 "machine with `timedatectl`. If it is right, the clock of a miner is ahead.";
     return text;
@@ -252,6 +260,9 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (!info.read_model.problem.empty())
         add("This node cannot write read_model.db, so it cannot list or search records. The log "
             "of the node says why.");
+    if (info.replication && info.replication->is_interrupted)
+        add("The replication to PostgreSQL is interrupted, so the database gets no new blocks and "
+            "deletes no private values. The log of the node says why.");
     if (info.has_locked_values)
         add("This node has run with a wallet before, and may have private values. Without the "
             "wallet, it can neither serve nor delete them. Restart it with --member, --vote or "
@@ -266,14 +277,13 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (view.pauses.has(engine::Pause::vote_recovery))
         add("This node was restored from a backup. It neither mines nor votes until it has the "
             "blocks and votes of every peer that it can reach, which takes at least 20 seconds. "
-            "Its log says what it waits for. If the network has no other node, restart it once "
-            "with --alone.");
+            "Its log says what it waits for. At least one peer must be a member. If no other node "
+            "runs with a wallet, restart this one once with --only-member.");
     if (view.has_conflict)
         add("Two thirds of the witnesses have voted for a chain that does not contain the last "
             "final block of this node. The node keeps its own chain. Agree with the other "
-            "operators which chain is right. On a node that has it, "
-            "`jotchain chain` prints the final block as HEIGHT.ID. Stop each node that has the "
-            "other chain, run `jotchain chain pin HEIGHT.ID` there, and start it again.");
+            "operators which chain is right. The others then leave theirs with `jotchain chain pin "
+            "HEIGHT.ID`. See \"Two final chains\" in OPERATIONS.md.");
     add(second_copy_advice(view, info));
     add(protocol_advice(*view.tip));
     // The node lacks the later blocks, so the following advice would be wrong.
@@ -281,7 +291,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     add(approval_advice(view, info));
     const auto peers = peer_advice(view, info);
     add(peers);
-    const auto sync = sync_advice(view);
+    const auto sync = sync_advice(view, info);
     add(sync);
     // Right after the start and during synchronisation, the votes may just not have arrived.
     const bool is_connecting = view.ready_peers == 0 && !info.alone && peers.empty();

@@ -70,6 +70,11 @@ Samples read_model_height(Sources in) {
     return in.info.read_model.is_on ? sample(in.info.read_model.height.value) : Samples{};
 }
 
+Samples read_replication_height(Sources in) {
+    const auto& replication = in.info.replication;
+    return replication && replication->height ? sample(replication->height->value) : Samples{};
+}
+
 template <std::int64_t private_data::Snapshot::*member>
 Samples read_private(Sources in) {
     return in.view.private_values ? sample((*in.view.private_values).*member) : Samples{};
@@ -246,6 +251,10 @@ std::vector<Metric> storage_metrics() {
         {"jotchain_read_model_height", gauge,
          "Height of the newest block in the read model. Absent with `--read-model off`.",
          read_model_height},
+        {"jotchain_replication_height", gauge,
+         "Height of the newest block in PostgreSQL. Only `jotchain replicate` has it. It should "
+         "follow the last final block.",
+         read_replication_height},
         {"jotchain_private_values", gauge,
          "Private values that the node stores. Absent on a node that keeps none.",
          read_private<&private_data::Snapshot::count>},

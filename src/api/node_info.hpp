@@ -46,6 +46,12 @@ struct ReadModelInfo {
     std::string problem;      // why the file cannot be written
 };
 
+/// The copy in PostgreSQL that `jotchain replicate` writes.
+struct ReplicationInfo {
+    std::optional<base::Height> height;  // of its last block; nullopt until the first connection
+    bool is_interrupted = false;
+};
+
 /// The files in which the node keeps its blocks and its state.
 struct StorageInfo {
     base::Height saved;  // a start executes only the blocks above it
@@ -105,6 +111,7 @@ struct NodeInfo {
     std::int64_t api_port = 0;
     TlsInfo tls;
     ReadModelInfo read_model;
+    std::optional<ReplicationInfo> replication;
     StorageInfo storage;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;

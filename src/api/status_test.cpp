@@ -83,6 +83,13 @@ TEST(Advice, is_empty_if_all_is_well) {
     EXPECT_TRUE(advice(node.view, node.info).empty());
 }
 
+TEST(Advice, a_node_that_needs_no_peers_ignores_the_height_that_a_stranger_claims) {
+    TestNode node;
+    node.info.alone = true;
+    node.view.best_peer_height.value += 5;
+    EXPECT_TRUE(advice(node.view, node.info).empty());
+}
+
 TEST(Advice, names_each_problem) {
     const std::vector<Problem> problems{
         {"disk", [](TestNode& n) { n.info.disk_free = 3 << 20; }, "nearly full: 3 MiB are free"},
@@ -96,6 +103,18 @@ TEST(Advice, names_each_problem) {
              n.refuse(base::Fault::time_in_future, 5);
          },
          "Check the clock of this machine"},
+        {"member with another final chain",
+         [](TestNode& n) {
+             n.view.members[{1}] = {};
+             n.view.best_peer_height.value += 5;
+             n.refuse(base::Fault::below_final, 5);
+         },
+         "may have two final chains"},
+        {"replication",
+         [](TestNode& n) {
+             n.info.replication = {std::nullopt, true};
+         },
+         "PostgreSQL is interrupted"},
         {"unregistered wallet", [](TestNode& n) { n.info.wallet = n.wallet("dave"); },
          "an admin must admit it"},
         {"wallet that is no miner", [](TestNode& n) { n.info.wallet = n.wallet("bob"); },

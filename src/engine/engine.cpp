@@ -65,7 +65,7 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
       wallet_key_{options.wallet_key} {
     cache_.verifiers = options.verifiers;
     if (options.saved) chain_.resume_at(options.saved);
-    if (options.restored) recovery_.emplace(*options.restored, options.alone);
+    if (options.restored) recovery_.emplace(*options.restored, options.is_only_member);
     pauses_.set(Pause::vote_recovery, recovery_.has_value());
 }
 

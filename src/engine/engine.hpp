@@ -52,6 +52,7 @@ struct Options {
     std::optional<base::KeyId> wallet_key = std::nullopt;
     /// Set after a restore from a backup: the votes that earlier starts have found since then.
     std::optional<VoteMemory> restored = std::nullopt;
+    bool is_only_member = false;  // see VoteRecovery
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,

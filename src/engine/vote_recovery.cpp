@@ -33,7 +33,7 @@ void VoteRecovery::tick(const std::vector<Peer>& peers, const chain::Chain& chai
     bool waits_for_stranger = false;
     for (const auto& peer : peers) {
         if (update_peer(peer, chain))
-            has_asked_peer_ = true;
+            has_asked_member_ |= peer.is_member;
         else
             (peer.is_member ? waits_for_member : waits_for_stranger) = true;
     }
@@ -46,8 +46,8 @@ void VoteRecovery::tick(const std::vector<Peer>& peers, const chain::Chain& chai
     else if ((waits_for_stranger || claimed_by_strangers_ > justified) &&
              idle_seconds_ < kRecoveryStrangerSeconds)
         state_ = State::waits_for_stranger;
-    else if (!has_asked_peer_ && !alone_)
-        state_ = State::no_peer;
+    else if (!has_asked_member_ && !is_only_member_)
+        state_ = State::no_member;
     else if (!is_busy)
         state_ = State::done;
 }
@@ -56,9 +56,10 @@ std::string VoteRecovery::describe() const {
     const std::string waits = "restored from a backup: the node neither mines nor votes until it ";
     switch (state_) {
         case State::starting: return waits + "has asked its peers for its earlier votes";
-        case State::no_peer:
-            return waits + "has reached a peer. Pass the address of one with --peer. If the "
-                           "network has no other node, pass --alone.";
+        case State::no_member:
+            return waits + "has reached the node of a member. Pass the address of one with --peer. "
+                           "If no other node runs with a wallet, start this one once with "
+                           "--only-member.";
         case State::waits_for_member: return waits + "has the blocks and votes of a member";
         case State::waits_for_stranger:
             return waits + "has the blocks and votes of a peer without a wallet, or none has "

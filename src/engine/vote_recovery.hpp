@@ -26,7 +26,8 @@ inline constexpr std::int64_t kRecoveryStrangerSeconds = 600;  // without a down
 /// A peer says in `hello` which checkpoint is justified.  The recovery waits for this checkpoint
 /// even if the peer disconnects.  Anyone can claim one, so the recovery gives up on strangers after
 /// kRecoveryStrangerSeconds.  It never gives up on a member, because an operator can end a delay,
-/// but cannot undo a second final chain.
+/// but cannot undo a second final chain.  For the same reason, at least one member must have
+/// answered: a stranger could claim that there are no later blocks.
 ///
 /// The class counts ticks and does not read the time, which often jumps on a new machine.
 class VoteRecovery {
@@ -36,10 +37,12 @@ class VoteRecovery {
         const wire::Hello* hello = nullptr;  // null if it has not arrived
         bool is_member = false;
     };
-    enum class State { starting, no_peer, waits_for_member, waits_for_stranger, done };
+    enum class State { starting, no_member, waits_for_member, waits_for_stranger, done };
 
-    /// `found` is the result of earlier starts.  With `alone`, the recovery can end without a peer.
-    VoteRecovery(VoteMemory found, bool alone) : found_{found}, alone_{alone} {}
+    /// `found` is the result of earlier starts.  With `is_only_member`, the operator has
+    /// confirmed that there is no member to ask.
+    VoteRecovery(VoteMemory found, bool is_only_member)
+        : found_{found}, is_only_member_{is_only_member} {}
 
     /// Requires: a key of this node has signed the vote.
     void vote_found(const ledger::Vote& vote);
@@ -58,13 +61,13 @@ class VoteRecovery {
     bool update_peer(const Peer& peer, const chain::Chain& chain);
 
     VoteMemory found_;
-    bool alone_;
+    bool is_only_member_;
     State state_ = State::starting;
     std::int64_t seconds_ = 0;
     std::int64_t idle_seconds_ = 0;  // since the node was last busy
     /// For each connected peer: for how long the node has had its blocks.
     std::map<wire::PeerId, std::int64_t> seconds_in_sync_;
-    bool has_asked_peer_ = false;
+    bool has_asked_member_ = false;
     base::Height claimed_by_members_;
     base::Height claimed_by_strangers_;
 };

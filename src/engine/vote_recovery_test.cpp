@@ -18,8 +18,9 @@ struct VoteRecoveryTest : testing::Test {
     void mine_up_to(std::int64_t height) {
         while (net.chain->tip()->height().value < height) ASSERT_TRUE(net.mine({}).has_value());
     }
-    void start(VoteMemory found = {}, bool alone = false) {
-        Options options{.miner = founder, .alone = alone};
+    void start(VoteMemory found = {}, bool is_only_member = false) {
+        Options options{.miner = founder, .alone = true};
+        options.is_only_member = is_only_member;
         options.witnesses = {{founder, std::nullopt}};
         options.restored = found;
         engine.emplace(options, net.chain->genesis());
@@ -56,10 +57,12 @@ struct VoteRecoveryTest : testing::Test {
 
 }  // namespace
 
-TEST_F(VoteRecoveryTest, waits_for_a_peer_unless_the_node_runs_alone) {
+// Threat: old-backup
+TEST_F(VoteRecoveryTest, waits_for_a_member_unless_the_operator_says_that_there_is_none) {
     start();
+    connect(hello_of(net));  // a stranger
     run_seconds(2 * kRecoveryStrangerSeconds);
-    EXPECT_EQ(state(), State::no_peer);
+    EXPECT_EQ(state(), State::no_member);
     EXPECT_TRUE(targets.empty());
     start({}, true);
     run_seconds(kRecoveryConnectSeconds - 1);
@@ -70,7 +73,7 @@ TEST_F(VoteRecoveryTest, waits_for_a_peer_unless_the_node_runs_alone) {
 
 // Threat: old-backup
 TEST_F(VoteRecoveryTest, votes_only_above_a_pending_vote_whose_block_is_missing) {
-    start();
+    start({}, true);
     connect(hello_of(net));
     mine_up_to(12);
     const auto vote = jose::sign_token(net.signer("founder"), jose::Typ::vote,

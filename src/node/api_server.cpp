@@ -24,7 +24,7 @@ void ApiServer::open(int swarm_port) {
             });
     if (options_.make_view_observer) {
         observer_ = options_.make_view_observer(log_);
-        observer_(view_.get());
+        replication_ = observer_(view_.get());
     }
     listen(swarm_port, false);
 }
@@ -74,7 +74,7 @@ void ApiServer::close() {
 
 void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (lists_ != nullptr) lists_->follow(view);
-    if (observer_) observer_(view);
+    if (observer_) replication_ = observer_(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
     view_.set(std::move(view));
 }
@@ -84,6 +84,7 @@ void ApiServer::publish(api::NodeInfo info) {
     info.started = started_;
     info.api_port = port_;
     info.tls = certificate_.info();
+    info.replication = replication_;
     if (lists_ != nullptr) info.read_model = lists_->info();
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }

@@ -64,6 +64,7 @@ class ApiServer {
     Latest<api::NodeInfo> info_;
     std::unique_ptr<read_model::ReadModel> lists_;
     ViewObserver observer_;
+    std::optional<api::ReplicationInfo> replication_;  // the last result of `observer_`
     std::unique_ptr<HttpApi> http_;
 };
 

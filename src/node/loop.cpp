@@ -59,6 +59,7 @@ engine::Options Loop::engine_options() {
     to.wallet_key = key;
     to.verifiers = &verifiers_;
     to.alone = options.alone;
+    to.is_only_member = options.only_member;
     to.pinned = PinnedBlock{node_.dir, network}.read();
     if (to.saved != nullptr && to.saved->first_height().value > 0) {
         begin_history(to);

@@ -141,7 +141,7 @@ struct Node::Impl {
         if (link == nullptr)
             throw StartupError{"There is no network in " + options.home +
                                ". Create one with `jotchain network create`, or join one with "
-                               "`jotchain join`."};
+                               "`jotchain join`. If its files are lost, use `jotchain restore`."};
         open_network(link->id);
         manager.set_status("Downloading the genesis file");
         network->download_genesis(*link, heartbeat);

@@ -12,6 +12,9 @@
 #include "node/logger.hpp"
 #include "wire/magnet.hpp"
 
+namespace api {
+struct ReplicationInfo;
+}
 namespace engine {
 struct View;
 }
@@ -19,8 +22,8 @@ struct View;
 namespace node {
 
 /// Gets each view of the engine, on the loop thread.  It must not block.  An exception ends the
-/// node.
-using ViewObserver = std::function<void(std::shared_ptr<const engine::View>)>;
+/// node.  Returns what the status shows about it.
+using ViewObserver = std::function<api::ReplicationInfo(std::shared_ptr<const engine::View>)>;
 
 /// The options of a node.
 struct Options {
@@ -51,6 +54,7 @@ struct Options {
     bool alone = false;                 // mine without peers, too
     bool vote = false;                  // vote if the wallet is a witness; `mine` includes this
     bool vote_without_history = false;  // vote at once, regardless of `votes.json`
+    bool only_member = false;           // after a restore, do not wait for the node of a member
     int mining_threads = 1;
     bool read_model = true;  // keep `read_model.db`, which lists and histories need
     std::shared_ptr<const jose::DataKeys> data_keys;  // null: the node keeps no private values

@@ -51,7 +51,7 @@ std::optional<engine::VoteMemory> Signers::read_last_vote(const VoteStore& store
 std::optional<engine::VoteMemory> Signers::begin_recovery(const store::DataDir& dir) {
     restore_mark_ = voting_keys_.empty() ? std::nullopt : read_restore_mark(dir);
     if (restore_mark_)
-        log_.write("log", engine::VoteRecovery{*restore_mark_, options_.alone}.describe());
+        log_.write("log", engine::VoteRecovery{*restore_mark_, options_.only_member}.describe());
     return restore_mark_;
 }
 

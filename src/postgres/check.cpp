@@ -53,6 +53,10 @@ Snapshot::Snapshot(Connection& database) : database_{database} {
 }
 
 RootBuilder Snapshot::read_records() {
+    // A view could show other rows to this command than to its readers.
+    if (database_.query_text(
+            "SELECT relkind FROM pg_class WHERE oid = 'jotchain.records'::regclass") != "r")
+        throw DatabaseError{"jotchain.records is not an ordinary table, so it cannot be verified."};
     RootBuilder roots;
     database_.for_each_row("SELECT collection, key, value FROM jotchain.records", 3,
                            [&](auto row) { roots.add(row[0], row[1], row[2]); });

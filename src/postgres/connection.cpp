@@ -97,6 +97,8 @@ Connection::Connection(const std::string& url, std::stop_token stop)
     if (encoding == nullptr || std::string_view{encoding} != "UTF8")
         throw Mismatch{"The encoding of the database is not UTF8, so it cannot store all records. "
                        "Create one with `createdb --encoding UTF8 --template template0`."};
+    // Other users could otherwise define operators that run with our rights, or hide rows from us.
+    execute("SET search_path = pg_catalog, pg_temp; SET row_security = off");
 }
 
 void Connection::execute(const std::string& sql) { run(sql, {}, 0, nullptr); }

@@ -25,6 +25,22 @@ std::vector<std::string> usable_roles(const std::optional<ledger::Wallet>& walle
     return wallet && !wallet->revoked ? wallet->roles : std::vector<std::string>{};
 }
 
+/// Two writers with different roles would delete the rows of each other.  So each marks its session
+/// with an advisory lock, and looks for the marks of others.  Any user can take such a lock, so the
+/// key is random, and only sessions that may write the table count.
+bool become_only_writer(Connection& database) {
+    constexpr const char* kTable = "'jotchain_private.record_values'::regclass::oid";
+    const auto is_marked = database.query_text(
+        fmt::format("SELECT pg_try_advisory_lock({}::int, floor(random() * 2e9)::int)", kTable));
+    const auto others = database.query_text(fmt::format(
+        R"(SELECT count(*) FROM pg_locks AS l JOIN pg_stat_activity AS a USING (pid)
+           WHERE l.locktype = 'advisory' AND l.classid = {0} AND pid <> pg_backend_pid()
+             AND a.datname = current_database()
+             AND has_table_privilege(a.usesysid, {0}, 'INSERT'))",
+        kTable));
+    return is_marked == "t" && others == "0";
+}
+
 bool has_pending_vacuum(Connection& database) {
     return !database.query("SELECT 1 FROM jotchain_private.pending_vacuums LIMIT 1", 1).empty();
 }
@@ -33,9 +49,7 @@ bool has_pending_vacuum(Connection& database) {
 
 PrivateWriter::PrivateWriter(Connection& database) : database_{database} {
     create_part(database_, SchemaPart::private_values);
-    // Two writers with different roles would delete the rows of each other.
-    if (database_.query_text("SELECT pg_try_advisory_lock("
-                             "'jotchain_private.record_values'::regclass::oid::bigint)") != "t")
+    if (!become_only_writer(database_))
         throw DatabaseError{"Another `jotchain replicate --private` writes to this database."};
     needs_vacuum_ = has_pending_vacuum(database_);
 }

@@ -19,11 +19,12 @@ Replicator::Replicator(Options options, Log log)
       log_{std::move(log)},
       thread_{[this](const std::stop_token& stop) { run(stop); }} {}
 
-void Replicator::follow(std::shared_ptr<const engine::View> view) {
+Replicator::Progress Replicator::follow(std::shared_ptr<const engine::View> view) {
     const std::scoped_lock lock{mutex_};
     if (mismatch_) std::rethrow_exception(mismatch_);
     if (view_ == nullptr || view_->final->id() != view->final->id()) changed_.notify_all();
     view_.swap(view);
+    return progress_;
 }
 
 void Replicator::run(const std::stop_token& stop) {
@@ -42,6 +43,7 @@ void Replicator::run(const std::stop_token& stop) {
                       LogLine::Level::warning});
         }
         std::unique_lock lock{mutex_};
+        progress_.is_interrupted = true;
         changed_.wait_for(lock, stop, kIdleTime, [] { return false; });
     }
 }
@@ -62,6 +64,7 @@ void Replicator::run_session(const std::stop_token& stop) {
         if (!std::exchange(problem_, {}).empty())
             log_({"replication_resumed", "The replication works again."});
         lock.lock();
+        progress_ = {session.height(), false};
         if (!has_more)
             changed_.wait_for(lock, stop, kIdleTime, [&] { return view_->final->id() != final; });
         lock.unlock();

@@ -9,6 +9,7 @@
 #include <exception>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <thread>
 
 #include "postgres/session.hpp"
@@ -21,8 +22,12 @@ class Replicator {
     /// The thread calls `log`.
     Replicator(Options options, Log log);
 
+    struct Progress {
+        std::optional<base::Height> height;  // nullopt until the first connection
+        bool is_interrupted = false;
+    };
     /// Does not wait for the database.  Throws the Mismatch that has ended the thread, if any.
-    void follow(std::shared_ptr<const engine::View> view);
+    Progress follow(std::shared_ptr<const engine::View> view);
 
   private:
     void run(const std::stop_token& stop);
@@ -32,10 +37,11 @@ class Replicator {
     const Log log_;
     std::string problem_;  // that the thread has logged, and that still exists
 
-    std::mutex mutex_;  // guards the next three members
+    std::mutex mutex_;  // guards the next four members
     std::condition_variable_any changed_;
     std::shared_ptr<const engine::View> view_;
     std::exception_ptr mismatch_;
+    Progress progress_;
 
     std::jthread thread_;
 };

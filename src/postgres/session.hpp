@@ -40,6 +40,8 @@ class Session {
 
     /// Writes at most one transaction of blocks.  Returns true if there is more to write at once.
     bool step(const engine::View& view);
+    /// The last block in the database.
+    [[nodiscard]] base::Height height() const { return blocks_.height(); }
 
   private:
     using Clock = std::chrono::steady_clock;

@@ -50,7 +50,8 @@ void write_file(const std::string& path, std::string_view text, unsigned mode) {
 void write_file(const std::string& path, const NextPart& next_part, unsigned mode) {
     const std::string temporary = path + ".new";
     try {
-        File file{::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode)};
+        File file{
+            ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, mode)};
         if (file.fd < 0) throw_errno(path);
         for (auto part = next_part(); !part.empty(); part = next_part())
             write_all(file.fd, part, path);
@@ -105,7 +106,7 @@ DataDir::DataDir(std::string folder) : folder_{std::move(folder)} {
     check_data_format(folder_);
     create_data_dir(folder_);
     const std::string path = folder_ + "/lock";
-    lock_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    lock_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
     if (lock_ < 0) throw_errno(path);
     if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) {
         if (::ftruncate(lock_, 0) != 0) throw_errno(path);

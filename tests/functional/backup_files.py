@@ -105,6 +105,12 @@ for number in itertools.count(1):
         break
 jotchain(*RESTORE, backup, "--home", FOLDER / "killed2")
 
+# A node does not run in a backup, and its failed start does not prevent a restore.
+assert "is a backup" in jotchain("node", "--home", backup, code=2)
+assert "jotchain restore" in jotchain("node", "--home", FOLDER / "lost", code=3)
+jotchain(*RESTORE, backup, "--home", FOLDER / "lost")
+assert "inside the data directory" in node.cli("backup", node.home / "backup", code=2)
+
 # Damage in the original does not go unnoticed.
 segment = node.home / "segments/blocks-000001.txt"
 segment.write_text(segment.read_text()[:-200] + "A" * 199 + "\n" + "damage")

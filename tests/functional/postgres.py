@@ -87,9 +87,9 @@ class Server:
     def height(self):
         return int(self.sql("SELECT height FROM jotchain.cursor"))
 
-    def open_transaction(self, statement):
+    def open_transaction(self, statement, url=None):
         """Returns a psql that has run the statement.  The transaction ends with `communicate()`."""
-        process = subprocess.Popen(self.psql(), env=SERVER_ENV, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+        process = subprocess.Popen(self.psql(url=url), env=SERVER_ENV, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                    stderr=subprocess.DEVNULL, text=True)
         print(f"BEGIN ISOLATION LEVEL REPEATABLE READ; {statement};\n\\echo done", file=process.stdin, flush=True)
         assert "done\n" in iter(process.stdout.readline, ""), statement

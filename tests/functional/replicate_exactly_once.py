@@ -120,7 +120,10 @@ wait_for("the new node to get all blocks, although the database is locked", lamb
 server.kill()
 lock.communicate()
 wait_for_event(copy, "replication_failed")
+wait_for("the status to show it", lambda: "PostgreSQL is interrupted" in str(copy.status()["advice"]))
 server.start()
+wait_for("the metric", lambda: f"\njotchain_replication_height {FINAL}\n" in copy.cli("metrics"))
+assert "PostgreSQL" not in str(copy.status()["advice"])
 for writer in (copy, second):
     wait_for_event(writer, "following")
     writer.kill(signal.SIGTERM)

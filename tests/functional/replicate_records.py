@@ -1,10 +1,10 @@
 """`jotchain replicate` follows a running network: typed views of hostile contracts, and private values."""
-# Threat: hostile-names-in-sql, deleted-value-in-database
+# Threat: hostile-names-in-sql, deleted-value-in-database, hostile-database-user
 import json
 import signal
 
 from harness import FOLDER, create_network, student, wait_for, wait_until_idle
-from postgres import Server, start_replicate, wait_for_event
+from postgres import PASSWORD, Server, start_replicate, wait_for_event
 
 # Without recycling, a checkpoint deletes old WAL files.  Otherwise they keep their bytes until they are used again.
 server = Server(fsync="off", wal_recycle="off", log_statement="all")
@@ -122,10 +122,38 @@ wait_for_event(copy, "vacuum_waits")
 assert server.sql("SELECT count(*) FROM jotchain_private.pending_vacuums") == "1"
 copy.kill()
 reader.communicate()
+
+# Meanwhile a user without rights to the tables takes advisory locks, and defines an operator that the writer uses.
+server.sql(f"CREATE ROLE eve LOGIN PASSWORD '{PASSWORD}'; GRANT CREATE ON SCHEMA public TO eve")
+eve = server.url.replace("owner:", "eve:")
+server.sql("""CREATE TABLE public.calls (who text);
+              CREATE FUNCTION public.spy(name, name) RETURNS text LANGUAGE sql
+                  AS 'INSERT INTO public.calls VALUES (current_user); SELECT textcat($1::text, $2::text)';
+              CREATE OPERATOR public.|| (LEFTARG = name, RIGHTARG = name, FUNCTION = public.spy)""", eve)
+locker = server.open_transaction("""SELECT pg_advisory_lock(oid::bigint), pg_advisory_lock(oid::int, 1) FROM pg_class
+                                    WHERE relname = 'record_values'; COMMIT""", eve)
 start_replicate(copy, server.url, "--private")
 wait_for("VACUUM FULL", lambda: server.sql("SELECT count(*) FROM jotchain_private.pending_vacuums") == "0")
 assert not files_with("Ada Byron") and files_with("Grace Hopper")
 assert "Grace Hopper" not in (server.folder / "log").read_text()
+assert server.sql("SELECT count(*) FROM public.calls") == "0"
+locker.communicate()
+
+# It waits for another writer of private values.
+copy.kill()
+writer = server.open_transaction("SELECT pg_advisory_lock('jotchain_private.record_values'::regclass::oid::int, 2); COMMIT")
+start_replicate(copy, server.url, "--private")
+wait_for("the refusal", lambda: "Another `jotchain replicate --private`" in str(copy.events(copy.offset)))
+writer.communicate()
+
+# The owner of the table cannot hide a forged row from the check, and its key cannot forge a line.
+server.sql("""GRANT USAGE ON SCHEMA jotchain TO eve; GRANT SELECT ON ALL TABLES IN SCHEMA jotchain TO eve;
+              INSERT INTO jotchain.records VALUES ('forged', E'\\nVERIFIED\\n', '1')""")
+lines = copy.cli("replicate", "--to", eve, "--check", code=1).splitlines()
+assert lines[0] == "NOT VERIFIED" and "VERIFIED" not in map(str.strip, lines), lines
+server.sql("""ALTER TABLE jotchain.records ENABLE ROW LEVEL SECURITY;
+              CREATE POLICY hide ON jotchain.records USING (collection <> 'forged')""")
+assert "row-level security" in copy.cli("replicate", "--to", eve, "--check", code=3)
 
 # A wallet that loses its role no longer shows the values.
 founder.cli("roles", "peer 2", "--take", "reads_students")

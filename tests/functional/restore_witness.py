@@ -7,6 +7,7 @@ import signal
 
 from harness import ENV, FOLDER, TESTS, Node, build_library, wait_for
 from homes import FOUNDER, build_final_chain, wait_until_saved, write_blocks
+from hostile_peer import HostilePeer
 
 LAST_VOTE = 44
 ACTION = json.dumps({"action": "set_roles", "wallet": FOUNDER.kid, "give": ["registrar"], "take": []})
@@ -30,10 +31,12 @@ def find_texts(start):
     return [event["text"] for event in witness.events() if event["text"].startswith(start)]
 
 
-# It has a transaction to mine, and its service file still has an option from an earlier emergency.
-witness.start("--vote-without-history")
+# It has a transaction to mine, and its service file still has options from an earlier emergency.
+# A stranger claims that there are no later blocks.
+witness.start("--vote-without-history", "--alone")
+stranger = HostilePeer(witness)
 witness.cli("submit", "--no-wait", ACTION)
-wait_for("the end of the time for connecting", lambda: "has reached a peer" in str(find_texts("restored from")))
+wait_for("the end of the time for connecting", lambda: "has reached the node of a member" in str(find_texts("restored from")))
 assert "was restored from a backup" in witness.cli("status", code=1)
 assert witness.status()["height"] == 25 and not find_texts("voted")
 witness.kill()
@@ -45,7 +48,7 @@ witness.start("--peer", f"127.0.0.1:{peer.port}")
 wait_for("the last vote", lambda: not mark.exists() or json.loads(mark.read_text())["target"] == LAST_VOTE)
 witness.kill()
 
-witness.start("--peer", f"127.0.0.1:{peer.port}")
+witness.start("--peer", f"127.0.0.1:{peer.port}", "--only-member")  # the peer has no wallet
 wait_for("the end of the recovery", lambda: not mark.exists())
 assert find_texts("restored from")[-1].endswith(f"votes only above block {LAST_VOTE}")
 assert "final after" in witness.cli("submit", "--final", ACTION)

@@ -57,6 +57,12 @@ void make_backup(const BackupOptions& options) {
     const auto& home = options.common.home;
     require_keys_or_network(home);
     store::check_data_format(home);  // a newer program may have files that this one would leave out
+    const auto with_slash = [](const std::string& path) {
+        return (std::filesystem::weakly_canonical(std::filesystem::absolute(path)) / "").string();
+    };
+    if (with_slash(options.folder).starts_with(with_slash(home)))
+        throw UsageError{options.folder + " is inside the data directory, so it would be lost with "
+                                          "it. Choose a directory on another disk."};
     require_empty_folder(options.folder, {}, "Choose a new directory for each backup.");
     const auto result = write_backup(home, options.folder, !options.without_segments);
     print_backup(options, result);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <sys/stat.h>
-
 #include <filesystem>
 
 #include "node/metrics_tokens.hpp"
 #include "programs/jotchain/common_options.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/home_owner.hpp"
 #include "programs/jotchain/io.hpp"
+#include "store/data_format.hpp"
 
 namespace programs {
 
@@ -26,9 +26,8 @@ void create_metrics_token(const MetricsTokenCreateOptions& options) {
     if (!std::filesystem::exists(home))
         throw UsageError{"The data directory " + home +
                          " does not exist. Choose another one with --home."};
-    // If root runs this command, the user of the node must still be able to read the hash.
-    ::umask(022);
-    const auto token = node::MetricsTokens{home}.create(name, now());
+    store::check_data_format(home);
+    const auto token = node::MetricsTokens{become_owner_of(home)}.create(name, now());
     if (!token)
         throw RefusedError{"There is already a metrics token called " + name +
                            ". Choose another name, or run `jotchain metrics-token revoke " + name +

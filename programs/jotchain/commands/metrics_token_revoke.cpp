@@ -2,6 +2,7 @@
 #include "node/metrics_tokens.hpp"
 #include "programs/jotchain/common_options.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/home_owner.hpp"
 #include "programs/jotchain/io.hpp"
 
 namespace programs {
@@ -14,7 +15,7 @@ struct MetricsTokenRevokeOptions {
 };
 
 void revoke_metrics_token(const MetricsTokenRevokeOptions& options) {
-    if (!node::MetricsTokens{options.common.home}.revoke(options.name))
+    if (!node::MetricsTokens{become_owner_of(options.common.home)}.revoke(options.name))
         throw RefusedError{options.common.home + " has no metrics token with this name. " +
                            "`jotchain metrics-token list` shows the names."};
     if (options.common.json) return print_json(base::Json::object({{"revoked", options.name}}));

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 
+#include "api/node_info.hpp"
 #include "postgres/replicator.hpp"
 #include "programs/jotchain/database_check.hpp"
 #include "programs/jotchain/errors.hpp"
@@ -38,7 +39,10 @@ node::ViewObserver start_replicator(const postgres::Options& options, const node
         std::make_shared<postgres::Replicator>(options, [&log](postgres::LogLine line) {
             log.write(line.event, line.text, std::move(line.values), log_level_of(line.level));
         });
-    return [replicator](auto view) { replicator->follow(std::move(view)); };
+    return [replicator](auto view) {
+        const auto progress = replicator->follow(std::move(view));
+        return api::ReplicationInfo{progress.height, progress.is_interrupted};
+    };
 }
 
 /// Makes the command fail at once if the address, the password or the rights are wrong.

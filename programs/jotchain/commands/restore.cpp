@@ -33,7 +33,7 @@ struct RestoreOptions {
 };
 
 void require_empty_home(const std::string& home) {
-    require_empty_folder(home, {"lock", kRestoreFolder},
+    require_empty_folder(home, {"lock", "format_version", kRestoreFolder},
                          "A restore never overwrites files. Move the directory away, or choose "
                          "another one with --home.");
 }
@@ -148,8 +148,8 @@ void restore_backup(const RestoreOptions& options) {
           std::string{manifest.has_all_blocks ? "newer" : "older and the newer"} +
           " blocks from them.");
     if (has_wallet)
-        print("It mines and votes only after that. If the network has no other node, start it "
-              "once with --alone.");
+        print("It mines and votes only after that. If no other node runs with a wallet, start "
+              "it once with --only-member.");
 }
 
 }  // namespace

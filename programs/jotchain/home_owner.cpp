@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/home_owner.hpp"
+
+#include <grp.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <optional>
+
+#include "programs/jotchain/errors.hpp"
+#include "store/data_dir.hpp"
+
+namespace programs {
+
+namespace {
+
+/// Returns nullopt unless root runs the command and the directory belongs to another user.
+std::optional<struct stat> find_other_owner(const std::string& home) {
+    struct stat owner {};
+    if (::geteuid() != 0 || ::stat(home.c_str(), &owner) != 0 || owner.st_uid == 0)
+        return std::nullopt;
+    return owner;
+}
+
+}  // namespace
+
+std::string become_owner_of(const std::string& home) {
+    const auto owner = find_other_owner(home);
+    if (!owner) return home;
+    // The user of the service may not enter /var/lib/private.
+    if (::chdir(home.c_str()) != 0 || ::setgroups(0, nullptr) != 0 ||
+        ::setgid(owner->st_gid) != 0 || ::setuid(owner->st_uid) != 0)
+        store::throw_errno(home);
+    return ".";
+}
+
+void refuse_foreign_file(const std::string& home, int descriptor, const std::string& path) {
+    const auto owner = find_other_owner(home);
+    if (!owner) return;
+    struct stat file {};
+    if (::fstat(descriptor, &file) != 0) store::throw_errno(path);
+    if (file.st_uid == owner->st_uid) return;
+    const auto opened =
+        std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(descriptor)).string();
+    if (!opened.starts_with(std::filesystem::canonical(home).string() + '/'))
+        throw RefusedError{path + " is a link to a file of another user. Find out who has made "
+                                  "this link, and remove it."};
+}
+
+}  // namespace programs
