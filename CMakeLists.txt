@@ -27,6 +27,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     endif()
 else()  # Boost 1.74 asks clang for coroutines by the name that they had before C++20
     add_compile_definitions(BOOST_ASIO_HAS_CO_AWAIT BOOST_ASIO_HAS_STD_COROUTINE)
+    # std::stable_sort of libstdc++ 12 calls a function that libstdc++ itself deprecates.  g++ still warns of our own code.
+    add_compile_options(-Wno-deprecated-declarations)
 endif()
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")  # tsan does not support fences, and g++ warns of them
     add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)

@@ -11,6 +11,7 @@ void EarlyTransactions::add(const base::WalletId& wallet, std::int64_t seq, Tran
     if (bytes_ + bytes > kBytesMax) return;
     if (queues_.size() == kWalletsMax && !queues_.contains(wallet)) return;
     auto& queue = queues_.try_emplace(wallet, Queue{now}).first->second;
+    if (queue.failed_seq != 0) return;
     if (!queue.by_seq.try_emplace(seq, std::move(transaction)).second) return;
     queue.bytes += bytes;
     bytes_ += bytes;
@@ -19,6 +20,11 @@ void EarlyTransactions::add(const base::WalletId& wallet, std::int64_t seq, Tran
         queue.bytes -= last.mapped().token.size();
         bytes_ -= last.mapped().token.size();
     }
+}
+
+void EarlyTransactions::drop_after(const base::WalletId& wallet, std::int64_t seq, base::Time now) {
+    if (queues_.size() == kWalletsMax && !queues_.contains(wallet)) return;
+    bytes_ -= std::exchange(queues_[wallet], Queue{.since = now, .failed_seq = seq}).bytes;
 }
 
 std::optional<EarlyTransactions::Transaction> EarlyTransactions::take(const base::WalletId& wallet,
@@ -35,7 +41,7 @@ std::optional<EarlyTransactions::Transaction> EarlyTransactions::take(const base
         queue.since = now;
         if (first.key() == seq) taken = std::move(first.mapped());
     }
-    if (queue.by_seq.empty()) queues_.erase(found);
+    if (queue.by_seq.empty() && seq > queue.failed_seq) queues_.erase(found);
     return taken;
 }
 

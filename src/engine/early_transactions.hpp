@@ -31,6 +31,9 @@ class EarlyTransactions {
     /// share loses the highest `seq`.
     void add(const base::WalletId& wallet, std::int64_t seq, Transaction transaction,
              base::Time now);
+    /// The transaction with this `seq` has failed.  Its client signs the later ones again, so the
+    /// old ones must not follow the replacement.  Drops them, and keeps none until `seq` is used.
+    void drop_after(const base::WalletId& wallet, std::int64_t seq, base::Time now);
     /// Removes and returns the transaction with this `seq`.  Drops those with lower ones.
     std::optional<Transaction> take(const base::WalletId& wallet, std::int64_t seq, base::Time now);
     void expire(base::Time now);
@@ -41,6 +44,7 @@ class EarlyTransactions {
         base::Time since;
         std::map<std::int64_t, Transaction> by_seq = {};
         std::size_t bytes = 0;
+        std::int64_t failed_seq = 0;  // 0: none
     };
     std::map<base::WalletId, Queue> queues_;
     std::size_t bytes_ = 0;

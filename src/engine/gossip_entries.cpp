@@ -127,6 +127,9 @@ base::RuleResult<void> Engine::add_transaction_of_peer(const std::string& token,
         if (is_hostile(why->fault)) return *why;
         if (why->fault == Fault::seq_gap) keep_early_transaction(token, from);
     }
+    if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome))
+        if (const auto tx = ledger::verify_tx(token, chain_.tip()->state, cache_))
+            early_transactions_.drop_after(receipt->sender, (*tx)->seq, now_);
     const auto* added = std::get_if<Pool::Added>(&outcome);
     if (added == nullptr || !added->is_new) return {};
     batch_.announce(added->id, from);
@@ -148,7 +151,7 @@ void Engine::add_early_transactions(base::WalletId wallet, std::int64_t seq) {
     while (const auto next = early_transactions_.take(wallet, seq++, now_)) {
         const auto outcome = pool_.add(next->token, now_, cache_);
         const auto* added = std::get_if<Pool::Added>(&outcome);
-        if (added == nullptr) return;
+        if (added == nullptr) return early_transactions_.drop_after(wallet, seq - 1, now_);
         if (added->is_new) batch_.announce(added->id, next->from);
     }
 }

@@ -104,6 +104,17 @@ TEST_F(Gossip, keeps_a_transaction_until_a_peer_or_a_block_brings_the_one_before
     EXPECT_EQ(nodes.view(node).pending_count, 1U);
 }
 
+TEST_F(Gossip, does_not_keep_the_transactions_after_one_that_a_contract_has_refused) {
+    const auto deny = base::Json::object({{"action", "deny"}, {"text", "no"}});
+    receive(wire::Entries{{tx(2), net.tx("bob", 1, {deny})}});
+    receive_whole(net.block_on(net.chain->tip(), {}));
+    receive(wire::Entries{{tx(2)}});
+    receive(wire::Entries{{tx(1)}});
+    EXPECT_EQ(nodes.view(node).pending_count, 1U);
+    receive(wire::Entries{{tx(3), tx(2)}});
+    EXPECT_EQ(nodes.view(node).pending_count, 3U);
+}
+
 TEST(EarlyTransactions, keeps_the_lowest_seq_of_a_wallet_whose_share_is_full) {
     EarlyTransactions early;
     for (const auto seq : {3, 2, 4})
