@@ -70,7 +70,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", metavar="PROGRAM")
     parser.add_argument("--chain", help="the file that keeps the chain (default: next to PROGRAM)")
-    parser.add_argument("--transactions", type=validation.parse_count, default=100_000)
+    parser.add_argument("--transactions", type=validation.parse_count, default=400_000)
     parser.add_argument("--rounds", type=int, default=2)
     options = parser.parse_args()
     build = pathlib.Path(options.program).resolve().parent

@@ -12,6 +12,11 @@ namespace {
 /// Between two attempts to connect, and two looks at an idle database.
 constexpr std::chrono::seconds kIdleTime{1};
 
+/// A change of this can give the writer work.  Its peers tell it whether it has caught up.
+std::pair<base::BlockId, bool> work_of(const engine::View& view) {
+    return {view.final->id(), view.ready_peers > 0 && view.best_peer_height <= view.tip->height()};
+}
+
 }  // namespace
 
 Replicator::Replicator(Options options, Log log)
@@ -22,7 +27,7 @@ Replicator::Replicator(Options options, Log log)
 Replicator::Progress Replicator::follow(std::shared_ptr<const engine::View> view) {
     const std::scoped_lock lock{mutex_};
     if (mismatch_) std::rethrow_exception(mismatch_);
-    if (view_ == nullptr || view_->final->id() != view->final->id()) changed_.notify_all();
+    if (view_ == nullptr || work_of(*view_) != work_of(*view)) changed_.notify_all();
     view_.swap(view);
     return progress_;
 }
@@ -58,7 +63,7 @@ void Replicator::run_session(const std::stop_token& stop) {
         lock.lock();
         auto view = view_;
         lock.unlock();
-        const auto final = view->final->id();
+        const auto work = work_of(*view);
         const bool has_more = session.step(*view);
         view.reset();  // An old view would keep deleted files on the disk.
         if (!std::exchange(problem_, {}).empty())
@@ -66,7 +71,7 @@ void Replicator::run_session(const std::stop_token& stop) {
         lock.lock();
         progress_ = {session.height(), false};
         if (!has_more)
-            changed_.wait_for(lock, stop, kIdleTime, [&] { return view_->final->id() != final; });
+            changed_.wait_for(lock, stop, kIdleTime, [&] { return work_of(*view_) != work; });
         lock.unlock();
     }
 }
