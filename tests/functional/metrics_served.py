@@ -55,7 +55,8 @@ text = node.cli("metrics") + "\n"
 check = subprocess.run(["promtool", "check", "metrics"], input=text, capture_output=True, text=True)
 assert (check.returncode, check.stdout + check.stderr) == (0, ""), check
 documented = dict(re.findall(r"^\| `(\w+)` \| (\w+) \|", reference, re.M))
-for absent in "rebuild_progress_ratio", "history_validated_height", "tls_certificate_expiry_timestamp_seconds":
+for absent in ("rebuild_progress_ratio", "history_validated_height", "tls_certificate_expiry_timestamp_seconds",
+               "replication_height"):  # replicate_exactly_once.py reads this one
     del documented["jotchain_" + absent]
 assert dict(re.findall(r"^# TYPE (\w+) (\w+)$", text, re.M)) == documented
 

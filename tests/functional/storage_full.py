@@ -85,9 +85,12 @@ check_resumes(student(3))
 # The next vote finds no space, although the node has measured enough.
 wait_until_idle([node])
 offset = os.path.getsize(node.log.name)
-os.symlink("/dev/full", disk / "votes.json.new")  # the failed write removes the link
-node.cli("submit", student(4))
+(disk / "votes.json.new").touch()
+run(f"mount --bind /dev/full {disk}/votes.json.new")
+node.cli("submit", student(4), "--no-wait")
 wait_for("the write to fail", lambda: node.event("disk_full", offset))
+run(f"umount --lazy {disk}/votes.json.new")
+wait_for("the block", lambda: node.status()["pending"] == 0)
 
 # The same happens to a block.
 wait_until_idle([node])
