@@ -25,7 +25,7 @@ def run(commands):
 
 
 def prints(commands, shown):
-    """In the page, … stands for any text, and 2026 for the present year."""
+    """In the page, … matches any text, and 2026 matches any year."""
     result = run(commands)
     outputs[:] = [result]
     pattern = re.escape("".join(shown.split())).replace("…", ".*").replace("2026", r"\d{4}")
