@@ -3,17 +3,11 @@
 // builds each transaction and certificate itself, from exactly what it has shown to the user.
 #include "programs/jotchain/browser_login.hpp"
 
-#include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
 #include <termios.h>
 #include <unistd.h>
 
-#include <array>
 #include <csignal>
-#include <cstdio>
-#include <cstdlib>
-#include <filesystem>
 
 #include "api/browser_sessions.hpp"
 #include "ledger/actions.hpp"
@@ -21,9 +15,9 @@
 #include "programs/jotchain/certificate_draft.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/redirect_file.hpp"
 #include "programs/jotchain/sign_in.hpp"
 #include "programs/jotchain/transactions.hpp"
-#include "store/data_dir.hpp"
 
 namespace programs {
 
@@ -72,50 +66,6 @@ class AnswerReader {
 
     static inline volatile std::sig_atomic_t is_closed_ = 0;
     std::string line_;
-};
-
-/// A private file that redirects to the link.  The link itself must not be an argument of the
-/// browser, because all users of the machine can read the arguments of a process.
-class RedirectFile {
-  public:
-    RedirectFile(const std::string& home, const std::string& link)
-        : path_{
-              std::filesystem::absolute(home + "/login-" + std::to_string(::getpid()) + ".html")} {
-        store::write_file(
-            path_, R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">\n",
-            0600);
-    }
-    RedirectFile(const RedirectFile&) = delete;
-    RedirectFile& operator=(const RedirectFile&) = delete;
-    ~RedirectFile() { std::remove(path_.c_str()); }
-
-    /// Starts $BROWSER or xdg-open, without the terminal and without the passphrase or the PIN.
-    void open() {
-        const char* chosen = std::getenv("BROWSER");
-        std::string program = chosen != nullptr && *chosen != '\0' ? chosen : "xdg-open";
-        const std::array<char*, 3> arguments{program.data(), path_.data(), nullptr};
-        std::vector<char*> variables;
-        for (char** variable = environ; *variable != nullptr; ++variable)
-            if (!std::string_view{*variable}.starts_with("JOTCHAIN_"))
-                variables.push_back(*variable);
-        variables.push_back(nullptr);
-        posix_spawn_file_actions_t files;
-        ::posix_spawn_file_actions_init(&files);
-        for (const int file : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
-            ::posix_spawn_file_actions_addopen(&files, file, "/dev/null", O_RDWR, 0);
-        posix_spawnattr_t attributes;
-        ::posix_spawnattr_init(&attributes);
-        ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
-        pid_t child = 0;
-        if (::posix_spawnp(&child, program.c_str(), &files, &attributes, arguments.data(),
-                           variables.data()) != 0)
-            print_error("note: " + program + " cannot be started. Open the link yourself.");
-        ::posix_spawnattr_destroy(&attributes);
-        ::posix_spawn_file_actions_destroy(&files);
-    }
-
-  private:
-    std::string path_;
 };
 
 /// The command's side of a browser session.  Its functions throw SignedOutError when it has ended.
@@ -264,7 +214,9 @@ void run_browser_login(jose::Signer& signer, const std::string& origin, const st
     print("This link signs in one page within the next 5 minutes:\n  " + connection.link() +
           "\nKeep this command running. Press Control-C to sign out.");
     std::optional<RedirectFile> redirect;
-    if (opens_browser) redirect.emplace(home, connection.link()).open();
+    if (opens_browser)
+        redirect.emplace(home + "/login-" + std::to_string(::getpid()) + ".html", connection.link())
+            .open();
     try {
         for (bool has_page = false; !AnswerReader::is_closed(); reader.read_line()) {
             const auto request = connection.poll();

@@ -6,6 +6,7 @@
 
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/recovery_sheet.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/data_key_file.hpp"
@@ -112,13 +113,26 @@ std::string prepare_wallet_file(const CommonOptions& common) {
     return path;
 }
 
-UnlockedKey unlock_key(const CommonOptions& common, const std::string& path, KeyUser user) {
+UnlockedKey unlock_key(const CommonOptions& common, const std::string& path, KeyUser user,
+                       const Passphrase& known) {
     const auto text = wallet::read_key_file(path);
     if (wallet::is_hsm_wallet(text)) return {open_hsm_wallet(path, text, user), nullptr};
-    const auto file = decrypt_file(path, text, given_passphrase(common));
+    const auto file = decrypt_file(path, text, known ? known : given_passphrase(common));
     auto signer = wallet::signer_from_jwk(file->plaintext.bytes);
     if (!signer) throw RefusedError{base::Refusal{signer.fault(), path}};
     return {std::move(*signer), file->passphrase};
+}
+
+UnlockedKey create_file_wallet(const CommonOptions& common, const SheetOptions& sheet_options,
+                               const std::string& generated_file, int bits) {
+    const auto path = prepare_wallet_file(common);
+    RecoverySheet sheet{sheet_options, path};
+    const auto passphrase = generated_file.empty()
+                                ? choose_passphrase(given_passphrase(common), path)
+                                : generate_passphrase_file(generated_file);
+    auto signer = wallet::create_key_file(path, passphrase->bytes, bits);
+    sheet.save_and_print(passphrase);
+    return {std::move(signer), passphrase};
 }
 
 std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, const std::string& uri,
@@ -149,8 +163,8 @@ void print_hsm_wallet(const CommonOptions& common, jose::Signer& signer) {
 }
 
 NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous_passphrase_file,
-                        bool votes) {
-    auto current = unlock_key(common, find_wallet_file(common), KeyUser::node);
+                        bool votes, const Passphrase& known) {
+    auto current = unlock_key(common, find_wallet_file(common), KeyUser::node, known);
     UnlockedKey previous;
     if (const auto path = common.home + '/' + kPreviousKeyFile; votes && fs::exists(path)) {
         auto for_previous = common;

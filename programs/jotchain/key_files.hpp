@@ -10,6 +10,8 @@
 
 namespace programs {
 
+struct SheetOptions;
+
 // For the node and the commands that manage keys.  Other commands need only `open_wallet`.
 
 inline constexpr const char* kDataKeysFile = "private.jwe";
@@ -29,8 +31,14 @@ struct UnlockedKey {
 enum class KeyUser { command, node };
 
 /// Opens a wallet file, with its passphrase or with the PIN of its HSM.  Throws RefusedError.
+/// `known` is the passphrase if the user has entered it before.
 UnlockedKey unlock_key(const CommonOptions& common, const std::string& path,
-                       KeyUser user = KeyUser::command);
+                       KeyUser user = KeyUser::command, const Passphrase& known = nullptr);
+
+/// Creates a wallet with a new key, and its recovery sheet.  If `generated_file` is not empty, the
+/// passphrase is random, and is written to this file.
+UnlockedKey create_file_wallet(const CommonOptions& common, const SheetOptions& sheet_options,
+                               const std::string& generated_file, int bits);
 
 /// Creates the wallet for a key in an HSM.  With `bits`, it first creates the key there.
 std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, const std::string& uri,
@@ -46,8 +54,9 @@ struct NodeKeys {
 
 /// Opens wallet.jwe and private.jwe, and also previous.jwe if the node `votes`.  Creates
 /// private.jwe at the first start.  If this file still has the passphrase of a wallet that was
-/// replaced, it gets that of the new wallet.  No passphrase remains in memory.
+/// replaced, it gets that of the new wallet.  No passphrase remains in memory.  `known` may be
+/// null.
 NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous_passphrase_file,
-                        bool votes);
+                        bool votes, const Passphrase& known);
 
 }  // namespace programs

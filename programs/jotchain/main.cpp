@@ -39,7 +39,10 @@ Try it on this machine:
 Join a network with its magnet link:
   jotchain join 'magnet:?xt=urn:btmh:1220…'
 
-Create a network:
+Create a network in your browser:
+  jotchain setup
+
+Or create it in the terminal:
   jotchain wallet new
   jotchain network create --name NAME --single-admin
   jotchain node --mine --detach

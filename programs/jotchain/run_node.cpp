@@ -297,7 +297,8 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     node::refuse_newer_files(common.home);  // opening the keys can change their files
     NodeKeys keys;
     if (signs || options.node.member)
-        keys = open_node_keys(common, options.previous_passphrase_file, signs);
+        keys = open_node_keys(common, options.previous_passphrase_file, signs, options.passphrase);
+    options.passphrase.reset();
     options.node.data_keys = std::move(keys.data_keys);
     if (keys.signer != nullptr && !options.node.vote_without_history)
         options.node.vote_without_history = is_unused_key(common.home, keys.signer->key().id());

@@ -5,16 +5,18 @@
 
 #include "node/node.hpp"
 #include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/passphrases.hpp"
 #include "programs/jotchain/settings.hpp"
 
 namespace programs {
 
-// What the commands `node` and `join` share.
+// What the commands `node`, `join` and `setup` share.
 
 struct NodeOptions {
     CommonOptions common;
     node::Options node;
-    bool detach = false;  // return when the node is ready; it continues in the background
+    bool detach = false;    // return when the node is ready; it continues in the background
+    Passphrase passphrase;  // of the wallet, if the user has entered it already
     std::string previous_passphrase_file;
     std::optional<bool> lsd;  // sets `node.lsd` or `node.no_lsd`
     SettingSources sources;

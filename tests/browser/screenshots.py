@@ -9,7 +9,8 @@ import sys
 from devtools import Browser
 from explorer import Explorer, list_pages, set_certificate_site
 from harness import ENV, FOLDER, JOTCHAIN, jotchain, wait_until_idle
-from office import ANNA, IVO, WEN, start_office
+from office import ANNA, IVO, PASSPHRASE, WEN, Page, start_office
+from terminal import Setup
 
 OUT = pathlib.Path(sys.argv[2])
 ACTIONS = {"courses": "add_course", "students": "register_student", "enrolments": "enrol_student",
@@ -34,6 +35,22 @@ def take(address, name=None):
     page.visit(f"#{address}")
     page.save_pictures(OUT / (name or address))
     missing.discard(address.split("/")[0])
+
+
+def take_first_run(browser):
+    setup = Setup("first-run", "--no-open")
+    tab = Page(browser, setup, setup.address)
+    tab.fill("Name of the network", "Ostervik University")
+    tab.save_pictures(OUT / "setup-name")
+    tab.click("Go on")
+    for label, text in ("Your name", ANNA.name), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
+        tab.fill(label, text)
+    tab.save_pictures(OUT / "setup-wallet")
+    tab.download("Make it")
+    tab.save_pictures(OUT / "setup-confirm")
+    tab.click("Create the network")
+    tab.see("Your network is running")
+    tab.save_pictures(OUT / "setup-invite")
 
 
 OUT.mkdir(parents=True, exist_ok=True)
@@ -66,4 +83,5 @@ for name in sorted(missing | {"students", "courses", "certificates", "functions"
 page.size(1200, 750)
 page.visit("#students")
 (OUT / "readme.webp").write_bytes(base64.b64decode(page.call("Page.captureScreenshot", format="webp")["data"]))
+take_first_run(page.browser)
 print(f"The pictures are in {OUT}.")

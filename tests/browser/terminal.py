@@ -1,10 +1,10 @@
-"""Runs `jotchain login --browser` and answers its questions."""
+"""Runs the commands that open a page: `jotchain login --browser` and `jotchain setup`."""
 import atexit
 import re
 import subprocess
 import uuid
 
-from harness import ENV, FOLDER, JOTCHAIN, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, Node, wait_for
 
 
 class Login:
@@ -25,3 +25,16 @@ class Login:
 
     def type(self, line):
         self.process.stdin.write(line.encode() + b"\n")
+
+
+class Setup(Node):
+    """A node that waits for its network.  `address` is the part of its link from the # on."""
+
+    def __init__(self, name, *arguments, env=ENV):
+        super().__init__(name)
+        self.log = open(FOLDER / f"setup-{uuid.uuid4()}.log", "w")
+        self.process = subprocess.Popen(
+            [JOTCHAIN, "setup", "--home", self.home, "--port", "-1", "--difficulty", "256", "--interval", "1",
+             "--api-rate", "0", "--json", *arguments], env=env, stdout=self.log, stderr=self.log)
+        link = wait_for("the link", lambda: self.event("setup"))["link"]
+        self.api, self.address = re.fullmatch(r"(.*)/(#.*)", link).groups()

@@ -39,8 +39,8 @@ export class Wallet {
 
   /**
    * Returns the token with which an admin registers this key.  With `replaces`, the token can only
-   * replace the key of the wallet with this id.
-   * @param {{name: string, network: string, replaces?: string}} request
+   * replace the key of the wallet with this id.  Without `network`, only a new network takes it.
+   * @param {{name: string, network?: string, replaces?: string}} request
    */
   async registrationRequest({name, network, replaces}) {
     if (!/^\P{Cc}{1,64}$/u.test(name))

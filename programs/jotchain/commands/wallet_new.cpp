@@ -23,14 +23,7 @@ std::unique_ptr<jose::Signer> create_wallet_key(const WalletNewOptions& options)
     const auto& common = options.common;
     if (!options.hsm.empty()) refuse_sheet_for_hsm(options.sheet);
     if (!options.hsm.empty()) return create_hsm_wallet(common, options.hsm, options.bits);
-    const auto path = prepare_wallet_file(common);
-    RecoverySheet sheet{options.sheet, path};
-    const auto passphrase = options.generated_file.empty()
-                                ? choose_passphrase(given_passphrase(common), path)
-                                : generate_passphrase_file(options.generated_file);
-    auto signer = wallet::create_key_file(path, passphrase->bytes, options.bits);
-    sheet.save_and_print(passphrase);
-    return signer;
+    return create_file_wallet(common, options.sheet, options.generated_file, options.bits).signer;
 }
 
 void create_wallet(const WalletNewOptions& options) {

@@ -1,30 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 // The first visit: a new wallet, and its request to join or to replace a lost key.
-import {
-  type Wallet, createWallet, listJoinRequests, readJoinRequest, requestToJoin,
-} from "jotchain";
+import {type Wallet, listJoinRequests, readJoinRequest, requestToJoin} from "jotchain";
 import type {JoinRequest} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {Field} from "../forms/field";
-import {SharedLink, nameMember, sortedMembers} from "../members/common";
+import {Invitation, SharedLink, nameMember, sharedOrigin, sortedMembers} from "../members/common";
 import {nameOf, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
-import {Button, Copyable, Icon, Loaded, Note, downloadFile} from "../ui/basics";
+import {Button, Copyable, Icon, Loaded} from "../ui/basics";
 import {listAdmins} from "../ui/values";
-import {Card, CardForm, Input} from "./card";
+import {Card, CardForm} from "./card";
 import {FieldError} from "./failures";
+import {
+  NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
+} from "./new_wallet";
 import {applicant, signIn} from "./session";
 import {SignInPage, findOwner} from "./sign_in";
 
-const PASSPHRASE_CHARACTERS_MIN = 12;
-const CREATE_COMMANDS = [
-  'jotchain wallet new --name "Your Name"',
-  'jotchain network create --name "Your Registry" --single-admin',
-  "jotchain node --mine --alone --detach",
-];
+const SETUP_COMMAND = "jotchain setup --api-port 8001";
 
 const Footer = () =>
   <footer><a href="#sign-in">{t.common.signIn}</a><a href="#home">{t.navigation.home}</a></footer>;
@@ -41,26 +37,19 @@ const Start = () => <Card title={t.account.welcome}>
 
 const CreateNetwork = () => <Card title={t.account.create}>
   <p>{t.account.createIntro}</p>
-  <ol>{Object.values(t.account.createSteps).map((step, index) =>
-    <li><b>{index + 1}. {step}</b><Copyable text={CREATE_COMMANDS[index]}/></li>)}
-  </ol>
-  <p>{t.account.createNext} {t.members.inviteAdmins}</p>
+  <Copyable text={SETUP_COMMAND}/>
+  <p>{t.account.createNext}</p>
   <Footer/>
 </Card>;
 
-function readPassphrase(data: FormData) {
-  const passphrase = String(data.get("passphrase"));
-  if ([...passphrase].length < PASSPHRASE_CHARACTERS_MIN)
-    throw new FieldError("passphrase", t.account.shortPassphrase(PASSPHRASE_CHARACTERS_MIN));
-  if (data.get("again") !== passphrase) throw new FieldError("again", t.account.otherPassphrase);
-  return passphrase;
-}
-
-function readName(data: FormData) {
-  const name = String(data.get("name")).trim();
-  if (!/^\P{Cc}{1,64}$/u.test(name)) throw new FieldError("name", t.account.wrongName);
-  return name;
-}
+/** The last step of setup.tsx.  With --api-origin, the node accepts no login at this address. */
+const Invite = () => <Card title={t.setup.running}>
+  <p>{t.members.inviteAdmins}</p>
+  <Invitation/>
+  <Button class="main" href={walletId.value ? "#home" : `${sharedOrigin.value}/#sign-in`}>
+    {t.account.toOffice}
+  </Button>
+</Card>;
 
 /** A node does not keep such a request, so the link for the admin contains it. */
 const requestNewKey = async (wallet: Wallet, replaces: string) => readJoinRequest(
@@ -72,14 +61,6 @@ const OwnerField = ({error}: {error?: string}) => <Field label={t.account.name} 
     {sortedMembers.value.map(({id}) => <option key={id} value={id}>{nameMember(id)}</option>)}
   </select>}
 </Field>;
-
-const PassphraseFields = ({error}: {error?: FieldError}) => <>
-  <Input name="passphrase" type="password" autocomplete="new-password" error={error}
-    label={t.account.passphrase} hint={t.account.passphraseHint}/>
-  <Input name="again" type="password" autocomplete="new-password" error={error}
-    label={t.account.again}/>
-  <Note kind="warn" title={t.account.noRestore}>{t.account.keepCopy}</Note>
-</>;
 
 /** Signs in when the network knows the key, unless the page has forgotten the key by then. */
 async function checkRequest({wallet: keyId, code}: JoinRequest, isLost: boolean) {
@@ -114,10 +95,8 @@ function Apply({isLost, waiting}: {isLost: boolean; waiting?: JoinRequest}) {
   const [request, setRequest] = useState(waiting);
   const [file, setFile] = useState<{save: () => void}>();
   async function makeWallet(name: string, passphrase: string) {
-    const made = await createWallet(passphrase);
-    const save = () => downloadFile(`${name.toLowerCase().replaceAll(" ", "-")}.jwe`, made.file);
-    save();
-    setFile({save});
+    const made = await createWalletFile(name, passphrase);
+    setFile(made);
     return applicant.value = made.wallet;
   }
   async function submit(data: FormData) {
@@ -134,8 +113,7 @@ function Apply({isLost, waiting}: {isLost: boolean; waiting?: JoinRequest}) {
     <CardForm action={isNew ? t.account.makeAndSave : t.account.askAdmins} onSubmit={submit}>
       {(error) => <>
         {isLost ? <OwnerField error={error?.field === "owner" ? error.message : ""}/>
-          : <Input name="name" autocomplete="name" error={error}
-            label={t.account.name} hint={t.account.nameHint}/>}
+          : <NameField error={error}/>}
         {isNew && <PassphraseFields error={error}/>}
       </>}
     </CardForm>
@@ -153,6 +131,8 @@ function Join() {
 
 export function WelcomePage({args: [step]}: PageProps) {
   if (step === "create") return <CreateNetwork/>;
-  if (walletId.value) return <SignInPage/>;
+  if (step === "invite") return <Invite/>;
+  // The link of `jotchain setup` leads here if the network has been created.
+  if (walletId.value || step === "setup") return <SignInPage/>;
   return step === "join" ? <Join/> : step === "lost" ? <Apply isLost/> : <Start/>;
 }

@@ -29,8 +29,10 @@ const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
 const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number) =>
   ({to: [page], icon, label: t.navigation[page], count});
 
-export const Brand = () =>
-  <a class="brand" href="#home"><i class="mark" aria-hidden="true"/>{network.value.name}</a>;
+/** The page of `jotchain setup` has no network yet. */
+export const Brand = () => <a class="brand" href="#home">
+  <i class="mark" aria-hidden="true"/>{network.value?.name ?? "jotchain"}
+</a>;
 
 function Account() {
   if (!me.value) return <>

@@ -485,6 +485,24 @@ const texts: typeof english = {
     checkAgain: "Erneut prüfen",
   },
 
+  setup: {
+    needsLink: "Öffnen Sie zuerst den Link, den „jotchain setup“ ausgegeben hat. Jeder Start " +
+      "erzeugt einen neuen Link.",
+    name: "Name des Netzwerks",
+    wrongName: "Der Name braucht 1 bis 64 Zeichen.",
+    next: "Weiter",
+    findFile: "Haben Sie die Datei?",
+    onlyAdmin: "Sie werden der einzige Admin sein.",
+    checkDownloads:
+      "Suchen Sie die Datei in Ihren Downloads. Ohne sie kann niemand andere aufnehmen.",
+    create: "Netzwerk anlegen",
+    ended: "Dieser Link gilt nicht mehr. Wenn der Knoten läuft, laden Sie die Seite neu und " +
+      "melden Sie sich mit Ihrer Datei an. Sonst starten Sie „jotchain setup“ erneut.",
+    notStarted: "Das Netzwerk wurde angelegt, aber sein Knoten antwortet nicht. Lesen Sie die " +
+      "Meldungen von „jotchain setup“.",
+    running: "Ihr Netzwerk läuft",
+  },
+
   account: {
     openWallet: "Öffnen Sie Ihr Wallet",
     file: "Wallet-Datei",
@@ -522,14 +540,8 @@ const texts: typeof english = {
     joinHint: "Jemand hat Sie eingeladen.",
     create: "Ein Netzwerk anlegen",
     createHint: "Sie beginnen und laden die anderen ein.",
-    createIntro: "Ein neues Netzwerk braucht einen eigenen Knoten. Starten Sie dort diese Befehle.",
-    createSteps: {
-      wallet: "Wallet erstellen",
-      network: "Netzwerk benennen",
-      node: "Knoten starten",
-    },
-    createNext:
-      "Öffnen Sie die angezeigte Adresse und melden Sie sich mit ~/.jotchain/wallet.jwe an.",
+    createIntro: "Ein neues Netzwerk braucht einen eigenen Knoten. Starten Sie dort diesen Befehl:",
+    createNext: "Er öffnet eine Seite, auf der Sie das Netzwerk benennen und Ihr Wallet erstellen.",
     make: "Erstellen Sie Ihr Wallet",
     makeIntro: "Es signiert, was Sie tun. Es ist eine Datei, die eine Passphrase schützt.",
     lostIntro: "Bitten Sie die Admins, eine neue Wallet-Datei anzunehmen. Name und Rollen bleiben.",

@@ -460,6 +460,23 @@ const texts = {
     checkAgain: "Check again",
   },
 
+  setup: {
+    needsLink:
+      "To begin, open the link that “jotchain setup” has printed. Each run has a new link.",
+    name: "Name of the network",
+    wrongName: "The name needs 1 to 64 characters.",
+    next: "Go on",
+    findFile: "Do you have the file?",
+    onlyAdmin: "You will be the only admin.",
+    checkDownloads: "Look for the file in your downloads. Without it, nobody can let others in.",
+    create: "Create the network",
+    ended: "This link no longer works. If the node runs, reload this page and sign in with your " +
+      "file. Otherwise run “jotchain setup” again.",
+    notStarted: "The network was created, but its node does not answer. Read the messages of " +
+      "“jotchain setup”.",
+    running: "Your network is running",
+  },
+
   account: {
     openWallet: "Open your wallet",
     file: "Wallet file",
@@ -497,13 +514,8 @@ const texts = {
     joinHint: "A colleague has invited you.",
     create: "Create a network",
     createHint: "You are the first and invite the others.",
-    createIntro: "A new network needs its own node. Run these commands on its computer.",
-    createSteps: {
-      wallet: "Make your wallet",
-      network: "Name the network",
-      node: "Start the node",
-    },
-    createNext: "Open the address that the node prints, and sign in with ~/.jotchain/wallet.jwe.",
+    createIntro: "A new network needs its own node. Run this command on its computer:",
+    createNext: "It opens a page on which you name the network and make your wallet.",
     make: "Make your wallet",
     makeIntro: "It signs what you do. It is a file, locked with a passphrase.",
     lostIntro: "Ask the admins to accept a new wallet file. You keep your name and your roles.",

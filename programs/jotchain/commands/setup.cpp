@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// The node needs a key to mine and vote, and the key of the person never leaves the browser.  So
+// the network begins with two wallets.  That of the node signs blocks 0 to 2, and gives up the role
+// admin in block 2.  If it kept the role, the person could approve no important change without it.
+#include <filesystem>
+
+#include "api/json_response.hpp"
+#include "ledger/tx.hpp"
+#include "node/addresses.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
+#include "programs/jotchain/new_network.hpp"
+#include "programs/jotchain/recovery_sheet.hpp"
+#include "programs/jotchain/redirect_file.hpp"
+#include "programs/jotchain/run_node.hpp"
+#include "programs/jotchain/sealing.hpp"
+#include "programs/jotchain/setup_server.hpp"
+#include "programs/jotchain/wallet_files.hpp"
+#include "wallet/key_file.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+struct SetupOptions {
+    NodeOptions node;
+    NewNetwork network;
+    SheetOptions sheet;
+    bool no_open = false;
+};
+
+/// The wallet exists if the command was interrupted before, or if the operator has prepared it.
+UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
+    const auto& common = options.node.common;
+    const auto path = wallet_path(common);
+    if (std::filesystem::exists(path)) return unlock_key(common, path);
+    if (!common.json)
+        print("The node gets a wallet of its own, which it needs at each start. You make your "
+              "personal wallet in the browser afterwards.");
+    return create_file_wallet(common, options.sheet, "", wallet::kBitsDefault);
+}
+
+/// Adds what the page has sent: {"name": NAME OF THE NETWORK, "token": WALLET TOKEN OF THE ADMIN}.
+/// Throws UsageError.
+NewNetwork read_setup_request(NewNetwork network, const std::string& body) {
+    const auto json = base::parse_json(body);
+    if (!json || !base::has_members(*json, {"name", "token"}) || !json->find("name")->string() ||
+        !json->find("token")->string())
+        throw UsageError{"The body must be a JSON object with the texts name and token."};
+    network.name = *json->find("name")->string();
+    check_name(network.name);
+    auto roles = find_bundled_reader_roles();
+    roles.insert("admin");
+    network.wallets = {ledger::register_wallet_action(*json->find("token")->string(),
+                                                      {roles.begin(), roles.end()})};
+    network.founder_remains_admin = false;
+    return network;
+}
+
+/// Returns the origin of the API for other machines, or an empty string if they cannot use it.
+std::string find_public_origin(const node::Options& options) {
+    if (!options.api_origins.empty()) return options.api_origins.front();
+    if (node::is_loopback_host(options.api_address)) return {};
+    const auto hosts =
+        options.api_names.empty() ? node::addresses_of(options.api_address) : options.api_names;
+    return "https://" + hosts.front() + ':' + std::to_string(options.api_port);
+}
+
+/// Returns when a page has created the network.  Sets the port and the passphrase for the node.
+void create_network_in_browser(SetupOptions& options) {
+    const auto& common = options.node.common;
+    auto& settings = options.node.node;
+    refuse_existing_network(common.home);
+    const store::DataDir dir{common.home};
+    const auto key = open_or_create_node_wallet(options);
+    options.node.passphrase = key.passphrase;
+    options.network.founder = wallet_name(common);
+    if (options.network.founder.empty()) options.network.founder = "Node 1";
+    options.network.prints_blocks = false;
+
+    SetupServer server{node::is_loopback_host(settings.api_address) ? settings.api_address
+                                                                    : "127.0.0.1",
+                       settings.api_port};
+    settings.api_port = server.port();
+    RedirectFile redirect{common.home + "/setup.html", server.link()};
+    if (common.json)
+        print_json(Json::object({{"event", "setup"}, {"link", server.link()}}));
+    else
+        print("Open this link in a browser on this machine. Do not share it: the person who uses "
+              "it becomes the admin.\n  " +
+              server.link());
+    if (!options.no_open) redirect.open();
+
+    for (;;) {
+        const auto [body, respond] = server.wait_for_request();
+        try {
+            const auto genesis = write_genesis_file(read_setup_request(options.network, body),
+                                                    *key.signer, common.home, dir);
+            return respond(api::json_response(Json::object(
+                {{"id", genesis.network.hex()}, {"origin", find_public_origin(settings)}})));
+        } catch (const UsageError& error) {
+            respond(api::problem(400, "Bad Request", error.what()));
+        } catch (const RefusedError& error) {
+            respond(api::problem(400, "Bad Request", error.what()));
+        }
+    }
+}
+
+void set_up_network(SetupOptions options) {
+    check_node_options(options.node);
+    create_network_in_browser(options);
+    const auto& common = options.node.common;
+    if (!common.json)
+        print(
+            "Created the network. To start its node again later, run this command with your other "
+            "options:\n"
+            "  jotchain node --mine --api-port " +
+            std::to_string(options.node.node.api_port) + " --home " + common.home);
+    options.node.node.mine = true;
+    run_node(std::move(options.node), nullptr);
+}
+
+}  // namespace
+
+void add_setup(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "setup",
+         .summary = "Create a network in a browser, and run its node.",
+         .details = "The command opens a page on which you name the network and make your wallet. "
+                    "You become the only admin. The node gets a wallet of its own, which mines "
+                    "and votes. The command then continues as `jotchain node --mine`, and takes "
+                    "the same options.",
+         .example = "jotchain setup --api-port 8001 --detach"});
+    auto& options = command.make_options<SetupOptions>();
+    command.add_flag("--no-open", options.no_open, "only print the link to the page");
+    add_network_options(command, options.network);
+    add_sheet_options(command, options.sheet);
+    add_node_options(command, options.node);
+    command.set_action([&options] { set_up_network(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/new_network.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "base/torrent.hpp"
+#include "chain/draft.hpp"
+#include "chain/genesis.hpp"
+#include "contracts.hpp"
+#include "miner/miner.hpp"
+#include "node/genesis_file.hpp"
+#include "node/restore_mark.hpp"
+#include "node/vote_store.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/sealing.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+/// The difficulty of blocks 0 to 2, which takes any machine less than a millisecond.
+constexpr std::int64_t kGenesisDifficulty = 256;
+
+/// Mines and signs a block on this thread.
+chain::Block mine(chain::Draft draft, jose::Signer& signer) {
+    const auto found =
+        miner::find_nonce({0, chain::draft_protected_header(draft.miner),
+                           chain::payload_before_nonce(draft.header), draft.header.difficulty});
+    auto token = chain::parse_block_token(
+        jose::sign_input(signer, chain::draft_signing_input(draft, found.nonce)));
+    if (!token) throw RefusedError{token.error()};
+    return {std::move(*token), std::move(draft.entries)};
+}
+
+/// The lowest difficulty of the network, which is also that of block 3.  By default one thread of
+/// this machine needs a second for a block, so the first blocks do not come in a burst.
+std::int64_t difficulty_min(const NewNetwork& options) {
+    if (options.difficulty > 0) return options.difficulty;
+    return std::max(kGenesisDifficulty, static_cast<std::int64_t>(miner::measure_hash_rate()));
+}
+
+/// Creates blocks 0, 1 and 2.
+class GenesisBuilder {
+  public:
+    GenesisBuilder(const NewNetwork& options, jose::Signer& signer)
+        : prints_{options.prints_blocks}, signer_{signer} {
+        chain::GenesisOptions genesis{options.name, options.founder,    signer_.key(),
+                                      {},           kGenesisDifficulty, {now().seconds - 2}};
+        genesis.witnesses = options.first_witnesses;
+        genesis.params.interval_seconds = options.interval_seconds;
+        genesis.params.miner_spacing = options.miner_spacing;
+        genesis.params.private_keep_seconds = options.private_keep_seconds;
+        genesis.params.segment_blocks_max = options.segment_blocks;
+        genesis.params.difficulty_min = difficulty_min(options);
+        time_ = genesis.time;
+        auto block = mine({{}, signer_.key().id(), chain::genesis_header(genesis), {}}, signer_);
+        append(chain::validate_genesis(block, cache_), "network " + options.name);
+    }
+    /// Adds a block with a transaction for each action.
+    void add_block(std::vector<Json> actions, const std::string& content) {
+        time_.seconds += 1;
+        std::vector<std::string> entries;
+        entries.reserve(actions.size());
+        for (auto& action : actions)
+            entries.push_back(jose::sign_token(
+                signer_, jose::Typ::transaction,
+                ledger::tx_payload(
+                    {tip_->network, ++seq_, time_, {time_.seconds + 600}, {std::move(action)}})));
+        // draft_block leaves out invalid entries.  Here each of them is an error of the user.
+        const auto valid = chain::execute(tip_, time_, entries, chain::OnFault::stop, cache_);
+        if (!valid) throw RefusedError{valid.error()};
+        auto draft = chain::draft_block(tip_, entries, time_, signer_.key().id(), cache_);
+        append(chain::validate_block(tip_, mine(std::move(draft), signer_), now(), cache_),
+               content);
+    }
+    /// The blocks as text, for registration_blocks.txt.
+    [[nodiscard]] const std::string& text() const { return text_; }
+    [[nodiscard]] const base::NetworkId& network() const { return tip_->network; }
+
+  private:
+    void append(base::RuleResult<chain::ValidBlockPtr> block, const std::string& content) {
+        if (!block) throw RefusedError{block.error()};
+        tip_ = std::move(*block);
+        text_ += chain::block_text(tip_->content);
+        if (prints_)
+            print("Generated Block with Nonce: " + tip_->header().nonce +
+                  ", Hash: " + base::hex(tip_->content.token.work_hash) + "   block " +
+                  std::to_string(tip_->height().value) + ", " + content);
+    }
+
+    bool prints_;
+    jose::Signer& signer_;
+    ledger::ValidationCache cache_;
+    chain::ValidBlockPtr tip_;
+    base::Time time_;
+    std::int64_t seq_ = 0;
+    std::string text_;
+};
+
+}  // namespace
+
+void add_network_options(Command& command, NewNetwork& options) {
+    command.add_number("--interval SECONDS", options.interval_seconds, {1, 3600},
+                       "intended time between two blocks");
+    command.add_number("--difficulty NUMBER", options.difficulty, {0, std::int64_t{1} << 52},
+                       "lowest difficulty, with which the network starts: the expected number of "
+                       "attempts to mine a block (default: what one thread of this machine does in "
+                       "a second)");
+    command.add_number("--miner-spacing NUMBER", options.miner_spacing, {1, 64},
+                       "of this many consecutive blocks, a miner may mine only one");
+    command.add_number(
+        "--private-keep-seconds SECONDS", options.private_keep_seconds, {0, 31'536'000},
+        "how long nodes keep a private value after a contract has cleared or replaced it");
+    command.add_number("--segment-blocks NUMBER", options.segment_blocks, {1, 1'000'000},
+                       "maximum number of blocks in a segment file");
+}
+
+void refuse_existing_network(const std::string& home) {
+    for (const char* file : {node::kGenesisFile, "blocks.log"})
+        if (std::filesystem::exists(home + '/' + file))
+            throw UsageError{home + " already belongs to a network. Use another directory."};
+}
+
+GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const std::string& home,
+                              const store::DataDir& dir) {
+    refuse_existing_network(home);
+    GenesisBuilder genesis{options, signer};
+    std::vector<Json> functions;
+    for (const auto& payload : contract_payloads()) {
+        auto json = *base::parse_json(payload);
+        json.set("iat", now().seconds);
+        functions.push_back(ledger::register_function_action(
+            jose::sign_token(signer, jose::Typ::function, base::write_json(json))));
+    }
+    genesis.add_block(std::move(functions), "functions");
+    auto founder_roles =
+        give_roles_action(base::text(signer.key().id()), find_bundled_reader_roles());
+    if (!options.founder_remains_admin) founder_roles.set("take", Json::Array{Json{"admin"}});
+    options.wallets.push_back(std::move(founder_roles));
+    genesis.add_block(std::move(options.wallets), "wallets");
+
+    // An empty file says that this witness has not voted yet, so it may vote at once.
+    node::VoteStore{dir, genesis.network(), signer.key().id()}.write({});
+    // A wallet from a backup has no earlier votes in a new network.
+    std::filesystem::remove(home + '/' + node::kRestoreMarkFile);
+    const auto torrent = base::torrent_v2(node::kGenesisFile, genesis.text());
+    dir.write_file("registration_blocks.torrent", torrent.text, 0644);
+    dir.write_file("registration_blocks.v1.torrent",
+                   base::torrent_v1(node::kGenesisFile, genesis.text()).text, 0644);
+    dir.write_file(node::kGenesisFile, genesis.text(), 0644);  // the network exists from here on
+    return {genesis.network(), torrent.id};
+}
+
+}  // namespace programs

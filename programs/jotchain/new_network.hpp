@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/id.hpp"
+#include "jose/jws.hpp"
+#include "ledger/params.hpp"
+#include "programs/jotchain/command_line.hpp"
+#include "store/data_dir.hpp"
+
+namespace programs {
+
+// What the commands `network create` and `setup` share.
+
+struct NewNetwork {
+    std::string name;
+    std::string founder;                       // the name of the wallet that signs blocks 0 to 2
+    std::vector<base::Json> wallets;           // the actions `register_wallet` of block 2
+    std::vector<base::KeyId> first_witnesses;  // besides the founder
+    bool founder_remains_admin = true;         // if false, one of `wallets` must be an admin
+    bool prints_blocks = true;
+    std::int64_t difficulty = 0;  // 0: measure it
+    std::int64_t interval_seconds = ledger::Params{}.interval_seconds;
+    std::int64_t miner_spacing = 1;
+    std::int64_t private_keep_seconds = ledger::Params{}.private_keep_seconds;
+    std::int64_t segment_blocks = ledger::Params{}.segment_blocks_max;
+};
+
+/// Adds the options that set the parameters of the network.
+void add_network_options(Command& command, NewNetwork& options);
+
+/// Throws UsageError if the data directory belongs to a network, also if it has lost its genesis
+/// file.
+void refuse_existing_network(const std::string& home);
+
+struct GenesisIds {
+    base::NetworkId network;
+    base::TorrentId torrent;
+};
+
+/// Creates blocks 0 to 2, and writes them to the data directory `home`, which `dir` has locked.
+/// After a crash, the directory has the whole network or none.  Throws RefusedError if a block
+/// would break a rule, and has written nothing then.
+GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const std::string& home,
+                              const store::DataDir& dir);
+
+}  // namespace programs

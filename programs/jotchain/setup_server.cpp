@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/setup_server.hpp"
+
+#include "api/credentials.hpp"
+#include "api/json_response.hpp"
+#include "api/same_origin.hpp"
+#include "base/base64url.hpp"
+#include "node/page.hpp"
+#include "programs/jotchain/text_layout.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+namespace {
+
+/// Returns a file of the web application.  The HTML loads setup.js instead of main.js.
+api::Response find_setup_file(const api::Request& request) {
+    constexpr std::string_view kFolder = "/app/";
+    if (request.method == "GET" && request.path.starts_with(kFolder))
+        return node::page(request.path.substr(kFolder.size()), request.if_none_match);
+    if (request.method != "GET" || request.path != "/")
+        return api::problem(404, "Not Found",
+                            "This node has no network yet. Open the link of `jotchain setup`.");
+    auto response = node::page("index.html", "");
+    response.body = replace_texts(response.body, "/app/main.js", "/app/setup.js");
+    // With this tag, the browser would keep the changed file when the node serves the original.
+    std::erase_if(response.headers, [](const auto& header) { return header.first == "ETag"; });
+    return response;
+}
+
+}  // namespace
+
+SetupServer::SetupServer(const std::string& address, int port)
+    : secret_{base::base64url(wallet::random_bytes(32))},
+      server_{{.address = address, .port = port}, std::bind_front(&SetupServer::handle, this)} {}
+
+std::string SetupServer::link() const { return server_.local_url() + "/#welcome/setup/" + secret_; }
+
+SetupServer::SetupRequest SetupServer::wait_for_request() {
+    std::unique_lock lock{mutex_};
+    has_request_.wait(lock, [this] { return request_.has_value(); });
+    return *std::exchange(request_, std::nullopt);
+}
+
+void SetupServer::handle(const api::Request& request, const node::Respond& respond) {
+    if (auto refusal = api::refuse_foreign_page(request, {})) return respond(std::move(*refusal));
+    if (request.path != "/setup") return respond(find_setup_file(request));
+    if (!api::is_same_secret(api::find_bearer(request).value_or(""), secret_))
+        return respond(api::unauthorized("Open the link that `jotchain setup` has printed."));
+    if (request.method != "POST") return respond(api::json_response(base::Json::object()));
+    const std::scoped_lock lock{mutex_};
+    if (request_)
+        return respond(api::problem(409, "Conflict", "Another page creates the network."));
+    request_ = SetupRequest{request.body, respond};
+    has_request_.notify_one();
+}
+
+}  // namespace programs

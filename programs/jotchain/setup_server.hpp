@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// The server of `jotchain setup`.  The client that sends a wallet token to it becomes the only
+// admin of the new network.  So it must serve only the user who has started the command:
+// - It listens only on a loopback address.
+// - Other users of the machine do not know the secret, which follows the # of the link.
+// - Pages of other sites do not know it either, and api/same_origin.hpp refuses their requests.
+// - The command closes the server after it has created one network, so the secret works once.
+#pragma once
+#include <condition_variable>
+#include <mutex>
+#include <optional>
+#include <string>
+
+#include "node/http_server.hpp"
+
+namespace programs {
+
+/// Serves the page that creates a network, and two endpoints that need the secret as a bearer
+/// token. `GET /setup` only checks the secret.  `POST /setup` is a SetupRequest.
+class SetupServer {
+  public:
+    struct SetupRequest {
+        std::string body;
+        node::Respond respond;
+    };
+
+    /// Starts to listen.  Requires: `address` is a loopback address.  Throws std::system_error.
+    SetupServer(const std::string& address, int port);
+
+    [[nodiscard]] int port() const { return server_.port(); }
+    [[nodiscard]] std::string link() const;
+
+    /// Waits for the next request.  While one is queued, further ones get the status 409.
+    SetupRequest wait_for_request();
+
+  private:
+    void handle(const api::Request& request, const node::Respond& respond);
+
+    const std::string secret_;
+    std::mutex mutex_;
+    std::condition_variable has_request_;
+    std::optional<SetupRequest> request_;  // guarded by mutex_
+    node::HttpServer server_;              // last, because its threads use the other members
+};
+
+}  // namespace programs

@@ -1,0 +1,126 @@
+"""A person creates a network in the browser with `jotchain setup`, lets a colleague in, and registers a student.
+Nobody else can create the network, and a refused or interrupted attempt leaves none behind."""
+# Threat: hijacked-setup
+import http.client
+import json
+import signal
+import socket
+
+from devtools import Browser
+from harness import ENV, FOLDER, wait_for
+from office import PASSPHRASE, READS, WEN, Page
+from terminal import Setup
+
+REQUEST = {"name": "Hijacked", "token": WEN.registration_request(WEN.name)}
+
+
+def send(body, secret=None, **headers):
+    """Returns the status and the explanation."""
+    connection = http.client.HTTPConnection(node.api.removeprefix("http://"), timeout=60)
+    headers["Authorization"] = f"Bearer {node.address.split('/')[-1] if secret is None else secret}"
+    connection.request("POST", "/setup", json.dumps(body), headers)
+    response = connection.getresponse()
+    return response.status, json.load(response).get("detail", "")
+
+
+def make_wallet(page, name):
+    for label, text in ("Your name", name), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
+        page.fill(label, text)
+    return page.download("Make it and save the file")
+
+
+def read_roles():
+    return {wallet["name"]: wallet["roles"] for wallet in node.get("/v1/state/wallets").values()}
+
+
+# The command is interrupted, and starts again with the same wallet.  The browser gets neither the secret in its
+# arguments nor the port of the command.
+first = Setup("office", "--no-open")
+node_wallet = (first.home / "wallet.jwe").read_text()
+first.kill(signal.SIGINT)
+opener, opened = FOLDER / "opener", FOLDER / "opened"
+opener.write_text(f'#!/bin/sh\n(echo "$@"; ls -l /proc/$$/fd; env) >{opened}.new; mv {opened}.new {opened}\n')
+opener.chmod(0o700)
+node = Setup("office", "--api", "0.0.0.0", "--api-name", "office.test", env=ENV | {"BROWSER": str(opener)})
+port, redirect = int(node.api.rpartition(":")[2]), node.home / "setup.html"
+wait_for("the browser", opened.exists)
+assert opened.read_text().startswith(f"{redirect}\n") and redirect.stat().st_mode & 0o077 == 0
+assert "socket:" not in opened.read_text() and PASSPHRASE not in opened.read_text()
+assert (node.home / "wallet.jwe").read_text() == node_wallet
+
+# Other machines, other users, other sites, a second command and invalid requests are refused.
+assert socket.socket().connect_ex(("127.0.0.2", port)) != 0
+for secret in "", first.address.split("/")[-1]:
+    assert send(REQUEST, secret)[0] == 401
+for headers in {"Host": f"evil.test:{port}"}, {"Origin": "https://evil.test"}, {"Sec-Fetch-Site": "cross-site"}:
+    assert send(REQUEST, **headers)[0] == 403, headers
+assert "in use" in node.cli("setup", "--no-open", code=3)
+assert send("x" * 200_000)[0] == 413
+forged = REQUEST["token"].rpartition(".")[0] + "." + "B" * 341 + "A"
+for change, text in (({"name": 1}, "JSON object"), ({"roles": []}, "JSON object"), ({"name": "x" * 65}, "1 to 64"),
+                     ({"token": "x"}, "rule"), ({"token": forged}, "signature")):
+    status, detail = send(REQUEST | change)
+    assert status == 400 and text in detail, (change, status, detail)
+assert not list(node.home.glob("registration_blocks*"))
+
+# The page needs the link of this run.
+browser = Browser()
+page = Page(browser, node, first.address)
+page.see("open the link that “jotchain setup” has printed")
+page.check_accessibility("setup_no_link")
+page.open(redirect.as_uri())
+page.click("Go on")
+page.see("The name needs 1 to 64 characters.")
+page.fill("Name of the network", "Ostervik University")
+page.check_accessibility("setup_name")
+page.click("Go on")
+page.see("Make your wallet")
+page.check_accessibility("setup_wallet")
+file = make_wallet(page, "Anna Lindqvist")
+page.see(file.name)
+page.check_accessibility("setup_confirm")
+
+# If another program answers on the port, the page loads nothing from it.
+page.run("""window.realFetch = fetch;
+  window.fetch = async (url, options) =>
+    url.endsWith("/v1/network") ? Response.json({id: "0"}) : realFetch(url, options); 0""")
+page.click("Create the network")
+page.see("its node does not answer")
+assert not any(url.endswith("/main.js") for url in page.requested())
+page.run("window.fetch = realFetch; 0")
+page.click("Create the network")
+page.see("Your network is running")
+page.see(f"https://office.test:{port}/#welcome/join")
+page.check_accessibility("setup_invite")
+assert "only on this computer" not in page.text() and page.run("!!document.querySelector('.qr')")
+assert read_roles() == {"Anna Lindqvist": ["admin", *READS.split(",")],
+                        "Node 1": ["miner", *READS.split(","), "witness"]}
+requests = [event["params"]["request"] for event in browser.events if event["method"] == "Network.requestWillBeSent"]
+posted, = (one["postData"] for one in requests if one["url"].endswith("/setup") and one["method"] == "POST")
+assert set(json.loads(posted)) == {"name", "token"} and PASSPHRASE not in posted
+
+# The link and the command work only once.
+assert send(REQUEST)[0] == 401 and not redirect.exists()
+assert "already belongs to a network" in node.cli("setup", "--no-open", code=2)
+guest = Page(browser, node, node.address)
+guest.see("Open your wallet")
+
+# The person needs nobody's approval to let a second admin in, and can read what she saves.
+guest.go("#welcome/join")
+make_wallet(guest, "Ivo Petrov")
+page.click("Go to your office")
+page.click("Answer")
+page.click("It is the same")
+page.click("Admin")
+page.click("Let in")
+guest.see("Ivo Petrov", ".me")
+assert read_roles()["Ivo Petrov"] == ["admin"]
+page.go("#students")
+page.click("Add a student")
+page.fill("Name", "Zoë Ünal")
+page.fill("Department", "Law")
+page.click("Save")
+page.see("Saved, no second copy yet", ".me")
+page.reload()
+page.open_wallet(file)
+page.see("Zoë Ünal", "h1")

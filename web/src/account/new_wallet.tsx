@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// The fields of a form that makes a wallet.
+import {createWallet} from "jotchain";
+import {t} from "../texts";
+import {Note, downloadFile} from "../ui/basics";
+import {Input} from "./card";
+import {FieldError} from "./failures";
+
+const PASSPHRASE_CHARACTERS_MIN = 12;
+
+export function readPassphrase(data: FormData) {
+  const passphrase = String(data.get("passphrase"));
+  if ([...passphrase].length < PASSPHRASE_CHARACTERS_MIN)
+    throw new FieldError("passphrase", t.account.shortPassphrase(PASSPHRASE_CHARACTERS_MIN));
+  if (data.get("again") !== passphrase) throw new FieldError("again", t.account.otherPassphrase);
+  return passphrase;
+}
+
+export function readName(data: FormData, mistake = t.account.wrongName) {
+  const name = String(data.get("name")).trim();
+  if (!/^\P{Cc}{1,64}$/u.test(name)) throw new FieldError("name", mistake);
+  return name;
+}
+
+export const NameField = ({error}: {error?: FieldError}) => <Input name="name" autocomplete="name"
+  error={error} label={t.account.name} hint={t.account.nameHint}/>;
+
+export const PassphraseFields = ({error}: {error?: FieldError}) => <>
+  <Input name="passphrase" type="password" autocomplete="new-password" error={error}
+    label={t.account.passphrase} hint={t.account.passphraseHint}/>
+  <Input name="again" type="password" autocomplete="new-password" error={error}
+    label={t.account.again}/>
+  <Note kind="warn" title={t.account.noRestore}>{t.account.keepCopy}</Note>
+</>;
+
+/** Makes a wallet and downloads its file.  `save` downloads the file again. */
+export async function createWalletFile(owner: string, passphrase: string) {
+  const {wallet, file} = await createWallet(passphrase);
+  const fileName = `${owner.toLowerCase().replaceAll(" ", "-")}.jwe`;
+  const save = () => downloadFile(fileName, file);
+  save();
+  return {wallet, fileName, save};
+}

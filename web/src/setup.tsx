@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page of `jotchain setup`, which loads this script instead of main.tsx.  It creates the
+// network.  When the node runs, it starts the application in the same tab, so the key stays open.
+import {signal} from "@preact/signals";
+import {ApiError, NetworkError} from "jotchain/errors";
+import {sleep} from "jotchain/time";
+import {type ComponentChildren as Children, render} from "preact";
+import {Card, CardForm, Input} from "./account/card";
+import {
+  NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
+} from "./account/new_wallet";
+import {sharedOrigin} from "./members/common";
+import {route} from "./state/router";
+import {client} from "./state/session";
+import {chooseLanguage, t} from "./texts";
+import {Button, Facts, Note} from "./ui/basics";
+
+type Plan = Awaited<ReturnType<typeof createWalletFile>> & {networkName: string; owner: string};
+
+const WAIT_SECONDS = 60;
+const POLL_SECONDS = 0.25;
+
+const root = document.getElementById("app")!;
+const step = signal<Children>(null);
+let secret = "";
+let created: {id: string; origin: string} | undefined;
+
+const callSetup = (body?: object) =>
+  client.transport.request("/setup", {body, token: secret, timeoutSeconds: WAIT_SECONDS});
+
+function NameNetwork() {
+  const submit = async (data: FormData) =>
+    step.value = <MakeWallet networkName={readName(data, t.setup.wrongName)}/>;
+  return <Card title={t.account.create}>
+    <CardForm action={t.setup.next} onSubmit={submit}>{(error) =>
+      <Input name="name" label={t.setup.name} hint={t.account.nameHint} error={error}/>}
+    </CardForm>
+  </Card>;
+}
+
+function MakeWallet({networkName}: {networkName: string}) {
+  async function submit(data: FormData) {
+    const owner = readName(data);
+    const file = await createWalletFile(owner, readPassphrase(data));
+    step.value = <Confirm {...file} networkName={networkName} owner={owner}/>;
+  }
+  return <Card title={t.account.make}>
+    <p>{t.account.makeIntro}</p>
+    <CardForm action={t.account.makeAndSave} onSubmit={submit}>
+      {(error) => <><NameField error={error}/><PassphraseFields error={error}/></>}
+    </CardForm>
+  </Card>;
+}
+
+/**
+ * The port is free for a moment before the node listens, so another user of the machine can take
+ * it.  That user does not know the id of the network.  No script is loaded before the id is right.
+ */
+async function waitForNode(id: string) {
+  for (const end = Date.now() + 1000 * WAIT_SECONDS; Date.now() < end; await sleep(POLL_SECONDS)) {
+    const network = await client.transport.request("/v1/network").catch(() => undefined);
+    if (network?.id === id) return;
+    if (network) break;
+  }
+  throw new Error(t.setup.notStarted);
+}
+
+function explainRefusal(error: unknown): never {
+  const hasEnded = error instanceof ApiError && error.status === 401;
+  throw hasEnded || error instanceof NetworkError ? new Error(t.setup.ended) : error;
+}
+
+async function createNetwork({wallet, networkName, owner}: Plan) {
+  const token = await wallet.registrationRequest({name: owner});
+  const {id, origin} = created ??=
+    await callSetup({name: networkName, token}).catch(explainRefusal);
+  await waitForNode(id);
+  if (origin) sharedOrigin.value = origin;
+  await client.signIn(wallet).catch(() => {});  // The next page then leads to the sign-in.
+  stopWatchingLink();
+  location.replace("#welcome/invite");
+  render(null, root);
+  await import("./main");
+}
+
+/** A browser can lose a download without notice, and the network would then have no admin. */
+const Confirm = (plan: Plan) => <Card title={t.setup.findFile}>
+  <Facts rows={[[t.navigation.network, plan.networkName], [t.account.name, plan.owner],
+    [t.account.file, plan.fileName]]}/>
+  <Note kind="warn" title={t.setup.onlyAdmin}>{t.setup.checkDownloads}</Note>
+  <Button icon="import" onClick={plan.save}>{t.account.saveAgain}</Button>
+  <CardForm action={t.setup.create} onSubmit={() => createNetwork(plan)}>{() => null}</CardForm>
+</Card>;
+
+const NeedsLink = () =>
+  <Card title={t.account.create}><p role="alert">{t.setup.needsLink}</p></Card>;
+
+/** The address is #welcome/setup/SECRET.  A new link in the same tab does not reload the page. */
+async function followLink([, , given]: string[]) {
+  if (!given && secret) return;
+  secret = given ?? "";
+  await languageIsLoaded;
+  document.title = t.account.create;
+  step.value = await callSetup().then(() => <NameNetwork/>, () => <NeedsLink/>);
+}
+
+const languageIsLoaded = chooseLanguage();
+const stopWatchingLink = route.subscribe(followLink);
+
+/** The focus moves to each new step, so that screen readers read it. */
+const Setup = () => <main tabIndex={-1} ref={(main) => main?.focus()}>{step.value}</main>;
+render(<Setup/>, root);
