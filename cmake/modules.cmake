@@ -26,6 +26,10 @@ if(JOT_TESTS)
     target_precompile_headers(jot_test_pch PRIVATE ${standard_headers} <gtest/gtest.h> <gmock/gmock.h>)
 endif()
 
+# The compiler spends most of its time on templates of the standard library, again in each translation unit.  So the
+# preset `demo` makes one unit of all pure modules, and one of the others (docs/decisions/0014-demo-build.md).
+option(JOT_JOIN_MODULES "compile the modules as two libraries" OFF)
+
 # jot_test(NAME LABEL SOURCES file… USES module… LINKS library…)
 function(jot_test name label)
     cmake_parse_arguments(TEST "" "" "SOURCES;USES;LINKS" ${ARGN})
@@ -38,16 +42,38 @@ function(jot_test name label)
     gtest_discover_tests(${name} TEST_PREFIX ${name}/ PROPERTIES LABELS ${label} DISCOVERY_MODE PRE_TEST)
 endfunction()
 
-# jot_module(NAME [PURE] [HOT] USES module… LINKS library… TESTS_USE module…)
+# Adds a module to the library jot_pure or jot_impure.  The name of the module then stands for that library.
+function(jot_join_module name is_pure sources links)
+    if(NOT TARGET jot_pure)
+        add_library(jot_pure STATIC)
+        add_library(jot_impure STATIC)
+        target_include_directories(jot_pure PUBLIC ${PROJECT_SOURCE_DIR}/src)
+        target_link_libraries(jot_impure PUBLIC jot_pure)
+    endif()
+    set(library jot_impure)
+    if(is_pure)
+        set(library jot_pure)
+    endif()
+    target_sources(${library} PRIVATE ${sources})
+    target_link_libraries(${library} PRIVATE ${links} fmt::fmt)
+    add_library(${name} ALIAS ${library})
+endfunction()
+
+# jot_module(NAME [PURE] [HOT] [TESTING] USES module… LINKS library… TESTS_USE module…)
 # The library is src/NAME/*.cpp, its test program NAME_test is src/NAME/*_test.cpp.  USES lists the modules
 # whose headers it may include; scripts/tidy.py checks that.  TESTS_USE adds modules for the tests alone.
 # HOT modules validate, hash and sign.  Only they are optimised fully: that takes twice the time.
+# TESTING modules are not part of the program jotchain.
 function(jot_module name)
-    cmake_parse_arguments(MODULE "PURE;HOT" "" "USES;LINKS;TESTS_USE" ${ARGN})
+    cmake_parse_arguments(MODULE "PURE;HOT;TESTING" "" "USES;LINKS;TESTS_USE" ${ARGN})
     file(GLOB sources CONFIGURE_DEPENDS ${name}/*.cpp)
     set(tests ${sources})
     list(FILTER sources EXCLUDE REGEX "_test\\.cpp$")
     list(FILTER tests INCLUDE REGEX "_test\\.cpp$")
+    if(JOT_JOIN_MODULES AND NOT MODULE_TESTING)
+        jot_join_module(${name} ${MODULE_PURE} "${sources}" "${MODULE_LINKS}")
+        return()
+    endif()
     add_library(${name} STATIC ${sources})
     target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR}/src)
     target_link_libraries(${name} PUBLIC ${MODULE_USES} PRIVATE ${MODULE_LINKS} fmt::fmt)

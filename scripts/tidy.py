@@ -31,7 +31,7 @@ COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"
                    r"constinit const|inline const)\b)(?![^=;{]*\())")
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
-KEYWORDS = {"PURE", "HOT", "USES", "LINKS", "TESTS_USE"}
+KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE"}
 
 
 def words_after(words, keyword):

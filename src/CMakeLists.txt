@@ -10,7 +10,7 @@ jot_module(ledger    PURE HOT USES base jose contract                TESTS_USE c
 jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE contract testnet)
 jot_module(chain_store PURE HOT USES base jose contract ledger chain disk
                          TESTS_USE testnet)
-jot_module(testnet   PURE     USES base jose ledger chain)
+jot_module(testnet   PURE TESTING USES base jose ledger chain)
 jot_module(lang      PURE     USES base oisc contract)
 jot_module(workbench PURE     USES contract lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire
@@ -19,7 +19,7 @@ jot_module(engine    PURE     USES base contract ledger chain wire private_data
                          TESTS_USE testnet disk chain_store)
 jot_module(api       PURE     USES base contract ledger chain private_data engine lang
                          TESTS_USE testnet)
-jot_module(sim       PURE     USES base jose ledger chain testnet wire disk chain_store engine)
+jot_module(sim       PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk)
 jot_module(read_model         USES base contract ledger chain private_data engine api
                          TESTS_USE testnet lang disk chain_store LINKS PkgConfig::sqlite Threads::Threads)
@@ -30,10 +30,13 @@ jot_module(miner          HOT USES base                              LINKS Threa
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
 jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               disk chain_store
-                         TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
+                         TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads PkgConfig::prometheus
+                                                 jot_allocator jot_node_inputs)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
+# The same holds for the loop for which each command with a wallet waits.
+set_source_files_properties(jose/pbkdf2.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(ledger/protocol_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a test replaces it
 set_source_files_properties(postgres/schema.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
     OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/src/postgres/schema.sql SKIP_PRECOMPILE_HEADERS ON)
@@ -41,11 +44,11 @@ set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
 endif()
-target_link_libraries(node PRIVATE jot_allocator PkgConfig::prometheus)
-target_compile_definitions(node PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 # The web page is part of the program: page.cpp tells the assembler to include these files.
 set(web ${PROJECT_SOURCE_DIR}/web)
-add_dependencies(node web)
+add_library(jot_node_inputs INTERFACE)
+add_dependencies(jot_node_inputs web)
+target_compile_definitions(jot_node_inputs INTERFACE JOT_VERSION="${PROJECT_VERSION}")
 set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web};-Wa,-I${PROJECT_BINARY_DIR}/web"
     OBJECT_DEPENDS "${web}/index.html;${PROJECT_BINARY_DIR}/web/app.pack;${PROJECT_BINARY_DIR}/web/docs.pack"
     SKIP_UNITY_BUILD_INCLUSION ON)

@@ -288,6 +288,11 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     if (common.json) options.node.log = node::Logger::Style::json;
     if (options.node.log == node::Logger::Style::text && !options.configuration.file.empty())
         print_error("Configuration file: " + options.configuration.file);
+#ifndef __OPTIMIZE__
+    if (options.node.log == node::Logger::Style::text)
+        print_error("This program is not optimised. For a real network, install the package that "
+                    "scripts/package builds.");
+#endif
     // The node in the background has no terminal to ask for the passphrase.
     const bool signs = options.node.mine || options.node.vote;
     if (std::error_code ignored;

@@ -1,6 +1,7 @@
 """Starts real nodes for functional tests, each with its own data directory and free ports."""
 import atexit
 import base64
+import ctypes
 import functools
 import json
 import os
@@ -16,6 +17,8 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
+CLONE_NEWNET = 0x40000000
+QUICK_DEMO = ("demo", "--difficulty", "1000000")  # readme_commands.py runs the demo with the default difficulty
 JOTCHAIN = sys.argv[1]
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 SCRIPT = pathlib.Path(sys.argv[0]).resolve()
@@ -39,16 +42,24 @@ def jotchain(*arguments, code=0, timeout=120, env=None):
     return (result.stdout if code == 0 else result.stderr or result.stdout).strip()
 
 
+def use_private_network():
+    """For tests whose nodes use the default ports: moves the test into its own network namespace.  That needs root.
+    For other users, tests/CMakeLists.txt runs these tests one after the other."""
+    if ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0:
+        subprocess.run(["ip", "link", "set", "lo", "up"], check=True, timeout=20)
+
+
 def wait_for(what, condition, seconds=30):
     """Calls `condition` until its result is true, and returns that result.  `seconds` is the longest time
     that an idle machine needs.  The time limit is ten times as long, so that tests also pass on a busy one."""
     seconds *= 10
-    until = time.monotonic() + seconds
+    begun = time.monotonic()
     while True:
         if value := condition():
             return value
-        assert time.monotonic() < until, f"waited {seconds} s without success for {what}"
-        time.sleep(0.05)
+        waited = time.monotonic() - begun
+        assert waited < seconds, f"waited {seconds} s without success for {what}"
+        time.sleep(0.05 if MEASURES_TIMES or waited < 2 else 0.2)  # asking often takes processor time from other tests
 
 
 @functools.cache
@@ -231,6 +242,17 @@ class Node:
 
     def cli(self, *arguments, code=0):
         return jotchain(*arguments, "--home", self.home, code=code, env=self.env)
+
+
+def print_logs(*error):
+    """Ends a failed test with the last lines that each node has logged."""
+    for log in sorted(FOLDER.glob("*.log")):
+        print(f"--- {log.name}", *(line[:300] for line in log.read_text(errors="replace").splitlines()[-15:]), sep="\n")
+    sys.stdout.flush()
+    sys.__excepthook__(*error)
+
+
+sys.excepthook = print_logs
 
 
 def create_network(name="test", count=1, *arguments):

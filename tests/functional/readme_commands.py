@@ -1,11 +1,10 @@
 """Every block of commands in the README works when it is pasted into a terminal.  The test pastes each block twice:
-into a terminal with bracketed paste, and line by line into one without it."""
+into a terminal with bracketed paste, and line by line into one without it.  It runs the program that
+scripts/demo builds."""
 import codecs
-import ctypes
 import hashlib
 import json
 import os
-import pathlib
 import pty
 import re
 import select
@@ -13,11 +12,9 @@ import signal
 import subprocess
 import time
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, use_private_network
 
-CLONE_NEWNET = 0x40000000
 ROOT = TESTS.parent
-BUILD = pathlib.Path(JOTCHAIN).resolve().parent
 SECONDS = 600  # for one block; the demo mines two dozen blocks
 PASSPHRASE = "a passphrase for all three"
 MEMBERS = ("carol", "bob", "alice")
@@ -30,19 +27,16 @@ for language, text in fenced:
     is_command = re.search(r"^(\$ |export |jotchain |scripts/|sudo )", text, re.M)
     assert language == "bash" or not is_command, f"a block with commands must begin with ```bash:\n{text}"
 
-# The README uses the default ports.  In its own network namespace, the test does not meet other nodes of this
-# machine.  Without root it has none, and a node uses the first free port.
-if os.geteuid() == 0 and ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0:
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True, timeout=20)
+use_private_network()
 
 
 class Terminal:
-    """An interactive bash in a new terminal, and in a directory that looks like a built checkout."""
+    """An interactive bash in a new terminal, and in a directory that looks like a checkout."""
 
     def __init__(self, name, bracketed):
         self.folder = FOLDER / name
-        (self.folder / "build").mkdir(parents=True)
-        (self.folder / "build/release").symlink_to(BUILD)
+        self.folder.mkdir()
+        (self.folder / "build").symlink_to(ROOT / "build")
         (self.folder / "scripts").symlink_to(ROOT / "scripts")
         self.text, self.bracketed, self.commands = "", bracketed, 1
         self.decoder = codecs.getincrementaldecoder("utf-8")("replace")  # a read can end within a character
@@ -98,6 +92,7 @@ def check(terminal, outputs):
     assert record.pop("registered_by") == record.pop("changed_by"), record
     assert record == {"department": "CS", "id": "S001", "name": "Zoë"}, record
     assert "This link works only on this machine." in outputs["jotchain node"], outputs
+    assert "This program is not optimised." in outputs["jotchain node"], outputs
     token = (terminal.folder / "alice/registration_blocks.txt").read_text().split("\n")[0]
     for text in (token, token.rpartition(".")[0]):
         assert hashlib.sha256(text.encode()).hexdigest() in outputs["sha256sum"], outputs["sha256sum"]
