@@ -13,6 +13,7 @@
 #include "base/hash.hpp"
 #include "base/json.hpp"
 #include "jose/openssl_call.hpp"
+#include "jose/pbkdf2.hpp"
 #include "jose/secret.hpp"
 #include "jose/value_jwe.hpp"
 
@@ -23,7 +24,6 @@ namespace {
 using base::Fault;
 using CipherContext = OpenSslPtr<EVP_CIPHER_CTX, EVP_CIPHER_CTX_free>;
 using Cipher = OpenSslPtr<EVP_CIPHER, EVP_CIPHER_free>;
-using Digest = OpenSslPtr<EVP_MD, EVP_MD_free>;
 
 constexpr std::string_view kAlg = "PBES2-HS512+A256KW";
 constexpr std::string_view kEnc = "A256GCM";
@@ -42,12 +42,7 @@ void derive_key(std::string_view passphrase, std::string_view p2s, int iteration
     std::string salt{kAlg};
     salt += '\0';
     salt += p2s;
-    const Digest sha512{check_openssl(EVP_MD_fetch(nullptr, "SHA512", nullptr), "EVP_MD_fetch")};
-    check_openssl(PKCS5_PBKDF2_HMAC(passphrase.data(), static_cast<int>(passphrase.size()),
-                                    bytes(std::string_view{salt}), static_cast<int>(salt.size()),
-                                    iterations, sha512.get(), static_cast<int>(key.bytes.size()),
-                                    bytes(key.bytes)),
-                  "PKCS5_PBKDF2_HMAC");
+    derive_pbkdf2_key(passphrase, salt, iterations, key);
 }
 
 CipherContext cipher_context(const char* name, std::string_view key, std::string_view iv,
