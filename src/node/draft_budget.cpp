@@ -26,7 +26,12 @@ std::optional<std::int64_t> DraftBudget::gas_for(const engine::RequestDraft& req
     credit_ = std::min(limit_, credit_ + (now - credited_until_) / kTimeDivisor);
     credited_until_ = now;
     is_first_draft_ = request.new_tip;
-    if (request.new_tip) return gas_in(reserve_ + std::max(credit_, limit_ / kSmallestDivisor));
+    if (request.new_tip) {
+        // A smaller draft is not measured.  So after one very slow draft, the budget would remain
+        // too small for a large transaction, and the miner would make only empty blocks.
+        const auto gas_min = reserve_ > Duration{} ? kMeasuredGasMin : 0;
+        return std::max(gas_min, gas_in(reserve_ + std::max(credit_, limit_ / kSmallestDivisor)));
+    }
     if (now < kept_until_) return std::nullopt;
     // A smaller draft would leave out transactions that are in the previous one.
     if (credit_ < Duration{} || gas_in(credit_) < std::min(request.gas, gas_in(limit_)))

@@ -78,6 +78,19 @@ TEST(DraftBudget, always_allows_the_first_draft_on_a_new_tip) {
     EXPECT_GT(budget.gas_for({false, 70'000'000, kInterval}, 6s), 0);
 }
 
+TEST(DraftBudget, recovers_from_one_draft_during_which_the_machine_stood_still) {
+    constexpr std::int64_t kGas = 5'000'000;
+    DraftBudget budget;
+    budget.spend(1'000'000, 3s);
+    std::int64_t gas = 0;
+    for (Duration now = 4s; now < 10s; now += 1s) {
+        budget.block_mined();
+        gas = std::min(kGas, *budget.gas_for({true, kGas, 1}, now));
+        budget.spend(gas, 10ms * gas / 1'000'000);
+    }
+    EXPECT_EQ(gas, kGas);
+}
+
 TEST(DraftBudget, allows_one_draft_of_the_whole_pool_while_drafts_become_blocks) {
     constexpr std::int64_t kGas = 20'000'000;  // takes 200 ms of an interval of 1 s
     DraftBudget budget;
