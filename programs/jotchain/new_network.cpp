@@ -122,7 +122,8 @@ void add_network_options(Command& command, NewNetwork& options) {
 void refuse_existing_network(const std::string& home) {
     for (const char* file : {node::kGenesisFile, "blocks.log"})
         if (std::filesystem::exists(home + '/' + file))
-            throw UsageError{home + " already belongs to a network. Use another directory."};
+            throw UsageError{home + " already belongs to a network. Start its node with `jotchain "
+                                    "node`, or use another directory."};
 }
 
 GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const std::string& home,

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -25,10 +26,10 @@ RedirectFile::RedirectFile(const std::string& path, const std::string& link)
 
 RedirectFile::~RedirectFile() { std::remove(path_.c_str()); }
 
-void RedirectFile::open() {
+void open_in_browser(std::string target) {
     const char* chosen = std::getenv("BROWSER");
     std::string program = chosen != nullptr && *chosen != '\0' ? chosen : "xdg-open";
-    const std::array<char*, 3> arguments{program.data(), path_.data(), nullptr};
+    const std::array<char*, 3> arguments{program.data(), target.data(), nullptr};
     std::vector<char*> variables;
     for (char** variable = environ; *variable != nullptr; ++variable)
         if (!std::string_view{*variable}.starts_with("JOTCHAIN_")) variables.push_back(*variable);
@@ -41,7 +42,10 @@ void RedirectFile::open() {
     ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
     posix_spawnattr_t attributes;
     ::posix_spawnattr_init(&attributes);
-    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
+    sigset_t none;  // a node blocks the signals that stop it
+    ::sigemptyset(&none);
+    ::posix_spawnattr_setsigmask(&attributes, &none);
+    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK);
     pid_t child = 0;
     if (::posix_spawnp(&child, program.c_str(), &files, &attributes, arguments.data(),
                        variables.data()) != 0)

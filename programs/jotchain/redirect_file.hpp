@@ -4,6 +4,10 @@
 
 namespace programs {
 
+/// Opens a file or an address with $BROWSER or xdg-open.  That program gets neither the terminal
+/// nor the passphrase or the PIN.
+void open_in_browser(std::string target);
+
 /// A private file that redirects to a link with a secret.  The link itself must not be an argument
 /// of the browser, because all users of the machine can read the arguments of a process.
 class RedirectFile {
@@ -14,8 +18,7 @@ class RedirectFile {
     /// Deletes the file.
     ~RedirectFile();
 
-    /// Starts $BROWSER or xdg-open, without the terminal and without the passphrase or the PIN.
-    void open();
+    void open() { open_in_browser(path_); }
 
   private:
     std::string path_;

@@ -23,16 +23,22 @@ api::Response find_setup_file(const api::Request& request) {
                             "This node has no network yet. Open the link of `jotchain setup`.");
     auto response = node::page("index.html", "");
     response.body = replace_texts(response.body, "/app/main.js", "/app/setup.js");
-    // With this tag, the browser would keep the changed file when the node serves the original.
-    std::erase_if(response.headers, [](const auto& header) { return header.first == "ETag"; });
     return response;
+}
+
+std::string random_loopback_address() {
+    std::string address = "127";
+    for (const char byte : wallet::random_bytes(3))
+        address += '.' + std::to_string(1 + (static_cast<unsigned char>(byte) % 254));
+    return address;
 }
 
 }  // namespace
 
-SetupServer::SetupServer(const std::string& address, int port)
+SetupServer::SetupServer()
     : secret_{base::base64url(wallet::random_bytes(32))},
-      server_{{.address = address, .port = port}, std::bind_front(&SetupServer::handle, this)} {}
+      server_{{.address = random_loopback_address(), .port = 0},
+              std::bind_front(&SetupServer::handle, this)} {}
 
 std::string SetupServer::link() const { return server_.local_url() + "/#welcome/setup/" + secret_; }
 

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The server of `jotchain setup`.  The client that sends a wallet token to it becomes the only
 // admin of the new network.  So it must serve only the user who has started the command:
-// - It listens only on a loopback address.
+// - It listens only on a loopback address.  That address is random, because another user could
+// leave
+//   a script in the browser for an origin that is known in advance, such as a service worker.
 // - Other users of the machine do not know the secret, which follows the # of the link.
 // - Pages of other sites do not know it either, and api/same_origin.hpp refuses their requests.
 // - The command closes the server after it has created one network, so the secret works once.
+// - The page ends there.  It loads nothing from the node, whose port another user could have taken.
 #pragma once
 #include <condition_variable>
 #include <mutex>
@@ -24,10 +27,9 @@ class SetupServer {
         node::Respond respond;
     };
 
-    /// Starts to listen.  Requires: `address` is a loopback address.  Throws std::system_error.
-    SetupServer(const std::string& address, int port);
+    /// Starts to listen.  Throws std::system_error.
+    SetupServer();
 
-    [[nodiscard]] int port() const { return server_.port(); }
     [[nodiscard]] std::string link() const;
 
     /// Waits for the next request.  While one is queued, further ones get the status 409.

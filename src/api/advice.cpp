@@ -95,6 +95,7 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
     if (info.listens_locally) text += " To accept other machines, start it with --listen 0.0.0.0.";
     if (view.may_mine && !view.is_only_miner)
         text += " To mine without peers, start it with --alone.";
+    if (view.is_only_miner) text += " If the network has no other node, start it with --alone.";
     return text;
 }
 

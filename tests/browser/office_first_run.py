@@ -7,7 +7,7 @@ import signal
 import socket
 
 from devtools import Browser
-from harness import ENV, FOLDER, wait_for
+from harness import ENV, FOLDER, Node, wait_for
 from office import PASSPHRASE, READS, WEN, Page
 from terminal import Setup
 
@@ -42,14 +42,15 @@ opener, opened = FOLDER / "opener", FOLDER / "opened"
 opener.write_text(f'#!/bin/sh\n(echo "$@"; ls -l /proc/$$/fd; env) >{opened}.new; mv {opened}.new {opened}\n')
 opener.chmod(0o700)
 node = Setup("office", "--api", "0.0.0.0", "--api-name", "office.test", env=ENV | {"BROWSER": str(opener)})
-port, redirect = int(node.api.rpartition(":")[2]), node.home / "setup.html"
+(host, port), redirect = node.api.removeprefix("http://").split(":"), node.home / "setup.html"
+assert host.startswith("127.") and host + ":" not in first.api, "another user must not know the origin in advance"
 wait_for("the browser", opened.exists)
 assert opened.read_text().startswith(f"{redirect}\n") and redirect.stat().st_mode & 0o077 == 0
 assert "socket:" not in opened.read_text() and PASSPHRASE not in opened.read_text()
 assert (node.home / "wallet.jwe").read_text() == node_wallet
 
 # Other machines, other users, other sites, a second command and invalid requests are refused.
-assert socket.socket().connect_ex(("127.0.0.2", port)) != 0
+assert socket.socket().connect_ex(("127.0.0.2", int(port))) != 0
 for secret in "", first.address.split("/")[-1]:
     assert send(REQUEST, secret)[0] == 401
 for headers in {"Host": f"evil.test:{port}"}, {"Origin": "https://evil.test"}, {"Sec-Fetch-Site": "cross-site"}:
@@ -62,6 +63,9 @@ for change, text in (({"name": 1}, "JSON object"), ({"roles": []}, "JSON object"
     status, detail = send(REQUEST | change)
     assert status == 400 and text in detail, (change, status, detail)
 assert not list(node.home.glob("registration_blocks*"))
+
+with socket.create_server(("127.0.0.1", 0)) as taken:
+    assert "in use" in Node("late").cli("setup", "--no-open", "--api-port", taken.getsockname()[1], code=3)
 
 # The page needs the link of this run.
 browser = Browser()
@@ -80,19 +84,18 @@ file = make_wallet(page, "Anna Lindqvist")
 page.see(file.name)
 page.check_accessibility("setup_confirm")
 
-# If another program answers on the port, the page loads nothing from it.
-page.run("""window.realFetch = fetch;
-  window.fetch = async (url, options) =>
-    url.endsWith("/v1/network") ? Response.json({id: "0"}) : realFetch(url, options); 0""")
+# The page loads nothing from the port of the node, which another user could take.  The command opens the office.
+opened.unlink()
 page.click("Create the network")
-page.see("its node does not answer")
-assert not any(url.endswith("/main.js") for url in page.requested())
-page.run("window.fetch = realFetch; 0")
-page.click("Create the network")
-page.see("Your network is running")
-page.see(f"https://office.test:{port}/#welcome/join")
+page.see("Your network is ready")
+wait_for("the second tab", opened.exists)
+setup_origin, node.api = node.api, (node.home / "api.url").read_text().strip()
+assert opened.read_text().startswith(f"{node.api}/#sign-in\n") and "socket:" not in opened.read_text()
+assert all(url.startswith(setup_origin) for url in page.requested() if url.startswith("http") and first.api not in url)
+page.see(f"https://office.test:{node.api.rpartition(':')[2]}/#welcome/join")
+page.see("browsers warn about it")
 page.check_accessibility("setup_invite")
-assert "only on this computer" not in page.text() and page.run("!!document.querySelector('.qr')")
+assert page.run("!!document.querySelector('.qr')")
 assert read_roles() == {"Anna Lindqvist": ["admin", *READS.split(",")],
                         "Node 1": ["miner", *READS.split(","), "witness"]}
 requests = [event["params"]["request"] for event in browser.events if event["method"] == "Network.requestWillBeSent"]
@@ -100,15 +103,14 @@ posted, = (one["postData"] for one in requests if one["url"].endswith("/setup") 
 assert set(json.loads(posted)) == {"name", "token"} and PASSPHRASE not in posted
 
 # The link and the command work only once.
-assert send(REQUEST)[0] == 401 and not redirect.exists()
+assert socket.socket().connect_ex((host, int(port))) != 0 and not redirect.exists()
 assert "already belongs to a network" in node.cli("setup", "--no-open", code=2)
-guest = Page(browser, node, node.address)
-guest.see("Open your wallet")
 
 # The person needs nobody's approval to let a second admin in, and can read what she saves.
-guest.go("#welcome/join")
+guest = Page(browser, node, "#welcome/join")
 make_wallet(guest, "Ivo Petrov")
-page.click("Go to your office")
+page = Page(browser, node, "#sign-in")
+page.open_wallet(file)
 page.click("Answer")
 page.click("It is the same")
 page.click("Admin")
@@ -124,3 +126,4 @@ page.see("Saved, no second copy yet", ".me")
 page.reload()
 page.open_wallet(file)
 page.see("Zoë Ünal", "h1")
+wait_for("the advice", lambda: "has no other node, start it with --alone" in json.dumps(node.status()))

@@ -38,7 +38,7 @@ def take(address, name=None):
 
 
 def take_first_run(browser):
-    setup = Setup("first-run", "--no-open")
+    setup = Setup("first-run", "--no-open", "--api-origin", "https://registry.example.edu")
     tab = Page(browser, setup, setup.address)
     tab.fill("Name of the network", "Ostervik University")
     tab.save_pictures(OUT / "setup-name")
@@ -49,7 +49,7 @@ def take_first_run(browser):
     tab.download("Make it")
     tab.save_pictures(OUT / "setup-confirm")
     tab.click("Create the network")
-    tab.see("Your network is running")
+    tab.see("Your network is ready")
     tab.save_pictures(OUT / "setup-invite")
 
 

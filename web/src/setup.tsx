@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page of `jotchain setup`, which loads this script instead of main.tsx.  It creates the
-// network.  When the node runs, it starts the application in the same tab, so the key stays open.
+// network.  The command then opens the application in another tab; setup_server.hpp says why.
 import {signal} from "@preact/signals";
 import {ApiError, NetworkError} from "jotchain/errors";
-import {sleep} from "jotchain/time";
 import {type ComponentChildren as Children, render} from "preact";
 import {Card, CardForm, Input} from "./account/card";
 import {
   NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
 } from "./account/new_wallet";
-import {sharedOrigin} from "./members/common";
+import {Invitation} from "./members/common";
 import {route} from "./state/router";
 import {client} from "./state/session";
 import {chooseLanguage, t} from "./texts";
@@ -18,12 +17,10 @@ import {Button, Facts, Note} from "./ui/basics";
 type Plan = Awaited<ReturnType<typeof createWalletFile>> & {networkName: string; owner: string};
 
 const WAIT_SECONDS = 60;
-const POLL_SECONDS = 0.25;
 
 const root = document.getElementById("app")!;
 const step = signal<Children>(null);
 let secret = "";
-let created: {id: string; origin: string} | undefined;
 
 const callSetup = (body?: object) =>
   client.transport.request("/setup", {body, token: secret, timeoutSeconds: WAIT_SECONDS});
@@ -52,19 +49,6 @@ function MakeWallet({networkName}: {networkName: string}) {
   </Card>;
 }
 
-/**
- * The port is free for a moment before the node listens, so another user of the machine can take
- * it.  That user does not know the id of the network.  No script is loaded before the id is right.
- */
-async function waitForNode(id: string) {
-  for (const end = Date.now() + 1000 * WAIT_SECONDS; Date.now() < end; await sleep(POLL_SECONDS)) {
-    const network = await client.transport.request("/v1/network").catch(() => undefined);
-    if (network?.id === id) return;
-    if (network) break;
-  }
-  throw new Error(t.setup.notStarted);
-}
-
 function explainRefusal(error: unknown): never {
   const hasEnded = error instanceof ApiError && error.status === 401;
   throw hasEnded || error instanceof NetworkError ? new Error(t.setup.ended) : error;
@@ -72,16 +56,18 @@ function explainRefusal(error: unknown): never {
 
 async function createNetwork({wallet, networkName, owner}: Plan) {
   const token = await wallet.registrationRequest({name: owner});
-  const {id, origin} = created ??=
-    await callSetup({name: networkName, token}).catch(explainRefusal);
-  await waitForNode(id);
-  if (origin) sharedOrigin.value = origin;
-  await client.signIn(wallet).catch(() => {});  // The next page then leads to the sign-in.
+  const {origin} = await callSetup({name: networkName, token}).catch(explainRefusal);
   stopWatchingLink();
-  location.replace("#welcome/invite");
-  render(null, root);
-  await import("./main");
+  step.value = <Created origin={origin}/>;
 }
+
+/** `origin` is empty if other machines cannot reach the node. */
+const Created = ({origin}: {origin: string}) => <Card title={t.setup.created}>
+  <p>{t.setup.signIn}</p>
+  <p>{t.members.inviteAdmins}</p>
+  {origin ? <><Invitation origin={origin}/><p class="under">{t.setup.certificate}</p></>
+    : <Note kind="warn" title={t.setup.isLocal}>{t.setup.isLocalAdvice}</Note>}
+</Card>;
 
 /** A browser can lose a download without notice, and the network would then have no admin. */
 const Confirm = (plan: Plan) => <Card title={t.setup.findFile}>

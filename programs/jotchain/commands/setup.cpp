@@ -2,7 +2,9 @@
 // The node needs a key to mine and vote, and the key of the person never leaves the browser.  So
 // the network begins with two wallets.  That of the node signs blocks 0 to 2, and gives up the role
 // admin in block 2.  If it kept the role, the person could approve no important change without it.
+#include <cerrno>
 #include <filesystem>
+#include <fstream>
 
 #include "api/json_response.hpp"
 #include "ledger/tx.hpp"
@@ -81,10 +83,16 @@ void create_network_in_browser(SetupOptions& options) {
     if (options.network.founder.empty()) options.network.founder = "Node 1";
     options.network.prints_blocks = false;
 
-    SetupServer server{node::is_loopback_host(settings.api_address) ? settings.api_address
-                                                                    : "127.0.0.1",
-                       settings.api_port};
-    settings.api_port = server.port();
+    // If the port of the node is in use, the command must fail before it creates the network.
+    const node::HttpServer reservation{
+        {.address = "127.0.0.1", .port = settings.api_port},
+        [](const api::Request&, const node::Respond& respond) {
+            respond(
+                api::problem(404, "Not Found",
+                             "This node has no network yet. Open the link of `jotchain setup`."));
+        }};
+    settings.api_port = reservation.port();
+    SetupServer server;
     RedirectFile redirect{common.home + "/setup.html", server.link()};
     if (common.json)
         print_json(Json::object({{"event", "setup"}, {"link", server.link()}}));
@@ -97,10 +105,10 @@ void create_network_in_browser(SetupOptions& options) {
     for (;;) {
         const auto [body, respond] = server.wait_for_request();
         try {
-            const auto genesis = write_genesis_file(read_setup_request(options.network, body),
-                                                    *key.signer, common.home, dir);
-            return respond(api::json_response(Json::object(
-                {{"id", genesis.network.hex()}, {"origin", find_public_origin(settings)}})));
+            write_genesis_file(read_setup_request(options.network, body), *key.signer, common.home,
+                               dir);
+            return respond(
+                api::json_response(Json::object({{"origin", find_public_origin(settings)}})));
         } catch (const UsageError& error) {
             respond(api::problem(400, "Bad Request", error.what()));
         } catch (const RefusedError& error) {
@@ -109,18 +117,37 @@ void create_network_in_browser(SetupOptions& options) {
     }
 }
 
+/// The command that starts the node again, with the options that decide who can reach it.
+std::string describe_restart(const NodeOptions& options) {
+    const auto& settings = options.node;
+    auto text = std::string{program_invocation_name} + " node --mine --home " +
+                options.common.home + " --api-port " + std::to_string(settings.api_port);
+    if (!node::is_loopback_host(settings.api_address)) text += " --api " + settings.api_address;
+    if (!node::is_loopback_host(settings.listen)) text += " --listen " + settings.listen;
+    return text;
+}
+
 void set_up_network(SetupOptions options) {
     check_node_options(options.node);
     create_network_in_browser(options);
-    const auto& common = options.node.common;
-    if (!common.json)
-        print(
-            "Created the network. To start its node again later, run this command with your other "
-            "options:\n"
-            "  jotchain node --mine --api-port " +
-            std::to_string(options.node.node.api_port) + " --home " + common.home);
+    const auto common = options.node.common;
+    const auto origins = options.node.node.api_origins;  // with these, loopback accepts no login
+    // Only the running node knows which port it has got.
+    const auto show_office = [&, restart = describe_restart(options.node)] {
+        std::string local_url;
+        std::ifstream{common.home + "/api.url"} >> local_url;
+        const auto link = (origins.empty() ? local_url : origins.front()) + "/#sign-in";
+        if (!common.json)
+            print("Created the network. Sign in at " + link +
+                  "\nTo start the node again later, run this command with your other options:\n  " +
+                  restart);
+        if (!options.no_open) open_in_browser(link);
+    };
+    const bool detaches = options.node.detach;
     options.node.node.mine = true;
+    if (!detaches) options.node.node.when_ready = show_office;
     run_node(std::move(options.node), nullptr);
+    if (detaches) show_office();
 }
 
 }  // namespace

@@ -4,7 +4,7 @@ import {type Wallet, listJoinRequests, readJoinRequest, requestToJoin} from "jot
 import type {JoinRequest} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {Field} from "../forms/field";
-import {Invitation, SharedLink, nameMember, sharedOrigin, sortedMembers} from "../members/common";
+import {SharedLink, nameMember, sortedMembers} from "../members/common";
 import {nameOf, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo} from "../state/router";
@@ -40,15 +40,6 @@ const CreateNetwork = () => <Card title={t.account.create}>
   <Copyable text={SETUP_COMMAND}/>
   <p>{t.account.createNext}</p>
   <Footer/>
-</Card>;
-
-/** The last step of setup.tsx.  With --api-origin, the node accepts no login at this address. */
-const Invite = () => <Card title={t.setup.running}>
-  <p>{t.members.inviteAdmins}</p>
-  <Invitation/>
-  <Button class="main" href={walletId.value ? "#home" : `${sharedOrigin.value}/#sign-in`}>
-    {t.account.toOffice}
-  </Button>
 </Card>;
 
 /** A node does not keep such a request, so the link for the admin contains it. */
@@ -131,8 +122,6 @@ function Join() {
 
 export function WelcomePage({args: [step]}: PageProps) {
   if (step === "create") return <CreateNetwork/>;
-  if (step === "invite") return <Invite/>;
-  // The link of `jotchain setup` leads here if the network has been created.
-  if (walletId.value || step === "setup") return <SignInPage/>;
+  if (walletId.value) return <SignInPage/>;
   return step === "join" ? <Join/> : step === "lost" ? <Apply isLost/> : <Start/>;
 }

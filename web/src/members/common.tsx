@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import {computed, signal} from "@preact/signals";
+import {computed} from "@preact/signals";
 import {admins, hasRole, members} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -41,11 +41,10 @@ export function nameMember(id: string) {
   return showInvisible(name) + (countNamed(name) > 1 ? ` (${id.slice(0, 10)})` : "");
 }
 
-/** The address of the node for colleagues.  Only `jotchain setup` tells the page a better one. */
-export const sharedOrigin = signal(location.origin);
+type LinkProps = {link: string; origin?: string; children: string};
 
-export function SharedLink({link, children}: {link: string; children: string}) {
-  const url = `${sharedOrigin.value}/${link}`;
+export function SharedLink({link, origin = location.origin, children}: LinkProps) {
+  const url = `${origin}/${link}`;
   const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
   return <div class="shared-link" data-long={url.length > 300 || undefined}>
     <p>{children}</p>
@@ -55,7 +54,7 @@ export function SharedLink({link, children}: {link: string; children: string}) {
   </div>;
 }
 
-export const Invitation = () =>
-  <SharedLink link="#welcome/join">{t.members.invitation}</SharedLink>;
+export const Invitation = ({origin}: {origin?: string}) =>
+  <SharedLink link="#welcome/join" origin={origin}>{t.members.invitation}</SharedLink>;
 export const showInvitation = () =>
   showDialog(<Sheet title={t.members.invite}><Invitation/></Sheet>);

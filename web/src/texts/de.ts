@@ -496,11 +496,16 @@ const texts: typeof english = {
     checkDownloads:
       "Suchen Sie die Datei in Ihren Downloads. Ohne sie kann niemand andere aufnehmen.",
     create: "Netzwerk anlegen",
-    ended: "Dieser Link gilt nicht mehr. Wenn der Knoten läuft, laden Sie die Seite neu und " +
-      "melden Sie sich mit Ihrer Datei an. Sonst starten Sie „jotchain setup“ erneut.",
-    notStarted: "Das Netzwerk wurde angelegt, aber sein Knoten antwortet nicht. Lesen Sie die " +
-      "Meldungen von „jotchain setup“.",
-    running: "Ihr Netzwerk läuft",
+    ended: "Dieser Link gilt nicht mehr. Lesen Sie die Meldungen von „jotchain setup“.",
+    created: "Ihr Netzwerk ist bereit",
+    signIn: "Ihr Büro öffnet sich in einem neuen Tab. Melden Sie sich dort mit Ihrer Datei an. " +
+      "Die Adresse steht auch im Terminal. Wenn Sie es schließen, stoppt der Knoten, außer " +
+      "mit --detach.",
+    certificate: "Wenn der Knoten sein Zertifikat selbst erzeugt hat, warnen Browser beim ersten " +
+      "Besuch. Das Dokument „HTTPS“ erklärt, wie Sie es prüfen oder ersetzen.",
+    isLocal: "Andere Computer erreichen diesen Knoten nicht.",
+    isLocalAdvice: "Stoppen Sie ihn, und starten Sie ihn mit dem Befehl aus dem Terminal und " +
+      "diesen Optionen: --api 0.0.0.0 --listen 0.0.0.0",
   },
 
   account: {
@@ -606,7 +611,8 @@ const texts: typeof english = {
     invite: "Jemanden einladen",
     invitation:
       "Senden Sie diesen Link oder zeigen Sie den Code. Über die Aufnahme entscheidet ein Admin.",
-    localLink: "Diese Adresse funktioniert nur auf diesem Computer.",
+    localLink: "Diese Adresse funktioniert nur auf diesem Computer. Öffnen Sie diese Seite für " +
+      "andere unter der Adresse, unter der sie den Knoten erreichen.",
     needsFile:
       "Für Admin-Aufgaben melden Sie sich mit einer Wallet-Datei an oder nutzen die " +
       "Kommandozeile.",

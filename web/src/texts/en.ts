@@ -470,11 +470,15 @@ const texts = {
     onlyAdmin: "You will be the only admin.",
     checkDownloads: "Look for the file in your downloads. Without it, nobody can let others in.",
     create: "Create the network",
-    ended: "This link no longer works. If the node runs, reload this page and sign in with your " +
-      "file. Otherwise run “jotchain setup” again.",
-    notStarted: "The network was created, but its node does not answer. Read the messages of " +
-      "“jotchain setup”.",
-    running: "Your network is running",
+    ended: "This link no longer works. Read the messages of “jotchain setup”.",
+    created: "Your network is ready",
+    signIn: "Your office opens in a new tab, where you sign in with your file. The terminal shows " +
+      "its address, too. Closing that terminal stops the node, unless you gave --detach.",
+    certificate: "If the node has made its own certificate, browsers warn about it at the first " +
+      "visit. The document “HTTPS” says how to check or replace it.",
+    isLocal: "Colleagues on other computers cannot reach this node.",
+    isLocalAdvice: "Stop it, and start it with the command that the terminal shows and these " +
+      "options: --api 0.0.0.0 --listen 0.0.0.0",
   },
 
   account: {
@@ -577,7 +581,8 @@ const texts = {
     restore: "Restore",
     invite: "Invite a colleague",
     invitation: "Send this link, or let them scan the code. Nobody gets in before an admin agrees.",
-    localLink: "This address works only on this computer.",
+    localLink: "This address works only on this computer. For others, open this page under the " +
+      "address at which they reach the node.",
     needsFile: "For the work of an admin, sign in with a wallet file, or use the command line.",
     onlyAdmins: (admins: string) => `Only admins can approve: ${admins}.`,
     asksToJoin: (name: string) => `“${name}” asks to join.`,
