@@ -38,7 +38,7 @@ inline constexpr std::array<const char*, 8> kSimKeys{
 " @ONLY)
 add_executable(jotchain-sim sim/main.cpp)
 target_include_directories(jotchain-sim PRIVATE ${generated})
-target_link_libraries(jotchain-sim PRIVATE sim wallet jot_contracts fmt::fmt)
+target_link_libraries(jotchain-sim PRIVATE sim wallet jot_contracts jot_allocator fmt::fmt)
 
 if(JOT_PCH)
     foreach(program jotc jotchain jotchain-sim)

@@ -53,7 +53,7 @@ DATA = ("tests/fuzz/corpus/", "tests/vectors/chains/")
 EXEMPT = {"CHANGELOG.md", "docs/GLOSSARY.md", "scripts/plain_words.py"}
 
 NAME = re.compile(r"(?<![\w-])(" + "|".join(map(re.escape, NAMES)) + r")(?![\w-])")
-PHRASE = re.compile("|".join(rf"(?P<p{i}>\b({phrase})\b)" for i, phrase in enumerate(PHRASES)), re.I)
+PHRASE = re.compile(r"\b(?:" + "|".join(PHRASES) + r")\b", re.I)
 
 
 def sources(root):
@@ -67,8 +67,7 @@ def find_faults(line):
     for match in NAME.finditer(line):
         yield match[0], "the new name; see CHANGELOG.md and docs/GLOSSARY.md"
     for match in PHRASE.finditer(line):
-        index = next(i for i in range(len(PHRASES)) if match[f"p{i}"])
-        yield match[0], list(PHRASES.values())[index]
+        yield match[0], next(instead for phrase, instead in PHRASES.items() if re.fullmatch(phrase, match[0], re.I))
 
 
 def check(root):

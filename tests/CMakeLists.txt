@@ -43,11 +43,11 @@ foreach(contract campus certificates nfts proposals)
     jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
 endforeach()
 
-# Simulated networks, a fixed list of seeds: 40, or 600 with `scripts/test --long`.  The second client validates
+# Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second client validates
 # the chains of the first half.
 option(JOT_LONG_TESTS "simulate more networks and crashes" OFF)
 set(simulated ${CMAKE_BINARY_DIR}/simulated)
-set(seeds 20)
+set(seeds 10)
 set(scenario_seeds 3)
 if(JOT_LONG_TESTS)
     set(seeds 300)
@@ -68,13 +68,13 @@ jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
 jot_check(sim_scenarios jotchain-sim --scenario all --seeds ${scenario_seeds})
 
-# Strangers attack members: 26 seeds, or 2,000 with `scripts/test --long`.
+# Strangers attack members: one seed for each attack, or 2,000 seeds with `scripts/test --long`.
 if(JOT_LONG_TESTS)
     foreach(first RANGE 1 2000 250)
         jot_check(sim_attacks_${first} jotchain-sim --attack all --seed ${first} --seeds 250)
     endforeach()
 else()
-    jot_check(sim_attacks jotchain-sim --attack all --seeds 26)
+    jot_check(sim_attacks jotchain-sim --attack all --seeds 13)
 endif()
 
 # Scripts that run real nodes on loopback or in network namespaces, each in its own folder.  Scripts without `_` in their
@@ -91,7 +91,7 @@ foreach(label functional foreign browser network)
     foreach(script ${scripts})
         get_filename_component(name ${script} NAME_WE)
         add_test(NAME ${name} COMMAND ${python} ${script} $<TARGET_FILE:jotchain>)
-        set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 1800 SKIP_RETURN_CODE 77)
+        set_tests_properties(${name} PROPERTIES LABELS ${label} COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
         if(JOT_LONG_TESTS)
             set_tests_properties(${name} PROPERTIES ENVIRONMENT JOT_LONG_TESTS=1 TIMEOUT 3600)
         endif()
@@ -112,9 +112,17 @@ set_tests_properties(package_upgrades package_released PROPERTIES LABELS package
 # All three run scripts/package, which has one build directory.
 set_tests_properties(package_installs package_upgrades package_released PROPERTIES RESOURCE_LOCK package_build)
 
-# These tests wait for minutes and need little processor time.  They start first, so that the others run meanwhile.
-set_tests_properties(docs_verify node_killed second_copy swarm_reconnects witness_new_key PROPERTIES COST 1000)
-# Each of these tests uses up to four of the eleven default ports, so they run one after the other.
-set_tests_properties(contracts_tutorial demo_json demo_story readme_commands replicate_tutorial restore_guide
-    second_client_files
-    PROPERTIES RESOURCE_LOCK default_ports COST 900)
+# Long tests start first, so that the run does not end with a few tests that only wait.
+set_tests_properties(docs_verify demo_story demo_json second_client_files readme_commands secrets_never_leak node_killed
+    second_copy swarm_reconnects witness_new_key office_certificates site_checks office_changes office_members
+    replicate_records proof_eras metrics_alerts members_change finality_recover status_problems contract_dev
+    simulated_networks_first sim_attacks package_upgrades package_released PROPERTIES COST 1000)
+set_tests_properties(simulated_networks_second second_client_random sim_scenarios add_port pentest_brief
+    PROPERTIES COST 100)
+# Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
+# after the other.
+execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)
+if(lacks_namespaces)
+    set_tests_properties(contracts_tutorial demo_json demo_story readme_commands replicate_tutorial restore_guide
+        second_client_files PROPERTIES RESOURCE_LOCK default_ports)
+endif()

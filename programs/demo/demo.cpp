@@ -156,6 +156,8 @@ class Demo {
                            "0",
                            "--interval",
                            "1",
+                           "--difficulty",
+                           std::to_string(options_.difficulty),
                            "--miner-spacing",
                            "2",
                            "--segment-blocks",

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstdint>
 #include <string>
 
 namespace programs {
 
 struct DemoOptions {
     std::string folder = "jotchain-demo";
-    bool keep = false;   // let the nodes continue to run
-    bool trace = false;  // write detailed logs of the nodes
+    std::int64_t difficulty = 0;  // 0: the default of `network create`
+    bool keep = false;            // let the nodes continue to run
+    bool trace = false;           // write detailed logs of the nodes
     bool json = false;
 };
 

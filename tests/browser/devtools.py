@@ -19,6 +19,11 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
 from harness import wait_for  # noqa: E402
 
 ANSWER_SECONDS = 60
+# Animations, and pages that the browser renders for its own window, would take a third of the processor time.
+SAVE_PROCESSOR_TIME = [
+    "--force-prefers-reduced-motion", "--disable-extensions",
+    "--disable-features=InitialWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIReloadButton,"
+    "SpareRendererForSitePerProcess,Translate,OptimizationHints,MediaRouter"]
 NAVIGATION_ERRORS = ["target navigated", "context was destroyed", "Cannot find default execution context"]
 
 
@@ -43,7 +48,7 @@ class Browser:
             self.process = subprocess.Popen(
                 [*fair, "chromium", "--headless=new", "--remote-debugging-pipe", "--no-first-run",
                  "--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking",
-                 "--disable-component-update", "--no-proxy-server", *root, *options,
+                 "--disable-component-update", "--no-proxy-server", *SAVE_PROCESSOR_TIME, *root, *options,
                  f"--user-data-dir={self.folder}/profile", "about:blank"],
                 preexec_fn=set_descriptors, close_fds=False, stdin=subprocess.DEVNULL, stdout=log,
                 stderr=log)

@@ -15,6 +15,7 @@ from cryptography.hazmat.primitives.serialization import load_pem_private_key
 TESTS = pathlib.Path(__file__).parents[1]
 sys.path.insert(0, str(TESTS / "functional"))
 from harness import FOLDER, Node, claims_of, jotchain, student, wait_for
+from inprocess import run_python
 from verifypage import verify_in_page
 
 page = (TESTS.parent / "docs/VERIFY.md").read_text()
@@ -61,8 +62,7 @@ def run(token, known):
     """Returns the facts that the Python program prints, or its error message."""
     file = FOLDER / "a.proof"
     file.write_text(token + "\n")
-    result = subprocess.run(["/usr/bin/python3", FOLDER / "verify_proof.py", file, known], timeout=60,
-                            capture_output=True, text=True)
+    result = run_python(FOLDER / "verify_proof.py", file, known)
     assert result.returncode == 0 or not result.stdout, result
     return [json.loads(line) for line in result.stdout.splitlines()[1:]] if result.returncode == 0 else result.stderr
 
@@ -80,6 +80,7 @@ for name, token in proofs.items():
     assert isinstance(found, list), (name, found)
     option = "--pin" if name == "pinned" else "--network"
     ours = json.loads(jotchain("verify", FOLDER / "a.proof", "--json", option, known_block(name)))
+    subprocess.run(["/usr/bin/python3", FOLDER / "verify_proof.py", FOLDER / "a.proof", known_block(name)], check=True)
     in_page = verify_in_page(FOLDER / "a.proof", known_block(name))
     if name == "receipt":
         assert [ours["receipt"]] == found and in_page["receipt"] == ours["receipt"], (found, ours, in_page)

@@ -17,6 +17,7 @@ from cryptography.hazmat.primitives.serialization import load_pem_private_key
 TESTS = pathlib.Path(__file__).parents[1]
 sys.path.insert(0, str(TESTS / "functional"))
 from harness import FOLDER, Node, student
+from inprocess import run_python
 
 page = (TESTS.parent / "docs/VERIFY.md").read_text()
 programs = re.findall(r"```(bash|python)\n(.*?)```", page, re.S)
@@ -81,7 +82,7 @@ changed_file = FOLDER / "changed.txt"
 def check_refused(program, content, reason=""):
     assert content != original
     changed_file.write_bytes(content)
-    result = run(program, changed_file)
+    result = run_python(PYTHON[1], changed_file) if program is PYTHON else run(program, changed_file)
     assert result.returncode != 0 and "head" not in result.stdout, (reason, result.stdout)
     assert reason in result.stderr, (reason, result.stderr)
 
@@ -97,6 +98,8 @@ for at in [*((first + last) // 2 for first, last in parts), end - 2, end - 1]:
     check_refused(PYTHON, changed(at))
 for at in [*range(60, end, end // 12), end - 2, end - 1]:
     check_refused(SHELL, changed(at))
+changed_file.write_bytes(original)
+assert f"head {head}" in run_python(PYTHON[1], changed_file).stdout
 
 # Variants of the last block, signed with the key of its miner.  Each has one error.
 key = load_pem_private_key(pem.read_bytes(), None)
@@ -164,3 +167,5 @@ for content, shell_error, python_error in [
         (rewrite(admission(sign(wallet))), "signature of wallet", "Signature")]:
     check_refused(SHELL, content, shell_error)
     check_refused(PYTHON, content, python_error)
+# After an error in arithmetic, bash leaves the loop and goes on with the next line.
+check_refused(SHELL, rewrite(has_work=False, difficulty=1e100), "refused")

@@ -8,8 +8,10 @@ import re
 import signal
 import subprocess
 
-from harness import (ENV, FOLDER, JOTCHAIN, TESTS, create_network, wait_for, wait_for_same_head,
-                     wait_until_idle)
+from harness import (ENV, FOLDER, JOTCHAIN, TESTS, create_network, use_private_network, wait_for,
+                     wait_for_same_head, wait_until_idle)
+
+use_private_network()
 
 tutorial = (TESTS.parent / "docs/CONTRACTS.md").read_text().partition("## Reference")[0]
 parts = re.findall(r"^```(\w+)( \w+)?\n(.*?)^```$", tutorial, re.M | re.S)

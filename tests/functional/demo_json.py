@@ -4,9 +4,11 @@ import http.client
 import json
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, fetch, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, fetch, use_private_network, wait_for
 
-run = subprocess.Popen([JOTCHAIN, "demo", "--json", "--folder", str(FOLDER / "demo")], env=ENV,
+use_private_network()
+
+run = subprocess.Popen([JOTCHAIN, *QUICK_DEMO, "--json", "--folder", str(FOLDER / "demo")], env=ENV,
                        stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
 # Each of these requests is a line in the log of peer 1.  Together they are more than a pipe holds.

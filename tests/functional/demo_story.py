@@ -13,7 +13,9 @@ import subprocess
 import jwt
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_unwrap
-from harness import ENV, FOLDER, JOTCHAIN, download_with_aria2
+from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, download_with_aria2, use_private_network
+
+use_private_network()
 
 STEPS = [
     r"jotchain demo: a network of three nodes on this machine",
@@ -146,7 +148,7 @@ def check_tokens(blocks):
 
 
 folder = FOLDER / "demo"
-run = subprocess.run([JOTCHAIN, "demo", "--keep", "--folder", str(folder)], env=ENV, timeout=600,
+run = subprocess.run([JOTCHAIN, *QUICK_DEMO, "--keep", "--folder", str(folder)], env=ENV, timeout=600,
                      capture_output=True, text=True)
 kept = re.search(r"To stop the nodes: kill ([\d ]+)", run.stdout)
 peers = [int(pid) for pid in kept[1].split()] if kept else []

@@ -1,5 +1,7 @@
 """Nodes are killed with SIGKILL at random moments, and between writing and syncing a block.  Each one restarts,
 catches up and has the same state as the others.  A node that was suspended for 30 seconds catches up, too."""
+import contextlib
+import json
 import pathlib
 import random
 import signal
@@ -7,7 +9,9 @@ import subprocess
 import threading
 import time
 
-from harness import ENV, FOLDER, JOTCHAIN, create_network, student, wait_for, wait_for_same_head
+from harness import ENV, FOLDER, create_network, student, wait_for, wait_for_same_head
+import jotchain
+from wallets import client_of
 
 ROUNDS = 20
 random.seed(1)
@@ -32,12 +36,13 @@ submitted = [0, 0, 0]
 
 def submit(index):
     """Submits transactions until the test is finished.  While the node is down, they fail."""
-    while not finished.is_set():
-        number = 1000 * index + submitted[index]
-        result = subprocess.run([JOTCHAIN, "submit", student(number), "--no-wait", "--home",
-                                 nodes[index].home], env=ENV, capture_output=True)
-        submitted[index] += result.returncode == 0
-        finished.wait(0.2)
+    node = nodes[index]
+    wallet = jotchain.Wallet.open(node.home / "wallet.jwe", ENV["JOTCHAIN_PASSPHRASE"])
+    while not finished.wait(0.5):
+        client = client_of(node, retry_seconds=0)  # the port of the API changes at each start
+        with contextlib.suppress(jotchain.JotchainError):
+            client.submit(json.loads(student(1000 * index + submitted[index])), wallet=wallet)
+            submitted[index] += 1
 
 
 submitters = [threading.Thread(target=submit, args=(i,)) for i in range(3)]
@@ -75,7 +80,7 @@ finally:
     for thread in submitters:
         thread.join()
 state = wait_for_same_head(nodes, 60)
-assert state["height"] > 20
+assert state["height"] > 20 and all(submitted), submitted
 for node in nodes:  # after a restart, each node has the same state from its files
     node.kill(signal.SIGTERM)
     node.start(port=node.port)

@@ -5,8 +5,10 @@ import re
 import shutil
 import subprocess
 
-from harness import JOTCHAIN, TESTS, wait_for
+from harness import JOTCHAIN, TESTS, use_private_network, wait_for
 from postgres import AS_OWNER, SERVER_ENV, make_folder
+
+use_private_network()
 
 page = (TESTS.parent / "docs/POSTGRESQL.md").read_text()
 tutorial = re.search(r"^## Tutorial\n(.*?)^## ", page, re.S | re.M)[1]

@@ -10,8 +10,10 @@ import re
 import shutil
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, course, student, wait_for, wait_for_peers
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, course, student, use_private_network, wait_for, wait_for_peers
 from keyfiles import decrypt, find_recovery_code
+
+use_private_network()
 
 GUIDE = (TESTS.parent / "docs/OPERATIONS.md").read_text()
 PATH = f"{pathlib.Path(JOTCHAIN).resolve().parent}:{os.environ['PATH']}"
@@ -75,7 +77,8 @@ assert "the settings of the office" in (office.home / "jotchain.toml").read_text
 assert "restored from a backup" in run(start)
 final = check_final(run(submit), final)
 assert set(peer.records("courses")) == {"C001", "C100"}
-assert json.loads(office.cli("state", "students", "S001"))["name"] == "Zoë"  # only the backup had this value
+wait_for("the name, which only the backup had",
+         lambda: json.loads(office.cli("state", "students", "S001"))["name"] == "Zoë")
 
 recover, = commands_of("A lost passphrase")
 keys = decrypt(office.home / "private.jwe", ENV["JOTCHAIN_PASSPHRASE"])

@@ -6,10 +6,14 @@ import json
 import re
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, create_network, jotchain, student, wait_for
+from harness import (ENV, FOLDER, JOTCHAIN, QUICK_DEMO, TESTS, Node, create_network, jotchain, student,
+                     use_private_network, wait_for)
 from compose import Signer  # in tests/second_client
 from disclosures import seal_value
 from encoding import canonical
+from inprocess import run_python
+
+use_private_network()
 
 CLIENT = TESTS / "second_client/verify.py"
 
@@ -39,7 +43,7 @@ def rule_of(text, case):
     """The rule by which both clients refuse the text, or None if both accept it."""
     changed = FOLDER / "changed.txt"
     changed.write_text(text)
-    ours = subprocess.run(["/usr/bin/python3", CLIENT, changed], capture_output=True, text=True)
+    ours = run_python(CLIENT, changed)
     theirs = subprocess.run([JOTCHAIN, "verify", changed], env=ENV, capture_output=True, text=True)
     assert theirs.returncode == 1 and ours.returncode <= 1, (case, ours, theirs)  # no trust file
     rules = [re.search(r"rule (\d\.\d\d)", client.stdout) for client in (ours, theirs)]
@@ -68,7 +72,7 @@ def stored_blocks(home):
 assert verify(code=2) == "" and verify(FOLDER / "none.txt", code=2) == ""
 
 # All files of blocks in the data directories of the demo.
-jotchain("demo", "--json", "--folder", FOLDER / "demo", timeout=600)
+jotchain(*QUICK_DEMO, "--json", "--folder", FOLDER / "demo", timeout=600)
 directories = sorted((FOLDER / "demo").glob("peer*"))
 assert len(directories) == 4, directories
 for directory in directories:

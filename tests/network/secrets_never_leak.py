@@ -15,7 +15,7 @@ import urllib.parse
 import urllib.request
 
 import nodes  # moves this test into its own namespaces
-from harness import ENV, FOLDER, JOTCHAIN, Node, fetch, student, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, Node, fetch, student, wait_for
 from encoding import from_base64url
 from jwe import decrypt_key_file, decrypt_private_log
 from leaks import Capture, find_leaks
@@ -79,7 +79,7 @@ class DemoNode(Node):
 
 # The API of the demo is plain HTTP on loopback, which carries names to those who may read them.
 capture = Capture()
-command("demo", "--folder", FOLDER / "demo", "--json", "--trace")
+command(*QUICK_DEMO, "--folder", FOLDER / "demo", "--json", "--trace")
 demo_streams = capture.stop()
 assert '"event":"synced"' in (FOLDER / "demo/peer1/node.log").read_text()
 seen["packets of the demo's swarm"] = b"".join(text for ports, text in demo_streams.items() if min(ports) <= 6891)

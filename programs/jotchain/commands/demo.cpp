@@ -16,6 +16,9 @@ void add_demo(CommandLine& line) {
     command.add_text("--folder DIR", options.folder,
                      "directory for the data directories of the nodes; replaces the files of an "
                      "earlier demo");
+    command.add_number("--difficulty NUMBER", options.difficulty, {0, std::int64_t{1} << 52},
+                       "expected number of attempts to mine a block (default: what one thread of "
+                       "this machine does in a second)");
     command.add_flag("--keep", options.keep,
                      "import sample data, and let the nodes continue to run");
     command.add_flag("--trace", options.trace, "write a detailed log of each node to its node.log");
