@@ -9,7 +9,6 @@ import subprocess
 import sys
 
 import jwt
-from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.asymmetric.padding import PKCS1v15
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
@@ -23,7 +22,7 @@ page = (TESTS.parent / "docs/VERIFY.md").read_text()
 programs = re.findall(r"```(bash|python)\n(.*?)```", page, re.S)
 assert [kind for kind, _ in programs] == ["python", "bash", "bash", "python"]
 _, fetch_sh, verify_sh, verify_py = (text for _, text in programs)  # the first one verifies proofs
-assert (fetch_sh + verify_sh).count("\n") <= 60 and verify_py.count("\n") <= 30
+assert (fetch_sh + verify_sh).count("\n") <= 60 and verify_py.count("\n") <= 35
 (FOLDER / "fetch.sh").write_text(fetch_sh)
 (FOLDER / "verify.sh").write_text(verify_sh)
 (FOLDER / "verify.py").write_text(verify_py)
@@ -40,21 +39,26 @@ def payload_of(token):
 
 # The network uses a known key, so that the test can sign invalid blocks with it.
 pem = TESTS / "keys/founder.pem"
-node, member = Node("founder"), Node("member")
+node, member, replacement, proposed = map(Node, ("founder", "member", "replacement", "proposed"))
 node.cli("wallet", "import", pem)
 node.cli("network", "create", "--name", "verify", "--difficulty", "256", "--single-admin")
 node.start("--alone")
-member.cli("wallet", "new")
+for owner, name in ((member, "alice"), (replacement, "bob"), (proposed, "carol")):
+    owner.cli("wallet", "import", TESTS / f"keys/{name}.pem")
 token = FOLDER / "member.token"
 token.write_text(member.cli("wallet", "token", "--name", "Zoë", "--network", node.network))
 node.cli("submit", student(1))
 node.cli("admit", token, "--role", "registrar")
-member.cli("submit", student(2), "--node", node.api)
-node.cli("submit", json.dumps([json.loads(student(number)) for number in (3, 4)]))
-for last_number in range(5, 30):  # until the chain contains votes, but its last block does not
+member.cli("wallet", "set-key", replacement.home / "wallet.jwe", "--node", node.api)
+replacement.cli("submit", student(2), "--node", node.api)
+registration = {"action": "register_wallet", "roles": ["registrar"],
+                "token": proposed.cli("wallet", "token", "--name", "Carol", "--network", node.network)}
+node.cli("submit", json.dumps({"action": "propose_change", "actions": [registration]}))
+proposed.cli("submit", json.dumps([json.loads(student(number)) for number in (3, 4)]), "--node", node.api)
+for last_number in range(5, 30):  # until the chain contains votes
+    has_votes = node.get("/v1/state/finality/now")["justified"] > 0
     height = json.loads(node.cli("submit", student(last_number), "--json"))["height"]
-    voted = node.get("/v1/state/finality/now")["justified"] > 0
-    if voted and len(node.get(f"/v1/blocks/{height}")["entries"]) == 1:
+    if has_votes:
         break
 node.cli("block", "export", "0", str(height))
 
@@ -65,107 +69,190 @@ for name, last in (("registration_blocks", 2), ("blocks", height)):
     assert result.returncode == 0, result.stdout + result.stderr
     assert (folder / f"{name}.txt").read_bytes() == (node.home / f"{name}.txt").read_bytes()
     head = node.get(f"/v1/blocks/{last}")["id"]
-    for program in (SHELL, PYTHON):
+    for program in (PYTHON, SHELL):
         result = run(program, f"{name}.txt", folder)
         assert result.returncode == 0, result.stdout + result.stderr
         for fact in (f"network {node.network}", f"blocks 0 to {last},", f"head {head}"):
             assert fact in result.stdout, (fact, result.stdout)
     tokens = (folder / f"{name}.txt").read_text().split()
     actions = [action for line in tokens for action in payload_of(line).get("actions", [])]
+    actions += [inner for action in actions for inner in action.get("actions", [])]
     count = len(tokens) + sum("token" in action for action in actions)
-    assert f", {count} signatures," in run(SHELL, f"{name}.txt", folder).stdout
+    assert f", {count} signatures," in result.stdout  # only the shell program counts them
 
 original = (node.home / "blocks.txt").read_bytes()
-changed_file = FOLDER / "changed.txt"
+node.kill()
 
-
-def check_refused(program, content, reason=""):
-    assert content != original
-    changed_file.write_bytes(content)
-    result = run_python(PYTHON[1], changed_file) if program is PYTHON else run(program, changed_file)
-    assert result.returncode != 0 and "head" not in result.stdout, (reason, result.stdout)
-    assert reason in result.stderr, (reason, result.stderr)
-
-
-def changed(at):
-    return original[:at] + bytes([original[at] ^ 1]) + original[at + 1:]
-
-
-# One byte in each part of each token, and the last bytes of the file.
-end = len(original)
-parts = [match.span() for match in re.finditer(rb"[^.\n]+", original)]
-for at in [*((first + last) // 2 for first, last in parts), end - 2, end - 1]:
-    check_refused(PYTHON, changed(at))
-for at in [*range(60, end, end // 12), end - 2, end - 1]:
-    check_refused(SHELL, changed(at))
-changed_file.write_bytes(original)
-assert f"head {head}" in run_python(PYTHON[1], changed_file).stdout
-
-# Variants of the last block, signed with the key of its miner.  Each has one error.
-key = load_pem_private_key(pem.read_bytes(), None)
-other = rsa.generate_private_key(65537, 2048)
-lines = original.decode().splitlines()
-at = max(i for i, line in enumerate(lines) if line.startswith(lines[0].split(".")[0]))
-before, (block, entry) = lines[:at], lines[at:]
+# The other cases use short chains, which the test builds on the node's block 0.
+genesis = original.decode().split()[0]
+founder, other, third = (load_pem_private_key((TESTS / f"keys/{name}.pem").read_bytes(), None)
+                         for name in ("founder", "alice", "bob"))
 
 
 def b64(octets):
     return base64.urlsafe_b64encode(octets).rstrip(b"=").decode()
 
 
-def input_of(head, payload):
-    return head + "." + b64(json.dumps(payload, separators=(",", ":")).encode())
+def compact(value):
+    return json.dumps(value, separators=(",", ":")).encode()
 
 
-def sign(text, by=key):
-    return text + "." + b64(by.sign(text.encode(), PKCS1v15(), SHA256()))
+def sha256(text):
+    return hashlib.sha256(text.encode()).hexdigest()
 
 
-def rewrite(entry=entry, has_work=True, **change):
-    """Returns the file with a changed last block, which has the required proof of work, or not."""
-    entries_root = hashlib.sha256(b"\0" + entry.encode()).hexdigest()
-    payload = {**payload_of(block), "entries": {"count": 1, "root": entries_root}, **change}
+def jwk_of(key):
+    modulus = key.public_key().public_numbers().n.to_bytes(key.key_size // 8, "big")
+    return {"e": "AQAB", "kty": "RSA", "n": b64(modulus)}
+
+
+def kid_of(key):
+    return b64(hashlib.sha256(compact(jwk_of(key))).digest())
+
+
+def input_of(kind, payload, key):
+    return b64(compact({"alg": "RS256", "kid": kid_of(key), "typ": f"{kind}+jwt"})) + "." + b64(compact(payload))
+
+
+def sign(text, key):
+    return text + "." + b64(key.sign(text.encode(), PKCS1v15(), SHA256()))
+
+
+def token_of(kind, payload, key=founder, forger=None):
+    """Returns a token whose header names `key`.  If there is a forger, it signs the token."""
+    return sign(input_of(kind, payload, key), forger or key)
+
+
+def transaction(*actions, **signer):
+    return token_of("transaction", {"aud": node.network, "seq": 1, "actions": actions}, **signer)
+
+
+def vote(**signer):
+    return token_of("vote", {"aud": node.network}, **signer)
+
+
+def wallet(forger=None, **change):
+    return token_of("wallet", {"name": "other", "jwk": jwk_of(other), **change}, other, forger)
+
+
+def function(**signer):
+    return token_of("function", {"name": "example"}, **signer)
+
+
+def action(name, token):
+    return {"action": name, "token": token}
+
+
+def proposal(*actions):
+    return {"action": "propose_change", "actions": actions}
+
+
+def evidence(*votes):
+    return {"action": "evidence", "votes": votes}
+
+
+def mine(*lines, before=(genesis,), work=256, key=founder, **change):
+    """Returns the lines `before`, and a block with at most one entry.  Its hash meets the difficulty `work`.
+    If `work` is None, the hash does not even meet the difficulty 2."""
+    parent = [line for line in before if "prev_hash" in payload_of(line)][-1]
+    payload = {"height": payload_of(parent)["height"] + 1, "prev_hash": sha256(parent), "iat": 1, "difficulty": 256,
+               "work": "0" * 32, "entries": {"count": len(lines), "root": root_of(*lines)}, **change}
     for number in range(100_000):
-        text = input_of(block.split(".")[0], {**payload, "nonce": f"again{number:07}"})
-        work = int(hashlib.sha256(text.encode()).hexdigest(), 16) * payload["difficulty"]
-        if (work < 2**256) == has_work:
-            return "".join(line + "\n" for line in [*before, sign(text), entry]).encode()
+        text = input_of("block", {**payload, "nonce": f"again{number:07}"}, key)
+        work_hash = int(sha256(text), 16)
+        if work_hash * work < 2**256 if work else work_hash >= 2**255:
+            return [*before, sign(text, key), *lines]
     raise AssertionError("no nonce")
 
 
-def head_of(kid, typ):
-    header = {"alg": "RS256", "kid": kid, "typ": typ}
-    return b64(json.dumps(header, separators=(",", ":")).encode())
+def root_of(entry=None):
+    return sha256("\0" + entry if entry else "")
 
 
-head, fields = entry.split(".")[0], payload_of(entry)
-number = other.public_key().public_numbers().n.to_bytes(256, "big")
-jwk = {"e": "AQAB", "kty": "RSA", "n": b64(number)}
-kid = b64(hashlib.sha256(json.dumps(jwk, separators=(",", ":")).encode()).digest())
-wallet = input_of(head_of(kid, "wallet+jwt"), {"name": "other", "jwk": jwk})
+def with_actions(*actions):
+    return mine(transaction(*actions))
 
 
-def admission(wallet):
-    action = {"action": "register_wallet", "roles": [], "token": wallet}
-    return sign(input_of(head, {**fields, "actions": [action]}))
+def content_of(lines):
+    return "".join(line + "\n" for line in lines).encode()
 
 
-for program in (SHELL, PYTHON):
-    for valid in (rewrite(), rewrite(admission(sign(wallet, other)))):
-        changed_file.write_bytes(valid)
-        result = run(program, changed_file)
-        assert result.returncode == 0 and f"blocks 0 to {height}," in result.stdout, result.stderr
-by_another = sign(input_of(head_of(kid, "transaction+jwt"), fields), other)
-for content, shell_error, python_error in [
-        (rewrite(prev_hash="0" * 64), "link", "link"),
-        (rewrite(height=height + 1), "link", "link"),
-        (rewrite(has_work=False), "work", "work"),
-        (rewrite(difficulty=0), "work", "work"),
-        (rewrite(entries={"count": 1, "root": "0" * 64}), "root of entries", "entries"),
-        (rewrite(sign(entry.rsplit(".", 1)[0], other)), "signature of transaction", "Signature"),
-        (rewrite(by_another), "key of transaction", kid),
-        (rewrite(admission(sign(wallet))), "signature of wallet", "Signature")]:
-    check_refused(SHELL, content, shell_error)
-    check_refused(PYTHON, content, python_error)
-# After an error in arithmetic, bash leaves the loop and goes on with the next line.
-check_refused(SHELL, rewrite(has_work=False, difficulty=1e100), "refused")
+def verify(program, content):
+    file = FOLDER / "changed.txt"
+    file.write_bytes(content)
+    return run_python(PYTHON[1], file) if program is PYTHON else run(program, file)
+
+
+def check_refused(program, content, reason="", case=""):
+    result = verify(program, content)
+    assert result.returncode == 1 and "head" not in result.stdout, (case, program, result)
+    assert reason in result.stderr, (case, reason, result.stderr)
+
+
+# Each way to add a key lets it sign from the next block on.
+admission, new_key = action("register_wallet", wallet()), action("set_key", wallet())
+by_other, plain = transaction(key=other), transaction()
+all_kinds = mine(vote(key=other), before=with_actions(admission, action("register_function", function())))
+for lines in [
+        mine(), mine(plain), all_kinds,
+        mine(by_other, before=with_actions(new_key), key=other),
+        mine(by_other, before=with_actions(proposal(admission))),
+        mine(by_other, before=with_actions(proposal(new_key))),
+        with_actions(new_key, evidence(vote(), vote(key=other))),
+        with_actions({"action": "example", "token": "", "actions": [action("set_key", "")]})]:  # a contract's arguments
+    head = sha256([line for line in lines if "prev_hash" in payload_of(line)][-1])
+    for program in (SHELL, PYTHON):
+        result = verify(program, content_of(lines))
+        assert result.returncode == 0 and f"head {head}" in result.stdout, (program, result)
+
+# One byte in each part of each token, and the last bytes of the file.
+for program, content in ((PYTHON, original), (SHELL, content_of(all_kinds))):
+    assert verify(PYTHON, content).returncode == 0
+    middles = [sum(match.span()) // 2 for match in re.finditer(rb"[^.\n]+", content)]
+    for at in [*middles, len(content) - 2, len(content) - 1]:
+        check_refused(program, content[:at] + bytes([content[at] ^ 1]) + content[at + 1:], case=at)
+
+# Blocks that a dishonest miner has signed.  Each has one error.
+FORM, LINK, WORK = ("form of the block",) * 2, ("link",) * 2, ("proof of work",) * 2
+FORGED_WALLET, UNREADABLE = ("signature of wallet", "Signature"), ("unreadable token", "DecodeError")
+link_and_root = f"{node.network} {root_of(plain)}"
+forged_admission = action("register_wallet", wallet(forger=third))
+forged_key = action("set_key", wallet(forger=third))
+forged_function = action("register_function", function(forger=third))
+two_keys = wallet(jwk=jwk_of(third), network={"founder": {"jwk": jwk_of(other)}})
+for case, (lines, reasons) in {
+        "wrong link": (mine(plain, prev_hash="0" * 64), LINK),
+        "link with spaces": (mine(plain, prev_hash=link_and_root, entries={"count": 1, "root": ""}), ("form", "link")),
+        "null link": (mine(plain, prev_hash=None, entries={"count": 1, "root": link_and_root}), ("form", "link")),
+        "wrong height": (mine(plain, height=2), LINK),
+        "fractional height": (mine(plain, height=1.9), FORM),
+        "no work": (mine(plain, work=None), WORK),
+        "difficulty 0": (mine(plain, difficulty=0), ("form", "proof of work")),
+        "difficulty below 1": (mine(plain, difficulty=1e-9, work=None), FORM),
+        "difficulty 2^64": (mine(plain, difficulty=2**64, work=384), FORM),  # jq rounds it to 2^64 + 384
+        "difficulty 1e100": (mine(plain, difficulty=1e100, work=None), FORM),
+        "negative count": (mine(entries={"count": -5, "root": root_of()}), FORM),
+        "missing entry": (mine(plain, entries={"count": 2, "root": root_of(plain)}), ("missing", "StopIteration")),
+        "wrong root": (mine(plain, entries={"count": 1, "root": "0" * 64}), ("root of entries",) * 2),
+        "unknown miner": (mine(key=other), ("key of block", kid_of(other))),
+        "unknown sender": (mine(by_other), ("key of transaction", kid_of(other))),
+        "forged transaction": (mine(transaction(forger=other)), ("signature of transaction", "Signature")),
+        "forged wallet": (with_actions(forged_admission), FORGED_WALLET),
+        "forged new key": (with_actions(forged_key), FORGED_WALLET),
+        "forged wallet in a proposal": (with_actions(proposal(forged_admission)), FORGED_WALLET),
+        "forged new key in a proposal": (with_actions(proposal(forged_key)), FORGED_WALLET),
+        "forged function in a proposal": (with_actions(proposal(forged_function)), ("signature of func", "Signature")),
+        "forged evidence": (with_actions(evidence(vote(), vote(forger=third))), ("signature of vote", "Signature")),
+        "key of the same block": (with_actions(admission, action("register_function", function(key=other))),
+                                  ("key of function", kid_of(other))),
+        "empty wallet token": (with_actions(action("register_wallet", "")), UNREADABLE),
+        "empty function token": (with_actions(action("register_function", "")), UNREADABLE),
+        "wallet token with a founder": (with_actions(action("register_wallet", two_keys)), ("thumbprint", kid_of(other))),
+}.items():
+    for program, reason in zip((SHELL, PYTHON), reasons):
+        check_refused(program, content_of(lines), reason, case)
+
+# After an error in arithmetic, bash leaves the loop and goes on with the next line.  No known file causes such an
+# error, so the test puts one into the program.
+(FOLDER / "broken.sh").write_text(verify_sh.replace(" carry=0 ", " carry=1e+100 "))
+check_refused(["bash", FOLDER / "broken.sh"], content_of(mine(plain)), "refused")
