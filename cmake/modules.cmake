@@ -42,7 +42,7 @@ function(jot_test name label)
     gtest_discover_tests(${name} TEST_PREFIX ${name}/ PROPERTIES LABELS ${label} DISCOVERY_MODE PRE_TEST)
 endfunction()
 
-# Adds a module to the library jot_pure or jot_impure.  The name of the module then stands for that library.
+# Adds a module to the library jot_pure or jot_impure.  The name of the module becomes an alias of that library.
 function(jot_join_module name is_pure sources links)
     if(NOT TARGET jot_pure)
         add_library(jot_pure STATIC)

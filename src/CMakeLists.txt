@@ -35,7 +35,7 @@ jot_module(node               USES base jose ledger chain wire private_data engi
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
-# The same holds for the loop for which each command with a wallet waits.
+# Each command that opens a wallet waits for PBKDF2, so every build type optimises it too.
 set_source_files_properties(jose/pbkdf2.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(ledger/protocol_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a test replaces it
 set_source_files_properties(postgres/schema.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
@@ -46,7 +46,7 @@ if(JOT_TESTS)
 endif()
 # The web page is part of the program: page.cpp tells the assembler to include these files.
 set(web ${PROJECT_SOURCE_DIR}/web)
-add_library(jot_node_inputs INTERFACE)
+add_library(jot_node_inputs INTERFACE)  # `node` can be an alias, which takes no properties
 add_dependencies(jot_node_inputs web)
 target_compile_definitions(jot_node_inputs INTERFACE JOT_VERSION="${PROJECT_VERSION}")
 set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web};-Wa,-I${PROJECT_BINARY_DIR}/web"

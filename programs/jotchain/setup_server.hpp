@@ -2,8 +2,7 @@
 // The server of `jotchain setup`.  The client that sends a wallet token to it becomes the only
 // admin of the new network.  So it must serve only the user who has started the command:
 // - It listens only on a loopback address.  That address is random, because another user could
-// leave
-//   a script in the browser for an origin that is known in advance, such as a service worker.
+//   leave a script, such as a service worker, in the browser for an origin that is known earlier.
 // - Other users of the machine do not know the secret, which follows the # of the link.
 // - Pages of other sites do not know it either, and api/same_origin.hpp refuses their requests.
 // - The command closes the server after it has created one network, so the secret works once.
