@@ -2,12 +2,9 @@ find_package(benchmark REQUIRED)
 set(CMAKE_UNITY_BUILD OFF)  # only the modules are built that way
 
 add_library(bench_chain STATIC chain.cpp)
-target_include_directories(bench_chain PUBLIC ${PROJECT_SOURCE_DIR})
-target_compile_definitions(bench_chain PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(bench_chain PUBLIC testnet PRIVATE jot_contracts jot_allocator)
+target_link_libraries(bench_chain PUBLIC testnet source_tree PRIVATE jot_contracts jot_allocator)
 
 add_executable(jotchain-bench bench.cpp oisc_bench.cpp state_bench.cpp)
-target_compile_definitions(jotchain-bench PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(jotchain-bench PRIVATE bench_chain miner benchmark::benchmark OpenSSL::Crypto)
 add_executable(jotchain-bench-chain write_chain.cpp)
 target_link_libraries(jotchain-bench-chain PRIVATE bench_chain)

@@ -3,8 +3,6 @@
 // tests/oisc/plain_interpreter.hpp.  This includes loading and output.
 #include <benchmark/benchmark.h>
 
-#include <fstream>
-#include <iterator>
 #include <limits>
 #include <string>
 
@@ -12,6 +10,7 @@
 #include "oisc/classic.hpp"
 #include "tests/oisc/plain_interpreter.hpp"
 #include "tests/oisc/terminal.hpp"
+#include "tests/source_tree.hpp"
 
 namespace {
 
@@ -19,8 +18,7 @@ using benchmark::State;
 using oisc::Dialect;
 
 std::vector<std::int64_t> image(const std::string& name) {
-    std::ifstream in{JOT_SOURCE_DIR "/tests/oisc/" + name + ".dec"};
-    const std::string text{std::istreambuf_iterator<char>{in}, {}};
+    const auto text = source_tree::read("tests/oisc/" + name + ".dec");
     return oisc::read_classic(text, 64, oisc::Format::text).value();
 }
 

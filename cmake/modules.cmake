@@ -30,13 +30,16 @@ endif()
 # preset `demo` makes one unit of all pure modules, and one of the others (docs/decisions/0014-demo-build.md).
 option(JOT_JOIN_MODULES "compile the modules as two libraries" OFF)
 
+# Tests, fuzz targets and benchmarks read their files with this library.
+add_library(source_tree STATIC EXCLUDE_FROM_ALL tests/source_tree.cpp)
+target_include_directories(source_tree PUBLIC ${PROJECT_SOURCE_DIR})
+target_compile_definitions(source_tree PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+
 # jot_test(NAME LABEL SOURCES file… USES module… LINKS library…)
 function(jot_test name label)
     cmake_parse_arguments(TEST "" "" "SOURCES;USES;LINKS" ${ARGN})
     add_executable(${name} ${TEST_SOURCES})
-    target_link_libraries(${name} PRIVATE ${TEST_USES} ${TEST_LINKS} GTest::gtest_main GTest::gmock)
-    target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-    target_compile_definitions(${name} PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+    target_link_libraries(${name} PRIVATE ${TEST_USES} ${TEST_LINKS} source_tree GTest::gtest_main GTest::gmock)
     target_precompile_headers(${name} REUSE_FROM jot_test_pch)
     set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)
     gtest_discover_tests(${name} TEST_PREFIX ${name}/ PROPERTIES LABELS ${label} DISCOVERY_MODE PRE_TEST)

@@ -163,18 +163,21 @@ void DevNetwork::start_node() {
     common_.node_url = url_;  // $JOTCHAIN_NODE may name the node of a real network
 }
 
-std::vector<std::string> DevNetwork::take_warnings() {
-    std::vector<std::string> all;
-    std::string last = "it printed nothing";
-    while (const auto line = node_->read_line({})) {
+std::vector<std::string> DevNetwork::take_warnings(std::chrono::milliseconds quiet_time) {
+    std::vector<std::string> warnings;
+    while (const auto line = node_->read_line(quiet_time)) {
         const Json* text = line->find("text");
-        if (text == nullptr || text->string() == nullptr) continue;
-        last = *text->string();
         const Json* level = line->find("level");
-        if (level == nullptr || *level != Json{"info"}) all.push_back(last);
+        if (text == nullptr || text->string() == nullptr) continue;
+        if (level != nullptr && *level == Json{"info"}) continue;
+        last_warning_ = *text->string();
+        warnings.push_back(last_warning_);
     }
-    if (node_->ended()) throw std::runtime_error{"The node has ended: " + last};
-    return all;
+    if (!node_->ended()) return warnings;
+    throw std::runtime_error{last_warning_.empty()
+                                 ? "The node has ended without an error message. Another program "
+                                   "may have stopped it. Run `jotchain dev` again."
+                                 : "The node has ended. Its last warning: " + last_warning_};
 }
 
 }  // namespace programs

@@ -51,9 +51,9 @@ class DevNetwork {
     /// Creates the wallets and the network, and starts the node.  Returns false if a stop signal
     /// arrived meanwhile.
     bool start(const StopSignals& signals);
-    /// Returns the warnings that the node has printed since the last call.  Throws
-    /// std::runtime_error if the node has ended.
-    std::vector<std::string> take_warnings();
+    /// Returns the warnings that the node has printed since the last call.  Waits until the node
+    /// has printed nothing for `quiet_time`.  Throws std::runtime_error if the node has ended.
+    std::vector<std::string> take_warnings(std::chrono::milliseconds quiet_time = {});
 
     /// The first one created the network.
     [[nodiscard]] const std::vector<Wallet>& wallets() const { return wallets_; }
@@ -75,6 +75,7 @@ class DevNetwork {
     std::vector<Wallet> wallets_;
     std::string url_;
     std::unique_ptr<Process> node_;
+    std::string last_warning_;  // of the node
 };
 
 }  // namespace programs

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
-#include <fstream>
 #include <sstream>
 
 #include "ledger/limits.hpp"
+#include "tests/source_tree.hpp"
 
 namespace chain {
 
@@ -140,7 +140,7 @@ std::uint32_t published_target(const Run& run, const Row& row) {
 }  // namespace
 
 TEST(Difficulty, agrees_with_the_oracle_on_every_vector) {
-    std::ifstream in{JOT_SOURCE_DIR "/tests/vectors/difficulty.txt"};
+    std::istringstream in{source_tree::read("tests/vectors/difficulty.txt")};
     std::string line;
     int compared = 0;
     while (std::getline(in, line)) {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Each port by itself, and the lists of ports.
-#include <fstream>
 #include <set>
+#include <sstream>
 
 #include <gtest/gtest.h>
 
 #include "contract/ports_fixture.hpp"
+#include "tests/source_tree.hpp"
 
 namespace contract {
 
@@ -69,7 +70,7 @@ TEST(Ports, each_have_a_test_case) {
 TEST(PortList, matches_the_table_in_the_specification) {
     std::vector<std::string> rows;
     for (const auto& row : latest_port_list().rows()) rows.push_back(specification_row(row));
-    std::ifstream file{JOT_SOURCE_DIR "/docs/SPEC.md"};
+    std::istringstream file{source_tree::read("docs/SPEC.md")};
     std::vector<std::string> specified;
     for (std::string line; std::getline(file, line);)
         if (line.starts_with("| -")) specified.push_back(line);

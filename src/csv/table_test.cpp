@@ -4,10 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <fstream>
-#include <iterator>
-
 #include "base/json.hpp"
+#include "tests/source_tree.hpp"
 
 namespace csv {
 namespace {
@@ -16,8 +14,7 @@ using base::Json;
 using testing::HasSubstr;
 
 Json::Array read_cases(const char* kind) {
-    std::ifstream file{JOT_SOURCE_DIR "/tests/csv_cases.json"};
-    const std::string text{std::istreambuf_iterator<char>{file}, {}};
+    const auto text = source_tree::read("tests/csv_cases.json");
     return *base::parse_json(text).value().find(kind)->array();
 }
 

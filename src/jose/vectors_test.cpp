@@ -7,14 +7,13 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
 #include <map>
 #include <set>
-#include <sstream>
 
 #include "base/base64url.hpp"
 #include "jose/jws.hpp"
 #include "jose/value_jwe.hpp"
+#include "tests/source_tree.hpp"
 
 namespace {
 
@@ -22,9 +21,7 @@ using base::Json;
 using Counts = std::map<std::string, int>;
 
 Json read_vectors(const std::string& name) {
-    std::ostringstream text;
-    text << std::ifstream{JOT_SOURCE_DIR "/tests/vectors/" + name}.rdbuf();
-    return base::parse_json(text.str()).value();
+    return base::parse_json(source_tree::read("tests/vectors/" + name)).value();
 }
 
 Json::Array keys_of(const Json& group) {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "lang/assembler.hpp"
+#include "tests/source_tree.hpp"
 
 #include <gtest/gtest.h>
 
-#include <fstream>
-#include <iterator>
 #include <limits>
 #include <random>
 
@@ -20,11 +19,7 @@ Cells cells(std::string_view text) {
     return assembly ? assembly->image.cells : Cells{};
 }
 
-std::string read(const std::string& name) {
-    std::ifstream in{JOT_SOURCE_DIR "/tests/contracts/" + name, std::ios::binary};
-    EXPECT_TRUE(in.good()) << name;
-    return {std::istreambuf_iterator<char>{in}, {}};
-}
+std::string read(const std::string& name) { return source_tree::read("tests/contracts/" + name); }
 
 }  // namespace
 

@@ -1,22 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/page.hpp"
+#include "tests/source_tree.hpp"
 
 #include <gtest/gtest.h>
 
-#include <fstream>
 #include <map>
-#include <sstream>
 
 namespace node {
 
 namespace {
 
-std::string file(const std::string& name) {
-    std::ifstream in{JOT_SOURCE_DIR "/web/" + name, std::ios::binary};
-    std::ostringstream text;
-    text << in.rdbuf();
-    return text.str();
-}
+std::string file(const std::string& name) { return source_tree::read("web/" + name); }
 
 std::map<std::string, std::string> headers(const api::Response& response) {
     return {response.headers.begin(), response.headers.end()};

@@ -3,10 +3,9 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 
 #include "lang/assembler.hpp"
+#include "tests/source_tree.hpp"
 #include "workbench/coverage.hpp"
 #include "workbench/trace.hpp"
 
@@ -16,13 +15,8 @@ namespace {
 
 const std::vector<std::string> kFiles{"campus", "certificates", "nfts", "proposals"};
 
-std::string read(const std::string& path) {
-    std::ifstream in{JOT_SOURCE_DIR "/" + path};
-    return {std::istreambuf_iterator<char>{in}, {}};
-}
-
 lang::Contract compiled(const std::string& name) {
-    const auto source = read("contracts/" + name + ".jot");
+    const auto source = source_tree::read("contracts/" + name + ".jot");
     auto contract = lang::compile(source);
     if (!contract) {
         for (const auto& fault : contract.error())
@@ -34,8 +28,9 @@ lang::Contract compiled(const std::string& name) {
 
 /// The hand-written program for an action, from tests/contracts/.
 contract::Function handwritten(const lang::CompiledAction& action) {
-    const auto assembly = lang::assemble(read("tests/contracts/prelude.inc") +
-                                         read("tests/contracts/" + action.name + ".oasm"));
+    const auto assembly =
+        lang::assemble(source_tree::read("tests/contracts/prelude.inc") +
+                       source_tree::read("tests/contracts/" + action.name + ".oasm"));
     EXPECT_TRUE(assembly.has_value()) << action.name;
     auto function = make_function(action);
     function.image = assembly->image;
@@ -49,7 +44,7 @@ contract::Function handwritten(const lang::CompiledAction& action) {
 
 TEST(Contracts, pass_their_own_tests) {
     for (const auto& name : kFiles) {
-        const auto source = read("contracts/" + name + ".jot");
+        const auto source = source_tree::read("contracts/" + name + ".jot");
         const auto contract = compiled(name);
         const auto results = run_tests(contract);
         EXPECT_GE(results.size(), 2U) << name;

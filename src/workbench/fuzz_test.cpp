@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workbench/fuzz.hpp"
+#include "tests/source_tree.hpp"
 
 #include <gtest/gtest.h>
-
-#include <fstream>
-#include <iterator>
 
 namespace workbench {
 
@@ -65,9 +63,8 @@ TEST(Fuzz, skips_arguments_that_are_too_large_for_a_transaction) {
 }
 
 TEST(Fuzz, finds_nothing_in_the_included_contracts) {
-    for (const char* name : {"campus", "nfts", "proposals"}) {
-        std::ifstream in{std::string{JOT_SOURCE_DIR "/contracts/"} + name + ".jot"};
-        const auto contract = compiled({std::istreambuf_iterator<char>{in}, {}});
+    for (const std::string name : {"campus", "nfts", "proposals"}) {
+        const auto contract = compiled(source_tree::read("contracts/" + name + ".jot"));
         const auto found = fuzz(contract, 5'000, 3);
         EXPECT_FALSE(found.has_value())
             << name << ": " << base::write_json(found->action) << " " << found->report.refusal

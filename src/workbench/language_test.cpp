@@ -3,10 +3,9 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 
 #include "lang/builtins.hpp"
+#include "tests/source_tree.hpp"
 #include "workbench/testing.hpp"
 
 namespace workbench {
@@ -98,8 +97,7 @@ TEST(Language, computes_expressions) {
 }
 
 TEST(Language, has_a_description_of_every_built_in_function) {
-    std::ifstream in{JOT_SOURCE_DIR "/docs/CONTRACTS.md"};
-    const std::string page{std::istreambuf_iterator<char>{in}, {}};
+    const auto page = source_tree::read("docs/CONTRACTS.md");
     for (const auto& builtin : lang::builtins())
         EXPECT_TRUE(page.contains("| `" + std::string{builtin.name} + '('))
             << "docs/CONTRACTS.md does not describe " << builtin.name;

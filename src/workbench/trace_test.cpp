@@ -6,21 +6,15 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 
 #include "lang/assembler.hpp"
+#include "tests/source_tree.hpp"
 #include "workbench/fuzz.hpp"
 #include "workbench/testing.hpp"
 
 namespace workbench {
 
 namespace {
-
-std::string read(const std::string& path) {
-    std::ifstream in{JOT_SOURCE_DIR "/" + path};
-    return {std::istreambuf_iterator<char>{in}, {}};
-}
 
 void expect_equal(const CallReport& traced, const CallReport& plain, const std::string& what) {
     const auto& [a, refusal] = traced;
@@ -110,7 +104,7 @@ action wide(n: int) { emit("wide", n * n - 1); }
 
 TEST(Trace, has_the_same_results_in_the_tests_of_the_included_contracts) {
     for (const char* name : {"campus", "nfts", "proposals"}) {
-        Comparison comparison{read(std::string{"contracts/"} + name + ".jot")};
+        Comparison comparison{source_tree::read(std::string{"contracts/"} + name + ".jot")};
         int calls = 0;
         for (const auto& test : run_tests(comparison.contract())) {
             for (const auto& call : test.calls) {
@@ -130,7 +124,7 @@ TEST(Trace, has_the_same_results_in_the_tests_of_the_included_contracts) {
 
 TEST(Trace, has_the_same_results_for_random_calls_of_the_included_contracts) {
     for (const char* name : {"campus", "nfts", "proposals"}) {
-        Comparison comparison{read(std::string{"contracts/"} + name + ".jot")};
+        Comparison comparison{source_tree::read(std::string{"contracts/"} + name + ".jot")};
         run_random_calls(comparison.contract(), 400, 11, [&](const RandomCall& call) {
             comparison.compare(call.action, call.caller, call.before, call.report);
             return true;

@@ -1,6 +1,7 @@
 """`jotchain dev` registers a contract whenever its file is saved.  A contract that does not compile or fails
 its tests changes nothing.  At the end, the command deletes its files."""
 import atexit
+import contextlib
 import json
 import os
 import pathlib
@@ -78,8 +79,9 @@ def sockets(pid):
     """Local addresses of the listening TCP sockets and the UDP sockets, in the format of /proc."""
     inodes = set()
     for file in pathlib.Path(f"/proc/{pid}/fd").iterdir():
-        if found := re.fullmatch(r"socket:\[(\d+)\]", os.readlink(file)):
-            inodes.add(found[1])
+        with contextlib.suppress(FileNotFoundError):  # the node has closed this file in the meantime
+            if found := re.fullmatch(r"socket:\[(\d+)\]", os.readlink(file)):
+                inodes.add(found[1])
     local = set()
     for table in ("tcp", "tcp6", "udp", "udp6"):
         path = pathlib.Path(f"/proc/{pid}/net/{table}")
@@ -221,6 +223,17 @@ dev.act("bob", "notes", item={"id": "1", "text": "still here"})
 assert node.get("/v1/state/notes_items/1")["owner"] == dev.facts["wallets"][2]["id"]
 node.kill(signal.SIGTERM)
 dev = Dev("notes.jot", "--keep").ready()
+dev.event("registered")
 os.kill(dev.nodes[0], signal.SIGKILL)
 assert dev.process.wait(30) == 3 and "The node has ended" in dev.output(), dev.output()
 assert list(TEMPORARY.iterdir()) == [dev.home]
+
+# The message is the same if the node dies while `dev` waits for its answer.
+dev = Dev("notes.jot").ready()
+dev.event("registered")
+os.kill(dev.nodes[0], signal.SIGSTOP)
+with open(FOLDER / "notes.jot", "a") as contract:
+    contract.write("\n")
+dev.event("tests_passed")
+os.kill(dev.nodes[0], signal.SIGKILL)
+assert dev.process.wait(30) == 3 and "The node has ended" in dev.output(), dev.output()

@@ -2,6 +2,7 @@
 bytes, and blocks of another network than expected."""
 import hashlib
 import json
+import os
 import re
 
 from harness import FOLDER, create_network, jotchain
@@ -47,10 +48,13 @@ refused(blocks[0] + blocks[2], "unknown_parent")
 refused(blocks[0] + blocks[1][:-1], "block_shape")
 refused(blocks[0] + blocks[1].replace(counts[1][1], counts[1][2], 1), "wrong_entries_root")
 refused("# jotchain\n", "line 1 is not a block token. Invalid token")
-# The first, middle and last byte of each part of each token, and each separator.  The unit test of the verifier changes
-# every byte.
+# The first, middle and last byte of each part of each token, and each separator.  `scripts/test --long` adds every 97th
+# byte.  The unit test of the verifier changes every byte.
 parts = [match.span() for match in re.finditer(rb"[^.\n]+", good)]
-for at in (at for first, end in parts for at in (first, (first + end) // 2, end - 1, end)):
+positions = [at for first, end in parts for at in (first, (first + end) // 2, end - 1, end)]
+if os.environ.get("JOT_LONG_TESTS"):
+    positions += range(0, len(good), 97)
+for at in positions:
     changed = bytearray(good)
     changed[at] ^= 1
     path = FOLDER / "bent.txt"

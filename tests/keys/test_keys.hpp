@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <algorithm>
-#include <fstream>
 #include <memory>
+#include <sstream>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -10,6 +10,7 @@
 
 #include "base/base64url.hpp"
 #include "jose/jws.hpp"
+#include "tests/source_tree.hpp"
 
 /// Fixed RSA keys for tests.  They have 2048 bits, except `heidi`, which has 3072.  They are
 /// public, so never use them for anything else.
@@ -17,7 +18,7 @@ namespace test_keys {
 
 /// Returns the private key as PKCS#1 DER.
 inline std::string private_der(std::string_view name) {
-    std::ifstream file{JOT_SOURCE_DIR "/tests/keys/" + std::string{name} + ".pem"};
+    std::istringstream file{source_tree::read("tests/keys/" + std::string{name} + ".pem")};
     std::string body;
     for (std::string line; std::getline(file, line);)
         if (!line.starts_with("-----")) body += line;

@@ -51,9 +51,8 @@ def compiler_words(source, copy):
     for option in ("-include", "-o", "-c"):
         if option in words:
             del words[words.index(option):words.index(option) + 2]
-    words = [word for word in words if not word.startswith(("-O", "-g", "-DJOT_SOURCE_DIR"))
-             and word != "-Winvalid-pch"]
-    return [words[0], f"-I{copy}/src", f'-DJOT_SOURCE_DIR="{copy}"', *words[1:], "-O0"]
+    words = [word for word in words if not word.startswith(("-O", "-g")) and word != "-Winvalid-pch"]
+    return [words[0], f"-I{copy}/src", *words[1:], "-O0"]
 
 
 def run(words):
@@ -81,7 +80,7 @@ def compile_source(folder, source, output):
 
 def run_tests(folder, objects):
     program = str(folder / "ports_test")
-    linked, output = run([*compiler_words(SOURCES[0], folder), *(str(folder / name) for name in objects),
+    linked, output = run([*compiler_words(SOURCES[0], folder), *(str(folder / name) for name in (*objects, "tree.o")),
                           *LIBRARIES, "-o", program])
     assert linked, output
     return run([program, "--gtest_brief=1"])
@@ -107,6 +106,9 @@ def main():
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         write_copy(folder, steps)
+        compiled, output = run([*compiler_words(SOURCES[-1], folder), f'-DJOT_SOURCE_DIR="{folder}"', "-c",
+                                "-o", folder / "tree.o", ROOT / "tests/source_tree.cpp"])
+        assert compiled, output
         for source in SOURCES:
             compiled, output = compile_source(folder, source, source + ".o")
             assert compiled, output

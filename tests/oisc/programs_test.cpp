@@ -5,13 +5,13 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
-#include <iterator>
 
 #include "base/json.hpp"
 #include "lang/assembler.hpp"
 #include "oisc/classic.hpp"
 #include "plain_interpreter.hpp"
 #include "terminal.hpp"
+#include "tests/source_tree.hpp"
 
 namespace oisc {
 
@@ -19,11 +19,7 @@ namespace {
 
 constexpr std::int64_t kGas = 100'000'000;
 
-std::string read(const std::string& name) {
-    std::ifstream in{JOT_SOURCE_DIR "/tests/oisc/" + name, std::ios::binary};
-    EXPECT_TRUE(in) << name;
-    return {std::istreambuf_iterator<char>{in}, {}};
-}
+std::string read(const std::string& name) { return source_tree::read("tests/oisc/" + name); }
 
 std::string decimal_text(const std::vector<std::int64_t>& cells) {
     std::string text;

@@ -12,6 +12,7 @@
 #include <ranges>
 
 #include "ledger/tx.hpp"
+#include "node/http_client.hpp"
 #include "node/logger.hpp"
 #include "programs/dev/network.hpp"
 #include "programs/dev/sample.hpp"
@@ -32,6 +33,7 @@ using Clock = std::chrono::steady_clock;
 namespace {
 
 constexpr std::chrono::milliseconds kPollInterval{100};  // between two reads of the files
+constexpr std::chrono::seconds kExitTime{10};            // a node closes its API before it exits
 constexpr int kBlockSeconds = 20;
 
 struct DevOptions {
@@ -240,9 +242,14 @@ void run_dev(const DevOptions& options) {
     DevNetwork network{options.network};
     if (!network.start(signals)) return;
     DevSession session{options, network};
-    if (options.sample) session.add_sample();
-    session.print_instructions();
-    while (!signals.wait(kPollInterval)) session.poll_files();
+    try {
+        if (options.sample) session.add_sample();
+        session.print_instructions();
+        while (!signals.wait(kPollInterval)) session.poll_files();
+    } catch (const node::ConnectionError&) {
+        network.take_warnings(kExitTime);  // if the node has ended, this throws the better message
+        throw;
+    }
     session.print_end();
 }
 
