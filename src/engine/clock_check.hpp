@@ -13,7 +13,7 @@ namespace engine {
 
 /// Compares this machine's clock with the times of new blocks from other registered miners.  Nobody
 /// else can make such blocks, whatever peers claim.  Each must have cost its miner work, see
-/// `may_show_clock_error` in messages.cpp.
+/// `may_show_clock_error` in block_gossip.cpp.
 ///
 /// The clock counts as wrong if the last three of these blocks were each more than
 /// `future_seconds_max` off in the same direction.  Two rules prevent that a single miner stops all

@@ -5,14 +5,11 @@
 #include <iterator>
 #include <utility>
 
+#include "base/overloaded.hpp"
+
 namespace engine {
 
 namespace {
-
-template <class... Handlers>
-struct Overloaded : Handlers... {
-    using Handlers::operator()...;
-};
 
 /// Returns true if neither a peer nor a client can learn of a block through this effect.
 bool is_internal(const Effect& effect) {
@@ -50,7 +47,7 @@ void Driver::handle_all(std::vector<Event> events) {
 }
 
 void Driver::receive(wire::SwarmEvent event) {
-    std::visit(Overloaded{
+    std::visit(base::Overloaded{
                    [this](wire::PeerUp& up) {
                        scheduler_.add_peer(up.peer, std::move(up.address_group));
                        handle(PeerUp{up.peer, up.tls_key, up.knows_new_block});
@@ -114,7 +111,7 @@ void Driver::perform(Effects effects) {
     combine_syncs(effects);
     for (auto& effect : effects) {
         if (!host_.may_continue()) return;
-        std::visit(Overloaded{
+        std::visit(base::Overloaded{
                        [this](SignVote& vote) { votes_.push_back(host_.sign(vote)); },
                        [this](SetPeerWallet& change) {
                            scheduler_.set_wallet(change.peer, change.wallet);

@@ -50,12 +50,12 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
                            bool is_charged, const Condition& condition) {
     const base::EntryId id{base::sha256(token)};
     const bool is_pending = find(id) != nullptr;
-    if (is_pending && !condition) return Added{id, false};
+    if (is_pending && !condition) return Admission{id, false};
     const auto tx = ledger::verify_tx(token, id, tip_->state, cache);
     if (!tx) return tx.error();
     if (is_pending) {
         if (const auto allowed = condition(**tx, {}); !allowed) return allowed.error();
-        return Added{id, false};
+        return Admission{id, false};
     }
     const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
     // The cache may have verified the token on a branch that contains the wallet.
@@ -111,7 +111,7 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     auto execution = RecordedExecution::record(**tx, recorder.take_reads(), std::move(*receipt),
                                                tip_->state, cache);
     append(std::move(pending), std::move(execution), now);
-    return Added{id, true};
+    return Admission{id, true};
 }
 
 void Pool::append(PendingTransaction transaction, std::optional<RecordedExecution> execution,

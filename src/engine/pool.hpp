@@ -40,13 +40,13 @@ class Pool {
   public:
     explicit Pool(chain::ValidBlockPtr tip, std::size_t transactions_max = kPoolMax);
 
-    struct Added {
+    struct Admission {
         base::EntryId id;
         bool is_new = false;  // false: it was already pending
     };
     /// If a contract refuses the transaction, the outcome is the receipt.  A transaction that is
     /// refused leaves no trace in the pool.
-    using Outcome = std::variant<Added, ledger::Receipt, base::Refusal>;
+    using Outcome = std::variant<Admission, ledger::Receipt, base::Refusal>;
     /// A further condition for a valid transaction, which gets the private values that it writes.
     using Condition = std::function<base::RuleResult<void>(const ledger::Transaction&,
                                                            const ledger::DigestIndex&)>;

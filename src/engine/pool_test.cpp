@@ -14,7 +14,9 @@ using chain::TestNetwork;
 
 namespace {
 
-bool is_added(const Pool::Outcome& outcome) { return std::holds_alternative<Pool::Added>(outcome); }
+bool is_added(const Pool::Outcome& outcome) {
+    return std::holds_alternative<Pool::Admission>(outcome);
+}
 
 Fault fault_of(const Pool::Outcome& outcome) { return std::get<base::Refusal>(outcome).fault; }
 

@@ -67,7 +67,7 @@ struct RecordedExecutionTest : testing::Test {
     }
     void add(const std::string& token) {
         const auto outcome = pool.add(token, {}, net.cache);
-        const auto* added = std::get_if<Pool::Added>(&outcome);
+        const auto* added = std::get_if<Pool::Admission>(&outcome);
         if (added != nullptr && added->is_new) pending.push_back(token);
     }
     /// Returns how many transactions the pool has executed for the new block.
@@ -84,7 +84,7 @@ struct RecordedExecutionTest : testing::Test {
                       [&](const auto& token) { return tip->find_entry({base::sha256(token)}); });
         Pool fresh{tip};
         const auto is_refused = [&](const std::string& token) {
-            return !std::holds_alternative<Pool::Added>(fresh.add(token, {}, net.cache));
+            return !std::holds_alternative<Pool::Admission>(fresh.add(token, {}, net.cache));
         };
         EXPECT_EQ(removed, std::erase_if(pending, is_refused));
         EXPECT_EQ(pool.gas(), fresh.gas());

@@ -44,7 +44,7 @@ inline constexpr std::int64_t kFewBlocks = 8;
 /// from several (BlockDownloads).  Nobody waits for a leader that is slow, and no member for a
 /// stranger.
 ///
-/// Sync sends nothing and does not validate blocks.  The engine takes the blocks in order,
+/// Sync sends nothing and does not validate blocks.  Downloads takes the blocks in order,
 /// validates them, and reports the result.  After each event, it asks for the `next_step` with the
 /// peers that `take_due_peers` returns.
 class Sync {

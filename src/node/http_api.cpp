@@ -17,6 +17,7 @@
 #include "api/same_origin.hpp"
 #include "api/tracker.hpp"
 #include "base/buckets.hpp"
+#include "base/overloaded.hpp"
 #include "base/torrent.hpp"
 #include "node/addresses.hpp"
 #include "node/api_services.hpp"
@@ -34,12 +35,6 @@
 namespace node {
 
 namespace {
-
-/// Combines lambdas into one visitor for std::visit.
-template <class... Functions>
-struct Overloaded : Functions... {
-    using Functions::operator()...;
-};
 
 constexpr std::int64_t kScrapesPerSecond = 10;  // for each metrics token
 constexpr std::int64_t kScrapesBurst = 50;
@@ -121,7 +116,7 @@ struct HttpApi::Impl {
             if (auto same = responses.find(now->tip, target)) return respond(std::move(same));
         auto outcome = api::respond(request, *now, *present_info());
         std::visit(
-            Overloaded{
+            base::Overloaded{
                 [&](api::Response& response) {
                     log_access(request, response);
                     auto sent = shared ? responses.add(now->tip, target, std::move(response))

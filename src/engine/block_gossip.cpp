@@ -14,11 +14,12 @@
 //
 // The loop cannot answer `get` while it executes a block.  So the node also sends the entries that
 // it lacked itself.  They have a message of their own, because `entries` must be valid tokens.
+#include "engine/block_gossip.hpp"
+
 #include <utility>
 
 #include "base/work.hpp"
 #include "engine/answers.hpp"
-#include "engine/engine.hpp"
 #include "engine/known_blocks.hpp"
 #include "ledger/protocol_version.hpp"
 
@@ -62,40 +63,42 @@ std::vector<std::string_view> entries_to_forward(const Relay::Announcement& comp
 
 }  // namespace
 
-bool Engine::check_clock(wire::PeerId from, const chain::BlockToken& block) {
+bool BlockGossip::check_clock(wire::PeerId from, const chain::BlockToken& block) {
     const auto& miner = block.jws.kid;
     const auto& header = block.header;
-    if (miner_.key() == miner || sync_.is_catching_up(now_) || !clock_.is_new(miner, header.iat) ||
+    if (own_miner_ == miner || sync_.is_catching_up(now_) || !clock_.is_new(miner, header.iat) ||
         !may_show_clock_error(block, chain_, now_))
         return true;
     const auto& tip = *chain_.tip();
     const auto wallet = cache_.wallets.find_by_key(tip.state, miner);
     if (wallet == nullptr || wallet->revoked || !wallet->has_role("miner")) return true;
-    if (!cache_.verifier.verify(block.jws, wallet->key))
-        return disconnect(from, Fault::block_signature), false;
+    if (!cache_.verifier.verify(block.jws, wallet->key)) {
+        connections_.disconnect(from, Fault::block_signature);
+        return false;
+    }
     clock_.add(miner, header.iat, tip.params());
     return true;
 }
 
-bool Engine::has_relay_space(wire::PeerId peer) const {
-    return wallets_.wallet_of(peer) || relay_.bytes() < kRelayBytesMax;
+bool BlockGossip::has_relay_space(wire::PeerId peer) const {
+    return connections_.is_member(peer) || relay_.bytes() < kRelayBytesMax;
 }
 
-bool Engine::is_new_block(const chain::BlockToken& block) const {
+bool BlockGossip::is_new_block(const chain::BlockToken& block) const {
     return !is_known(chain_, block) && !is_before_snapshot(chain_, block.header.height) &&
            !chain_.was_refused(block.id);
 }
 
-bool Engine::may_forward(const chain::BlockToken& block) const {
+bool BlockGossip::may_forward(const chain::BlockToken& block) const {
     const auto& tip = *chain_.tip();
     return block.header.prev == tip.id() && ledger::supports_protocol(tip.rules.version) &&
            !failed_miners_.contains(tip.state, block.jws.kid) && is_new_block(block);
 }
 
-void Engine::on_message(wire::PeerId from, wire::Head message) {
+void BlockGossip::receive(wire::PeerId from, wire::Head message) {
     auto token = chain::parse_block_token(message.token);
-    if (!token) return disconnect(from, token.error());
-    peers_.set_head(from, token->header.height, token->id);
+    if (!token) return connections_.disconnect(from, token.error());
+    connections_.set_head(from, token->header.height, token->id);
     if (!is_new_block(*token)) return;
     if (pauses_.stops_downloads()) return sync_.want_parents(from);
     if (!check_clock(from, *token)) return;
@@ -108,17 +111,17 @@ void Engine::on_message(wire::PeerId from, wire::Head message) {
     }
     auto missing = relay_.missing(from);
     if (missing.empty()) return complete_block(from);
-    if (missing.size() <= wire::kIdsMax) return send(from, wire::Get{std::move(missing)});
+    if (missing.size() <= wire::kIdsMax) return outbox_.send(from, wire::Get{std::move(missing)});
     relay_.remove_peer(from);
     sync_.want_headers(from);
 }
 
 /// The node requests nothing here, because `head` follows if the block is valid.
-void Engine::on_message(wire::PeerId from, wire::NewBlock message) {
+void BlockGossip::receive(wire::PeerId from, wire::NewBlock message) {
     auto token = chain::parse_block_token(message.token);
-    if (!token) return disconnect(from, token.error());
+    if (!token) return connections_.disconnect(from, token.error());
     if (std::ssize(message.entries) != token->header.entries_count)
-        return disconnect(from, Fault::wrong_entries_root);
+        return connections_.disconnect(from, Fault::wrong_entries_root);
     if (!is_new_block(*token) || pauses_.stops_downloads() || !has_relay_space(from) ||
         !check_clock(from, *token))
         return;
@@ -127,7 +130,7 @@ void Engine::on_message(wire::PeerId from, wire::NewBlock message) {
         complete_block(from);
 }
 
-void Engine::on_message(wire::PeerId from, wire::NewBlockEntries message) {
+void BlockGossip::receive(wire::PeerId from, wire::NewBlockEntries message) {
     const auto* announced = relay_.find(from);
     if (announced == nullptr || announced->claim != Relay::Claim::entries_match) return;
     if (!is_new_block(announced->block.token) || !has_relay_space(from))
@@ -135,32 +138,42 @@ void Engine::on_message(wire::PeerId from, wire::NewBlockEntries message) {
     for (auto& token : message.tokens) {
         const base::EntryId id{base::sha256(token)};
         if (!relay_.add_entry(from, id, std::move(token)))
-            return disconnect(from, Fault::block_too_large);
+            return connections_.disconnect(from, Fault::block_too_large);
     }
     complete_block(from);
 }
 
-Relay::Next Engine::begin_block(wire::PeerId from, chain::BlockToken token,
-                                std::vector<base::EntryId> ids, Relay::Claim claim) {
+bool BlockGossip::begin_entries(wire::PeerId from) {
+    if (!has_relay_space(from)) {
+        relay_.remove_peer(from);
+        sync_.want_headers(from);
+    }
+    const auto* announced = relay_.find(from);
+    return announced != nullptr && announced->claim == Relay::Claim::valid &&
+           may_forward(announced->block.token);
+}
+
+Relay::Next BlockGossip::begin_block(wire::PeerId from, chain::BlockToken token,
+                                     std::vector<base::EntryId> ids, Relay::Claim claim) {
     const auto height = token.header.height;
     const auto [next, refusal] =
         relay_.receive_head(from, std::move(token), std::move(ids), chain_, now_, cache_, claim);
     if (refusal && refusal->fault == Fault::time_in_future)
-        remember_refusal(*refusal, "block " + std::to_string(height.value));
-    if (refusal && !chain::may_pass_later(refusal->fault)) disconnect(from, *refusal);
+        outbox_.remember_refusal(*refusal, "block " + std::to_string(height.value));
+    if (refusal && !chain::may_pass_later(refusal->fault)) connections_.disconnect(from, *refusal);
     const auto find_and_charge = [this](const base::EntryId& id) {
         const auto* entry = find_entry(id, pool_, chain_);
         // The copy costs as much as an answer.
-        if (entry != nullptr) work_.sent_bytes += std::ssize(*entry);
+        if (entry != nullptr) outbox_.work().sent_bytes += std::ssize(*entry);
         return entry;
     };
     if (next != Relay::Next::entries || relay_.add_known_entries(from, find_and_charge))
         return next;
-    disconnect(from, Fault::block_too_large);
+    connections_.disconnect(from, Fault::block_too_large);
     return Relay::Next::nothing;
 }
 
-void Engine::complete_block(wire::PeerId from) {
+void BlockGossip::complete_block(wire::PeerId from) {
     const auto* announced = relay_.find(from);
     if (announced == nullptr) return;
     const bool is_next = may_forward(announced->block.token);
@@ -172,59 +185,42 @@ void Engine::complete_block(wire::PeerId from) {
     if (targets.empty()) return execute_block(std::move(*complete));
     const auto& block = complete->block;
     if (chain::merkle_root(block.entries) != block.token.header.entries_root)
-        return disconnect(from, Fault::wrong_entries_root);
-    push_each(targets, wire::NewBlock{block.token.jws.token, complete->ids});
+        return connections_.disconnect(from, Fault::wrong_entries_root);
+    outbox_.push_each(targets, wire::NewBlock{block.token.jws.token, complete->ids});
     for (auto& part : pack_entries(entries_to_forward(*complete)))
-        push_each(targets, wire::NewBlockEntries{std::move(part.tokens)});
+        outbox_.push_each(targets, wire::NewBlockEntries{std::move(part.tokens)});
     forwarded_ = std::move(complete);
 }
 
-std::vector<wire::PeerId> Engine::forward_targets(const Relay::Announcement& complete) const {
-    auto targets = push_targets(chain_.tip()->id());
+std::vector<wire::PeerId> BlockGossip::forward_targets(const Relay::Announcement& complete) const {
+    auto targets = connections_.push_targets(chain_.tip()->id());
     std::erase_if(targets, [&](wire::PeerId peer) {
         const auto* own = relay_.find(peer);
-        return peer == complete.from || !peers_.knows_new_block(peer) ||
+        return peer == complete.from || !connections_.peers().knows_new_block(peer) ||
                (own != nullptr && own->block.token.id == complete.block.token.id);
     });
     return targets;
 }
 
-void Engine::on(const BlockForwarded&) {
+void BlockGossip::on(const BlockForwarded&) {
     if (auto complete = std::exchange(forwarded_, std::nullopt))
         execute_block(std::move(*complete));
 }
 
-void Engine::execute_block(Relay::Announcement complete) {
+void BlockGossip::execute_block(Relay::Announcement complete) {
     const auto miner = complete.block.token.jws.kid;
     const bool is_next = complete.block.token.header.prev == chain_.tip()->id();
-    const auto added = add_block(std::move(complete.block), {.peer = complete.from});
+    const auto added = updates_.add_block(std::move(complete.block), {.peer = complete.from});
     if (added) return;
     // Relay has checked the header and the size.  After the entries root, the miner is at fault.
-    if (added.fault() == Fault::wrong_entries_root) return disconnect(complete.from, added.error());
+    if (added.fault() == Fault::wrong_entries_root)
+        return connections_.disconnect(complete.from, added.error());
     if (is_next && failed_miners_.add(chain_.tip()->state, miner, now_))
-        effects_.push_back(LogLine{"The miner with the key " + base::text(miner) +
-                                   " has signed a block that this node refuses. `jotchain "
-                                   "status` shows the reason."});
+        outbox_.add(LogLine{"The miner with the key " + base::text(miner) +
+                            " has signed a block that this node refuses. `jotchain "
+                            "status` shows the reason."});
     if (complete.claim == Relay::Claim::valid && !chain::may_pass_later(added.fault()))
-        disconnect(complete.from, added.error());
-}
-
-void Engine::announce_tip(const chain::ValidBlock& old_tip, std::optional<wire::PeerId> source) {
-    const auto& tip = *chain_.tip();
-    const auto& token = tip.content.token.jws.token;
-    send_batch(old_tip.id());  // the block may contain these transactions
-    // `head` cannot carry the ids of a long block.
-    if (tip.receipts.size() > wire::kIdsMax && tip.receipts.size() <= wire::kNewBlockIdsMax) {
-        wire::NewBlock message{token, {}};
-        for (const auto& receipt : tip.receipts) message.entries.push_back(receipt.id);
-        auto peers = peers_.ready();
-        std::erase_if(peers,
-                      [&](auto peer) { return peer == source || !peers_.knows_new_block(peer); });
-        send_each(peers, std::move(message));
-    }
-    send_all(announcement_of(tip), source);
-    // The sender has the entries.  It learns that its block is in our chain.
-    if (source) send(*source, wire::Head{token, {}});
+        connections_.disconnect(complete.from, added.error());
 }
 
 }  // namespace engine

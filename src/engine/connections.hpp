@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/files.hpp"
+#include "engine/handler.hpp"
+#include "engine/peer_fault.hpp"
+#include "engine/peer_progress.hpp"
+#include "engine/peer_wallets.hpp"
+#include "engine/peers.hpp"
+#include "engine/relay.hpp"
+#include "engine/sync.hpp"
+
+namespace engine {
+
+/// Handles peers that connect, introduce themselves, misbehave or leave.
+///
+/// A peer that sends something that no honest node sends is disconnected.  Some faults can happen
+/// to an honest node: a parent that we lack, a different clock, a transaction that another block
+/// has used up.  They have no consequences.  Faults that packet loss could explain are counted.
+class Connections : public Handler {
+  public:
+    /// For `wallet_key`, see Options.
+    Connections(const Context& context, Sync& sync, Relay& relay, const Files& files,
+                std::optional<base::KeyId> wallet_key)
+        : Handler{context}, sync_{sync}, relay_{relay}, files_{files}, wallet_key_{wallet_key} {}
+
+    void on(const PeerUp& event);
+    /// Removes the peer from all parts.
+    void on(const PeerDown& event);
+    void on(const wire::MessageProgress& event);
+    void set_link_token(std::string token);
+    /// Returns false if the message must be ignored.
+    [[nodiscard]] bool accepts(const PeerMessage& event) const;
+    void receive(wire::PeerId from, const wire::Identity& message);
+    /// Returns true if the peer should now get the list of pending entries.
+    [[nodiscard]] bool receive(wire::PeerId from, wire::Hello message);
+    /// Checks again which peers are members.  That depends on the tip and on the time.
+    void update_wallets();
+    /// Deals with peers that are silent or late.  Call this once per second.
+    void check_deadlines();
+
+    void disconnect(wire::PeerId peer, base::Refusal why);
+    void punish(wire::PeerId peer, PeerFault fault);
+    // See Peers for these three.
+    void clear_faults(wire::PeerId peer) { peers_.clear_faults(peer); }
+    void set_head(wire::PeerId peer, base::Height height, const base::BlockId& head) {
+        peers_.set_head(peer, height, head);
+    }
+    void remove_offer(const wire::FileOffer& file) { peers_.remove_offer(file); }
+
+    void send_hello_to_all();
+    void send_all(const wire::Message& message, std::optional<wire::PeerId> except = std::nullopt);
+    void send_ids(std::vector<base::EntryId> ids,
+                  std::optional<wire::PeerId> except = std::nullopt);
+    /// The peers with this head that get tokens without a request, in the order of their ids.
+    [[nodiscard]] std::vector<wire::PeerId> push_targets(const base::BlockId& head) const;
+
+    [[nodiscard]] const Peers& peers() const { return peers_; }
+    [[nodiscard]] const PeerWallets& wallets() const { return wallets_; }
+    [[nodiscard]] bool is_member(wire::PeerId peer) const {
+        return wallets_.wallet_of(peer).has_value();
+    }
+    void describe(View& view);
+
+  private:
+    void send_hello(wire::PeerId peer);
+    void update_wallet(wire::PeerId peer);
+
+    Sync& sync_;
+    Relay& relay_;
+    const Files& files_;
+    Peers peers_;
+    PeerWallets wallets_;
+    PeerProgress progress_;
+    std::optional<base::KeyId> wallet_key_;
+    std::string link_token_;  // empty if this node has no wallet
+};
+
+}  // namespace engine

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/entry_gossip.hpp"
+
+#include <utility>
+
+#include "engine/answers.hpp"
+
+namespace engine {
+
+using base::Fault;
+
+namespace {
+
+bool is_vote_token(const std::string& token) {
+    const auto header = jose::peek_header(token);
+    return header && header->typ == jose::Typ::vote;
+}
+
+}  // namespace
+
+void EntryGossip::receive(wire::PeerId from, const wire::Inv& message) {
+    wire::Get wanted;
+    for (const auto& id : message.ids)
+        if (find_entry(id, pool_, chain_) == nullptr && chain_.tip()->find_entry(id) == nullptr &&
+            !pool_.has_failed(id, now_))
+            wanted.ids.push_back(id);
+    if (!wanted.ids.empty()) outbox_.send(from, wanted);
+}
+
+void EntryGossip::receive(wire::PeerId from, const wire::Get& message) {
+    for (auto& part : answer(message, pool_, chain_)) outbox_.send(from, std::move(part));
+}
+
+void EntryGossip::receive(wire::PeerId from, wire::Entries message) {
+    // The pool would only delay the next block by executing its entries.
+    const bool awaits_next_block = blocks_.begin_entries(from);
+    std::vector<base::EntryId> new_votes;
+    for (auto& token : message.tokens) {
+        const base::EntryId id{base::sha256(token)};
+        if (!awaits_next_block || !relay_.lacks(from, id))
+            if (const auto added = add_entry(id, token, from, new_votes); !added)
+                return connections_.disconnect(from, added.error());
+        if (!relay_.add_entry(from, id, std::move(token)))
+            return connections_.disconnect(from, Fault::block_too_large);
+    }
+    connections_.send_ids(std::move(new_votes), from);
+    blocks_.complete_block(from);
+}
+
+void EntryGossip::send_list(wire::PeerId peer) {
+    if (const auto list = list_entries(pool_, chain_); !list.ids.empty()) outbox_.send(peer, list);
+}
+
+base::RuleResult<void> EntryGossip::add_entry(const base::EntryId& id, const std::string& token,
+                                              wire::PeerId from,
+                                              std::vector<base::EntryId>& new_votes) {
+    if (pool_.find(id) != nullptr || pool_.has_failed(id, now_)) return {};
+    if (!is_vote_token(token)) return transactions_.add_from_peer(token, from);
+    const auto is_new = updates_.add_vote(token);
+    if (!is_new && base::rule(is_new.fault()).retry == base::Retry::never) return is_new.error();
+    if (!is_new || !*is_new) return {};
+    new_votes.push_back(id);
+    outbox_.work().useful_bytes += std::ssize(token);
+    return {};
+}
+
+}  // namespace engine

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+#include <vector>
+
+#include "engine/block_gossip.hpp"
+#include "engine/chain_updates.hpp"
+#include "engine/connections.hpp"
+#include "engine/transactions.hpp"
+
+namespace engine {
+
+/// Handles the messages with which peers announce, request and send transactions and votes.  A new
+/// vote is announced to the other peers at once.  Transactions decides when they hear of a new
+/// transaction.
+class EntryGossip : public Handler {
+  public:
+    EntryGossip(const Context& context, Connections& connections, Transactions& transactions,
+                ChainUpdates& updates, BlockGossip& blocks, Relay& relay)
+        : Handler{context},
+          connections_{connections},
+          transactions_{transactions},
+          pool_{transactions.pool()},
+          updates_{updates},
+          blocks_{blocks},
+          relay_{relay} {}
+
+    void receive(wire::PeerId from, const wire::Inv& message);
+    void receive(wire::PeerId from, const wire::Get& message);
+    void receive(wire::PeerId from, wire::Entries message);
+    /// Announces all pending transactions and votes to this peer.
+    void send_list(wire::PeerId peer);
+
+  private:
+    /// Returns a refusal only if the peer is to blame.
+    base::RuleResult<void> add_entry(const base::EntryId& id, const std::string& token,
+                                     wire::PeerId from, std::vector<base::EntryId>& new_votes);
+
+    Connections& connections_;
+    Transactions& transactions_;
+    const Pool& pool_;
+    ChainUpdates& updates_;
+    BlockGossip& blocks_;
+    Relay& relay_;
+};
+
+}  // namespace engine

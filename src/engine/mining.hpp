@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "engine/clock_check.hpp"
+#include "engine/miner_policy.hpp"
+#include "engine/pool.hpp"
+#include "engine/voting.hpp"
+
+namespace engine {
+
+/// Gives MinerPolicy the facts that it needs, and starts and stops the miner accordingly.
+class Mining : public Handler {
+  public:
+    Mining(const Context& context, const Peers& peers, const Pool& pool, const Voting& voting,
+           const Sync& sync, const ClockCheck& clock, MinerPolicy policy)
+        : Handler{context},
+          peers_{peers},
+          pool_{pool},
+          voting_{voting},
+          sync_{sync},
+          clock_{clock},
+          policy_{std::move(policy)} {}
+
+    /// Stops the miner, or asks the node for time to make a draft.  Call this at the end of each
+    /// step, before `describe`.
+    void update();
+    /// Returns nullopt if the node no longer wants to mine.
+    std::optional<chain::Draft> make_draft(std::int64_t gas_max);
+    void block_mined() { policy_.block_mined(); }
+    void tip_changed(const chain::ValidBlock& common) {
+        policy_.tip_changed(common, *chain_.tip(), now_);
+    }
+    void describe(View& view);
+
+  private:
+    [[nodiscard]] MinerPolicy::Situation read_situation() const;
+
+    const Peers& peers_;
+    const Pool& pool_;
+    const Voting& voting_;
+    const Sync& sync_;
+    const ClockCheck& clock_;
+    MinerPolicy policy_;
+    MinerPolicy::Situation situation_;  // at the last `update`
+};
+
+}  // namespace engine

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/private_values.hpp"
+
+#include "private_data/exchange.hpp"
+#include "private_data/submission.hpp"
+
+namespace engine {
+
+using base::Fault;
+using base::Refusal;
+
+base::RuleResult<void> PrivateValues::check(const TokenSubmitted& event,
+                                            const ledger::Transaction& tx,
+                                            const ledger::DigestIndex& written) const {
+    if (!event.disclosures.empty() && chain_.tip()->first_height().value > 0)
+        return Refusal{Fault::no_private_store,
+                       "it has started from a snapshot; wait until it has validated the "
+                       "history, or use another node with --node"};
+    if (!event.disclosures.empty() && exchange_ == nullptr)
+        return Refusal{Fault::no_private_store, "start it with a wallet and --member"};
+    return private_data::check_submission(tx, event.disclosures, written, chain_.tip()->state,
+                                          cache_);
+}
+
+void PrivateValues::submit(const TokenSubmitted& event) {
+    add_effects(exchange_->submit(event.ticket, event.token, event.disclosures, situation()));
+}
+
+void PrivateValues::receive(wire::PeerId from, const wire::PrivateMessage& message) {
+    const bool brings_values = std::holds_alternative<wire::PutPrivate>(message) ||
+                               std::holds_alternative<wire::PrivateItems>(message);
+    if (brings_values && pauses_.has(Pause::low_disk)) return;  // the node asks for them later
+    if (exchange_ && connections_.is_member(from))
+        add_effects(exchange_->receive(from, message, situation()));
+}
+
+void PrivateValues::set_reader_token(std::string token) {
+    if (exchange_ == nullptr) return;
+    exchange_->set_token(std::move(token));
+    tick();
+}
+
+void PrivateValues::tick() {
+    // A chain that is only partly restored must not decide which private values are deleted.
+    if (exchange_ && !pauses_.has(Pause::unvalidated_history))
+        add_effects(exchange_->tick(situation()));
+}
+
+void PrivateValues::describe(View& view) const {
+    if (exchange_) view.private_values = exchange_->snapshot();
+}
+
+private_data::Situation PrivateValues::situation() const {
+    const auto find_pending = [this](const base::EntryId& id) {
+        const auto* pending = pool_.find(id);
+        return pending ? &pending->digests : nullptr;
+    };
+    private_data::Situation result{chain_.tip(), chain_.final(), now_, cache_, {}, find_pending};
+    for (const auto peer : connections_.peers().ready()) {
+        if (!connections_.is_member(peer)) continue;
+        // If `disconnect` has kept a peer with a forged token, the key is not that of the wallet.
+        auto wallet =
+            cache_.wallets.find_by_key(result.tip->state, connections_.wallets().key_of(peer));
+        if (wallet && wallet->id == connections_.wallets().wallet_of(peer))
+            result.members[peer] = {std::move(wallet),
+                                    connections_.peers().hello(peer)->head == result.tip->id()};
+    }
+    return result;
+}
+
+void PrivateValues::add_effects(private_data::Output output) {
+    // What these cost, as a number of signatures.
+    constexpr std::int64_t kKeyAgreement = 4;
+    constexpr std::int64_t kWrite = 25;
+    outbox_.work().signatures +=
+        kKeyAgreement * output.key_agreements + (output.writes.empty() ? 0 : kWrite);
+    if (!output.writes.empty()) outbox_.add(StorePrivate{std::move(output.writes)});
+    if (output.deleted_values > 0)
+        outbox_.log("deleted private values: " + std::to_string(output.deleted_values));
+    for (const auto& [peer, message] : output.messages) outbox_.send(peer, message);
+    for (const auto& [ticket, id, is_saved] : output.answers)
+        outbox_.reply(ticket, Acceptance{id, describe_clock_error(clock_.error()), is_saved});
+}
+
+}  // namespace engine

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/transactions.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/answers.hpp"
+
+namespace engine {
+
+using base::Fault;
+using base::Refusal;
+
+namespace {
+
+/// Returns true if no honest node sends a token that breaks this rule.
+bool is_hostile(Fault fault) {
+    const auto& rule = base::rule(fault);
+    switch (rule.chapter) {
+        case base::Chapter::encodings:
+        case base::Chapter::tokens:
+        case base::Chapter::blocks: return rule.retry == base::Retry::never;
+        case base::Chapter::transactions:
+        case base::Chapter::actions:
+        case base::Chapter::finality: return false;
+    }
+    std::unreachable();
+}
+
+/// Returns true if a block that is too old for `find_entry` may contain the transaction.
+bool may_be_in_old_block(const std::string& token, const chain::ValidBlock& tip,
+                         ledger::ValidationCache& cache) {
+    const auto tx = ledger::parse_tx(token);
+    if (!tx || tip.entries.first_height().value <= 1) return false;
+    const auto sender = cache.wallets.find_by_key(tip.state, tx->jws.kid);
+    // A wallet that has replaced its key is no longer found.
+    return sender == nullptr || tx->seq <= ledger::last_seq(tip.state, sender->id).seq;
+}
+
+/// The transactions of the blocks from `tip` down to `common`, oldest first.
+std::vector<std::string> reverted_transactions(const chain::ValidBlock& tip,
+                                               const chain::ValidBlock& common,
+                                               LostTransactions& lost) {
+    std::vector<std::string> reverted;
+    for (const auto* block = &tip; block != &common; block = block->parent.get()) {
+        std::vector<std::string> transactions;
+        for (std::size_t i = 0; i < block->receipts.size(); ++i) {
+            if (!ledger::is_transaction(block->receipts[i])) continue;
+            transactions.push_back(block->content.entries[i]);
+            lost.block_reverted(block->receipts[i].id, block->height());
+        }
+        reverted.insert(reverted.begin(), transactions.begin(), transactions.end());
+    }
+    return reverted;
+}
+
+}  // namespace
+
+void Transactions::publish_submitted(const base::EntryId& id, const TokenSubmitted& event) {
+    const auto& pending = *pool_.find(id);
+    if (lost_.has_wallet(pending.wallet))
+        if (const auto tx = ledger::verify_tx(event.token, chain_.tip()->state, cache_))
+            lost_.transaction_seen(**tx, pending.wallet);
+    outbox_.add(LogLine{.text = "transaction " + id.hex() + " is pending", .is_debug = true});
+    if (event.disclosures.empty())
+        batch_.push(id, event.token.size());
+    else
+        batch_.announce(id, std::nullopt);  // the readers have got it with the private values
+    add_early_transactions(pending.wallet, pending.seq + 1);
+}
+
+base::RuleResult<void> Transactions::add_from_peer(const std::string& token, wire::PeerId from) {
+    const auto outcome = pool_.add(token, now_, cache_);
+    if (const auto* why = std::get_if<Refusal>(&outcome)) {
+        if (is_hostile(why->fault)) return *why;
+        if (why->fault == Fault::seq_gap) keep_early_transaction(token, from);
+    }
+    if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome))
+        if (const auto tx = ledger::verify_tx(token, chain_.tip()->state, cache_))
+            early_transactions_.drop_after(receipt->sender, (*tx)->seq, now_);
+    const auto* added = std::get_if<Pool::Admission>(&outcome);
+    if (added == nullptr || !added->is_new) return {};
+    batch_.announce(added->id, from);
+    outbox_.work().useful_bytes += std::ssize(token);
+    const auto& pending = *pool_.find(added->id);
+    add_early_transactions(pending.wallet, pending.seq + 1);
+    return {};
+}
+
+void Transactions::on(const TransactionRestored& event) {
+    const base::EntryId id{base::sha256(event.token)};
+    if (chain_.tip()->find_entry(id) != nullptr) return;
+    // A sender who is told that a transaction is lost sends its actions a second time.
+    if (!event.was_lost && may_be_in_old_block(event.token, *chain_.tip(), cache_)) return;
+    // The block log may have brought the transaction back already, with the original reason.
+    if (std::ranges::count(*lost_.all(), id, &LostTransaction::id) > 0) return;
+    // Otherwise each start would keep it for another week.
+    const auto tx = ledger::parse_tx(event.token);
+    if (event.height && tx && tx->exp.seconds + kLostSeconds < now_.seconds) return;
+    if (event.height) lost_.block_reverted(id, *event.height);
+    auto outcome = pool_.add(event.token, now_, cache_);
+    std::vector<RemovedTransaction> removed;
+    if (auto* refusal = std::get_if<Refusal>(&outcome))
+        removed.push_back({event.token, std::move(*refusal)});
+    else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
+        removed.push_back({event.token, std::move(*receipt)});
+    keep_lost(std::move(removed));
+}
+
+void Transactions::tick() {
+    keep_lost(pool_.expire(now_, cache_));
+    lost_.clean_up(*chain_.tip(), now_);
+    early_transactions_.expire(now_);
+}
+
+std::vector<std::string> Transactions::tip_changed(const chain::ValidBlock& old_tip,
+                                                   const chain::ValidBlock& common) {
+    const auto& tip = chain_.tip();
+    auto removed = pool_.set_tip(tip, reverted_transactions(old_tip, common, lost_), now_, cache_);
+    auto lines = lost_.add_removed(std::move(removed), old_tip, *tip, cache_);
+    lost_.chain_changed(common, *tip, now_, cache_);
+    return lines;
+}
+
+void Transactions::add_early_transactions_after_block() {
+    for (const auto& wallet : early_transactions_.wallets())
+        add_early_transactions(wallet, ledger::last_seq(chain_.tip()->state, wallet).seq + 1);
+}
+
+void Transactions::send_batch(const base::BlockId& head) {
+    if (batch_.empty()) return;
+    const auto batch = std::exchange(batch_, {});
+    const auto targets = connections_.push_targets(head);
+    if (!targets.empty())
+        for (auto& part : answer(wire::Get{batch.pushed()}, pool_, chain_))
+            outbox_.push_each(targets, std::move(part));
+    const auto is_pending = [this](const base::EntryId& id) { return pool_.find(id) != nullptr; };
+    for (const auto peer : connections_.peers().ready()) {
+        const bool is_target = std::ranges::binary_search(targets, peer);
+        for (auto& ids : batch.announcements(peer, is_target, is_pending))
+            outbox_.send(peer, std::move(ids));
+    }
+}
+
+void Transactions::describe(View& view) const {
+    view.pending = pool_.all();
+    view.pending_count = pool_.size();
+    view.pending_since =
+        pool_.empty() ? now_ : std::max(chain_.tip()->header().iat, pool_.pending_since());
+    view.next_seq = pool_.next_seq_by_wallet();
+    view.lost = lost_.all();
+}
+
+void Transactions::keep_early_transaction(const std::string& token, wire::PeerId from) {
+    const auto& state = chain_.tip()->state;
+    const auto tx = ledger::verify_tx(token, state, cache_);
+    if (!tx) return;
+    if (const auto sender = cache_.wallets.find_by_key(state, (*tx)->jws.kid))
+        early_transactions_.add(sender->id, (*tx)->seq, {token, from}, now_);
+}
+
+void Transactions::add_early_transactions(base::WalletId wallet, std::int64_t seq) {
+    while (const auto next = early_transactions_.take(wallet, seq++, now_)) {
+        const auto outcome = pool_.add(next->token, now_, cache_);
+        const auto* added = std::get_if<Pool::Admission>(&outcome);
+        if (added == nullptr) return early_transactions_.drop_after(wallet, seq - 1, now_);
+        if (added->is_new) batch_.announce(added->id, next->from);
+    }
+}
+
+void Transactions::keep_lost(std::vector<RemovedTransaction> removed) {
+    const auto& tip = *chain_.tip();
+    for (auto& line : lost_.add_removed(std::move(removed), tip, tip, cache_))
+        outbox_.log(std::move(line));
+}
+
+}  // namespace engine

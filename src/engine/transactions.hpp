@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "engine/connections.hpp"
+#include "engine/early_transactions.hpp"
+#include "engine/gossip_batch.hpp"
+#include "engine/lost_transactions.hpp"
+#include "engine/pool.hpp"
+
+namespace engine {
+
+/// Handles a transaction from its arrival until it is in a block or lost.
+///
+/// No peer has a transaction that a client has just submitted, so the node pushes it: it sends the
+/// token without a request.  A peer may already have a transaction that came from another peer, so
+/// the node only announces its id.  Both wait in a GossipBatch until Driver asks for them.
+class Transactions : public Handler {
+  public:
+    Transactions(const Context& context, const Connections& connections)
+        : Handler{context}, connections_{connections}, pool_{chain_.tip()} {}
+
+    /// If the transaction is new, call `publish_submitted` afterwards.
+    Pool::Outcome add_submitted(const std::string& token, const Pool::Condition& condition) {
+        return pool_.add(token, now_, cache_, condition);
+    }
+    void publish_submitted(const base::EntryId& id, const TokenSubmitted& event);
+    /// Returns a refusal only if the peer is to blame.
+    base::RuleResult<void> add_from_peer(const std::string& token, wire::PeerId from);
+    void on(const TransactionRestored& event);
+    void tick();
+
+    /// Returns lines for the log about the transactions that are lost now.
+    [[nodiscard]] std::vector<std::string> tip_changed(const chain::ValidBlock& old_tip,
+                                                       const chain::ValidBlock& common);
+    /// Adds the transactions that have waited for those in the new tip.
+    void add_early_transactions_after_block();
+    /// Call this when the chain has replaced its tip by a copy.
+    void use_copy_of_tip() { pool_.use_copy_of_tip(chain_.tip()); }
+
+    [[nodiscard]] bool has_batch() const { return !batch_.empty(); }
+    /// Tells the peers of the new transactions.  Only peers with this head can get the tokens.
+    void send_batch(const base::BlockId& head);
+
+    std::int64_t take_failed_gas() { return pool_.take_failed_gas(); }
+    [[nodiscard]] const Pool& pool() const { return pool_; }
+    void describe(View& view) const;
+
+  private:
+    void keep_early_transaction(const std::string& token, wire::PeerId from);
+    /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
+    void add_early_transactions(base::WalletId wallet, std::int64_t seq);
+    /// Keeps transactions that the pool has removed although the tip has not changed.
+    void keep_lost(std::vector<RemovedTransaction> removed);
+
+    const Connections& connections_;
+    Pool pool_;
+    LostTransactions lost_;
+    EarlyTransactions early_transactions_;
+    GossipBatch batch_;
+};
+
+}  // namespace engine

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "engine/connections.hpp"
+#include "engine/sync.hpp"
+#include "engine/vote_recovery.hpp"
+#include "engine/voter.hpp"
+
+namespace engine {
+
+/// Handles the votes of this node's witness keys.
+class Voting : public Handler {
+  public:
+    /// With a `recovery`, the node pauses until that has ended.
+    Voting(const Context& context, const Connections& connections, const Sync& sync,
+           const std::vector<Witness>& witnesses, std::optional<VoteRecovery> recovery);
+
+    void begin_step();
+    /// Asks the node to sign the votes that are due.  Call this at the end of each step.
+    void request_votes();
+    /// The chain has accepted this vote, which can be of any witness.
+    void vote_seen(const ledger::Vote& vote);
+    /// This vote has a valid signature, but its block is not here.
+    void early_vote_seen(const ledger::Vote& vote);
+    void tip_changed(const chain::ValidBlock& common);
+    void tick();
+
+    [[nodiscard]] std::vector<base::KeyId> keys() const;
+    [[nodiscard]] const std::vector<Voter>& voters() const { return voters_; }
+    [[nodiscard]] const std::optional<VoteRecovery>& recovery() const { return recovery_; }
+    void describe(View& view) const;
+
+  private:
+    const Connections& connections_;
+    const Sync& sync_;
+    std::vector<Voter> voters_;  // the current key of our wallet first
+    std::optional<VoteRecovery> recovery_;
+};
+
+}  // namespace engine
