@@ -22,10 +22,15 @@ struct ProtocolAction {
     /// so the caller must discard them.  Requires: the sender has permission.
     using Apply = base::RuleResult<void>(const base::Json& arguments, const TxContext& context,
                                          Overlay& changes, ValidationCache& cache);
+    /// Returns true if one of several admins may not use the action alone.  The arguments have not
+    /// been validated yet.
+    using NeedsApproval = bool(const base::Json& arguments, const base::WalletId& sender,
+                               const contract::RecordView& state);
     std::string_view name;
     std::int64_t gas;
     Permission permission;
     Apply* apply;
+    NeedsApproval* needs_approval;  // null if a proposed change cannot contain the action
 };
 
 std::span<const ProtocolAction> protocol_actions();

@@ -2,7 +2,6 @@
 #include "ledger/approvals.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <utility>
 
@@ -75,55 +74,6 @@ bool has_ended(const Change& change, base::Time time) {
     return time.seconds - change.iat.seconds > kChangeSeconds;
 }
 
-/// Returns true for a role that one admin alone cannot give.
-bool is_powerful(std::string_view role) {
-    return role == "admin" || role == "miner" || role == "witness" || role.starts_with("reads_");
-}
-
-/// The strings in a list that has not been validated yet.
-std::vector<std::string> strings_in(const Json* list) {
-    std::vector<std::string> strings;
-    if (list == nullptr || list->array() == nullptr) return strings;
-    for (const Json& item : *list->array())
-        if (item.string() != nullptr) strings.push_back(*item.string());
-    return strings;
-}
-
-/// Returns true if the argument `wallet` names a wallet with a role that keeps the network running.
-bool concerns_operator(const Json& action, const contract::RecordView& state) {
-    const auto wallet =
-        find_active_wallet(state, action.find("wallet") ? *action.find("wallet") : Json{});
-    return wallet && std::ranges::any_of(wallet->roles, [](const std::string& role) {
-               return role == "admin" || role == "miner" || role == "witness";
-           });
-}
-
-/// Returns true if the action needs approval in a network with several admins.
-bool is_important(const Json& action, const WalletId& sender, const contract::RecordView& state) {
-    const auto& name = *action.find("action")->string();
-    if (name == "register_wallet")
-        return std::ranges::any_of(strings_in(action.find("roles")), is_powerful);
-    if (name == "set_roles")
-        return std::ranges::any_of(strings_in(action.find("give")), is_powerful) ||
-               std::ranges::any_of(strings_in(action.find("take")), [](const std::string& role) {
-                   return is_powerful(role) && !role.starts_with("reads_");
-               });
-    if (name == "revoke_wallet") return concerns_operator(action, state);
-    if (name == "set_key") {
-        const auto* wallet = action.find("wallet");
-        return wallet == nullptr || *wallet != Json{base::text(sender)};
-    }
-    constexpr std::array<std::string_view, 4> kAlways{"register_function", "restore_wallet",
-                                                      "retire_function", "set_params"};
-    return std::ranges::find(kAlways, name) != kAlways.end();
-}
-
-/// Actions that a change cannot contain.
-bool is_about_changes(std::string_view name) {
-    return name == "propose_change" || name == "approve_change" || name == "withdraw_change" ||
-           name == "evidence";
-}
-
 base::RuleResult<void> apply_all(const Json::Array& actions, const TxContext& context,
                                  Overlay& changes, ValidationCache& cache) {
     for (const Json& action : actions) {
@@ -189,7 +139,10 @@ std::vector<Change> find_open_changes(const contract::RecordView& state, base::T
 
 bool needs_approval(const Json& action, const TxContext& context,
                     const contract::RecordView& state) {
-    return context.height >= kFirstApprovalHeight && is_important(action, context.sender, state) &&
+    const auto* row = find_protocol_action(*action.find("action")->string());
+    if (row == nullptr || row->needs_approval == nullptr) return false;
+    return context.height >= kFirstApprovalHeight &&
+           row->needs_approval(action, context.sender, state) &&
            wallets_with_role(state, "admin").size() > 1;
 }
 
@@ -201,8 +154,10 @@ base::RuleResult<void> propose_change(const Json& arguments, const TxContext& co
         return Refusal{Fault::bad_arguments, "/actions"};
     for (const Json& action : *actions->array()) {
         const auto* name = action.find("action");
-        if (name == nullptr || name->string() == nullptr ||
-            find_protocol_action(*name->string()) == nullptr || is_about_changes(*name->string()))
+        const auto* row = name == nullptr || name->string() == nullptr
+                              ? nullptr
+                              : find_protocol_action(*name->string());
+        if (row == nullptr || row->needs_approval == nullptr)
             return Refusal{Fault::bad_arguments,
                            "/actions: a change consists of actions of the protocol"};
     }
