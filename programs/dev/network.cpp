@@ -83,7 +83,7 @@ void DevNetwork::add_wallet(const std::string& option) {
     if (!contract::is_name(wallet.name) || wallet.name == "wallet" ||
         !std::ranges::all_of(wallet.roles, contract::is_name))
         throw UsageError{option +
-                         " is not NAME or NAME=ROLE,…. Names and roles consist of small "
+                         " is not NAME or NAME=ROLE,…. Names and roles consist of lowercase "
                          "letters, digits and underscores, and begin with a letter. The name "
                          "wallet is not available."};
     if (std::ranges::find(wallet.roles, "admin") != wallet.roles.end())

@@ -66,7 +66,7 @@ std::string RowSender::sign(const ActionBatch& batch) const {
 
 bool RowSender::submit_next() {
     ActionBatch batch{gas_max_};
-    Sent sent;
+    Submission sent;
     for (auto* row : queue_) {
         if (!batch.add(SealedAction::seal(settings_.schema, row->action).value(), row->gas)) break;
         sent.rows.push_back(row);
@@ -110,7 +110,7 @@ Json RowSender::wait_for_result(const std::string& id) const {
     }
 }
 
-RowList RowSender::await(const Sent& sent) {
+RowList RowSender::await(const Submission& sent) {
     const auto found = wait_for_result(sent.id);
     const bool is_lost = text_of(found, "status") == "lost";
     if (!is_lost) ++settings_.seq;

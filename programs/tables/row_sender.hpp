@@ -34,7 +34,7 @@ class RowSender {
     void send(const RowList& rows, const RowProgress& progress);
 
   private:
-    struct Sent {
+    struct Submission {
         std::string id;
         RowList rows;
     };
@@ -43,7 +43,7 @@ class RowSender {
     bool submit_next();
     std::string sign(const ActionBatch& batch) const;
     /// Waits for the block.  Returns the rows that must be sent again.
-    RowList await(const Sent& sent);
+    RowList await(const Submission& sent);
     base::Json wait_for_result(const std::string& id) const;
     /// `answer` has the receipt of a failed transaction.  Returns the rows that must be sent again.
     RowList remove_failed_row(RowList rows, const base::Json& answer);
@@ -54,7 +54,7 @@ class RowSender {
     base::NetworkId network_;
     std::int64_t gas_max_ = 0;
     std::deque<ImportRow*> queue_;
-    std::vector<Sent> pending_;
+    std::vector<Submission> pending_;
 };
 
 }  // namespace programs

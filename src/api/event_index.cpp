@@ -87,7 +87,7 @@ const BlockEvents& EventIndex::events_of(base::Height height) {
     return blocks_.front();
 }
 
-const std::map<std::uint64_t, EventIndex::Unmined>& EventIndex::unmined() {
+const std::map<std::uint64_t, EventIndex::UnminedEvent>& EventIndex::unmined() {
     if (!std::exchange(is_unmined_current_, true)) update_unmined();
     return unmined_;
 }
@@ -97,7 +97,7 @@ void EventIndex::update_unmined() {
     auto was_pending = std::exchange(pending_numbers_, {});
     auto was_lost = std::exchange(lost_numbers_, {});
     const auto add = [&](const base::WalletId& wallet, const Json& data) {
-        unmined_.emplace(++last_number_, Unmined{wallet, base::write_json(data)});
+        unmined_.emplace(++last_number_, UnminedEvent{wallet, base::write_json(data)});
         return last_number_;
     };
     for (const auto& lost : *view_->lost) {

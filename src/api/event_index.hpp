@@ -50,7 +50,7 @@ class BlockEvents {
 class EventIndex {
   public:
     /// The event of a transaction that is pending or lost.
-    struct Unmined {
+    struct UnminedEvent {
         base::WalletId wallet;
         std::string data;
     };
@@ -64,7 +64,7 @@ class EventIndex {
     const BlockEvents& events_of(base::Height height);
     /// A transaction gets a new, higher number whenever it becomes pending or lost.  So a listener
     /// needs to remember only one number.  The first one is 1.
-    const std::map<std::uint64_t, Unmined>& unmined();
+    const std::map<std::uint64_t, UnminedEvent>& unmined();
 
   private:
     void update_unmined();
@@ -72,7 +72,7 @@ class EventIndex {
     std::shared_ptr<const engine::View> view_;
     std::uint64_t attention_ = 0;
     std::list<BlockEvents> blocks_;  // the one that was used last comes first
-    std::map<std::uint64_t, Unmined> unmined_;
+    std::map<std::uint64_t, UnminedEvent> unmined_;
     std::map<base::EntryId, std::uint64_t> pending_numbers_;
     std::map<base::EntryId, std::uint64_t> lost_numbers_;
     std::uint64_t last_number_ = 0;

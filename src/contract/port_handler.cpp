@@ -92,7 +92,7 @@ PortAnswer PortHandler::read(std::int64_t port, Word& value, std::int64_t& gas) 
     if (row == nullptr) return trap("this port does not exist");
     if (!row->readable()) return trap("this port cannot be read");
     if (!pay(row->price.fixed, gas)) return PortAnswer::out_of_gas;
-    const auto answer = perform(*row, 0, gas);
+    const auto answer = run_port(*row, 0, gas);
     value = r_;
     return answer;
 }
@@ -104,12 +104,12 @@ PortAnswer PortHandler::write(std::int64_t port, Word v, std::int64_t& gas) {
     const auto& price = row->price;
     if (!pay(price.fixed + price.of_bytes(count_bytes(price.charged_bytes, v)), gas))
         return PortAnswer::out_of_gas;
-    return perform(*row, v, gas);
+    return run_port(*row, v, gas);
 }
 
 /// Executes a port whose price is paid.  The switch has no `default`, so that a port without an
 /// implementation does not compile.
-PortAnswer PortHandler::perform(const PortRow& row, Word v, std::int64_t& gas) {
+PortAnswer PortHandler::run_port(const PortRow& row, Word v, std::int64_t& gas) {
     Word result = 0;
     bool overflow = false;
     switch (row.port) {

@@ -96,7 +96,7 @@ class PortHandler {
     oisc::PortAnswer trap(std::string reason);
     oisc::PortAnswer read(std::int64_t port, Word& value, std::int64_t& gas);
     oisc::PortAnswer write(std::int64_t port, Word v, std::int64_t& gas);
-    oisc::PortAnswer perform(const PortRow& row, Word v, std::int64_t& gas);
+    oisc::PortAnswer run_port(const PortRow& row, Word v, std::int64_t& gas);
 
     // Each of these sets R.
     oisc::PortAnswer set_result(Word word);

@@ -138,8 +138,8 @@ base::RuleResult<Schema> Schema::parse(const Json& document) {
     return schema;
 }
 
-Schema::Node Schema::compile(const Json& document) {
-    Node node;
+Schema::Subschema Schema::compile(const Json& document) {
+    Subschema node;
     node.type = std::ranges::find(kTypes, *document.find("type")->string(), &TypeName::name)->type;
     for (const char* name : kMinimums)
         if (const Json* limit = document.find(name)) node.minimum = *limit->integer();

@@ -27,28 +27,28 @@ class Schema {
     enum class Type { array, boolean, integer, object, string };
     struct Property;
     /// A parsed schema, so that checking a value does not read the document again.
-    struct Node {
+    struct Subschema {
         Type type = Type::object;
         // Limits for the number of items, the number of code points, or the integer.
         std::int64_t minimum = std::numeric_limits<std::int64_t>::min();
         std::int64_t maximum = std::numeric_limits<std::int64_t>::max();
         std::optional<base::Json> constant;
         base::Json::Array allowed;         // if empty, all values are allowed
-        std::vector<Node> items;           // has one element if the type is `array`
+        std::vector<Subschema> items;      // has one element if the type is `array`
         std::vector<Property> properties;  // sorted by name
     };
 
   private:
-    static Node compile(const base::Json& document);
+    static Subschema compile(const base::Json& document);
 
     base::Json document_;
-    Node root_;
+    Subschema root_;
 };
 
 struct Schema::Property {
     std::string name;
     bool required = false;
-    Node node;
+    Subschema node;
 };
 
 /// Appends one step to a JSON pointer (RFC 6901).

@@ -31,7 +31,7 @@ void combine_syncs(Effects& effects) {
 }  // namespace
 
 void Driver::handle(Event event) {
-    perform(engine_.step(std::move(event), host_.now()));
+    apply(engine_.step(std::move(event), host_.now()));
     if (engine_.has_forwarded_block()) handle(BlockForwarded{});
     send_due_gossip();
 }
@@ -43,7 +43,7 @@ void Driver::handle_all(std::vector<Event> events) {
         std::ranges::move(engine_.step(std::move(event), host_.now()), std::back_inserter(all));
         host_.note_progress();
     }
-    perform(std::move(all));
+    apply(std::move(all));
 }
 
 void Driver::receive(wire::SwarmEvent event) {
@@ -78,7 +78,7 @@ std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from
     for (const auto& effect : effects)
         if (const auto* sent = std::get_if<SendMessage>(&effect); sent && sent->peer == peer)
             work.sent_bytes += std::ssize(sent->bytes);
-    perform(std::move(effects));
+    apply(std::move(effects));
     execute_forwarded_block(work);
     scheduler_.charge(work.price(), host_.steady_ms());
     send_due_gossip();
@@ -90,13 +90,13 @@ void Driver::execute_forwarded_block(Work& work) {
     auto effects = engine_.step(BlockForwarded{}, host_.now());
     work.signatures += engine_.last_work().signatures;
     work.useful_bytes += engine_.last_work().useful_bytes;
-    perform(std::move(effects));
+    apply(std::move(effects));
 }
 
 void Driver::send_due_gossip() {
     if (!engine_.has_gossip() || host_.steady_ms() < next_gossip_ms_) return;
     next_gossip_ms_ = host_.steady_ms() + host_.gossip_interval_ms();
-    perform(engine_.take_gossip());
+    apply(engine_.take_gossip());
 }
 
 std::optional<std::int64_t> Driver::wait_ms() {
@@ -107,7 +107,7 @@ std::optional<std::int64_t> Driver::wait_ms() {
     return std::min(message.value_or(gossip), gossip);
 }
 
-void Driver::perform(Effects effects) {
+void Driver::apply(Effects effects) {
     combine_syncs(effects);
     for (auto& effect : effects) {
         if (!host_.may_continue()) return;
@@ -115,13 +115,13 @@ void Driver::perform(Effects effects) {
                        [this](SignVote& vote) { votes_.push_back(host_.sign(vote)); },
                        [this](SetPeerWallet& change) {
                            scheduler_.set_wallet(change.peer, change.wallet);
-                           host_.perform(change);
+                           host_.apply(change);
                        },
                        [this](Disconnect& disconnect) {
                            scheduler_.remove_peer(disconnect.peer);
-                           host_.perform(disconnect);
+                           host_.apply(disconnect);
                        },
-                       [this](auto& other) { host_.perform(std::move(other)); },
+                       [this](auto& other) { host_.apply(std::move(other)); },
                    },
                    effect);
     }

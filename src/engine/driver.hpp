@@ -22,24 +22,24 @@ class Host {
     /// Milliseconds of a clock that is never set, for the budgets of peers.
     [[nodiscard]] virtual std::int64_t steady_ms() const = 0;
 
-    virtual void perform(Reply effect) = 0;
-    virtual void perform(SendMessage effect) = 0;
-    virtual void perform(const Disconnect& effect) = 0;
-    virtual void perform(const SetPeerWallet& effect) = 0;
-    virtual void perform(const DownloadFile& effect) = 0;
-    virtual void perform(const RemoveFile& effect) = 0;
-    virtual void perform(const ShareFile& effect) = 0;
-    virtual void perform(const RequestDraft& effect) = 0;
-    virtual void perform(StartMining effect) = 0;
-    virtual void perform(const StopMining& effect) = 0;
-    virtual void perform(const StoreBlock& effect) = 0;
-    virtual void perform(StorePrivate effect) = 0;
+    virtual void apply(Reply effect) = 0;
+    virtual void apply(SendMessage effect) = 0;
+    virtual void apply(const Disconnect& effect) = 0;
+    virtual void apply(const SetPeerWallet& effect) = 0;
+    virtual void apply(const DownloadFile& effect) = 0;
+    virtual void apply(const RemoveFile& effect) = 0;
+    virtual void apply(const ShareFile& effect) = 0;
+    virtual void apply(const RequestDraft& effect) = 0;
+    virtual void apply(StartMining effect) = 0;
+    virtual void apply(const StopMining& effect) = 0;
+    virtual void apply(const StoreBlock& effect) = 0;
+    virtual void apply(StorePrivate effect) = 0;
     /// Only a host that sets Options::wallet_key needs this effect.
-    virtual void perform(const StoreSecondCopy&) {}
+    virtual void apply(const StoreSecondCopy&) {}
     /// Only a host that can start from a snapshot needs this effect.
-    virtual void perform(ForwardHistory) {}
-    virtual void perform(PublishView effect) = 0;
-    virtual void perform(const LogLine& effect) = 0;
+    virtual void apply(ForwardHistory) {}
+    virtual void apply(PublishView effect) = 0;
+    virtual void apply(const LogLine& effect) = 0;
     /// Writes to the disk for what the vote is, then signs it.  Returns the token.
     virtual std::string sign(const SignVote& vote) = 0;
     /// `Driver::handle_all` calls this after each event, because all of them can take long.
@@ -84,7 +84,7 @@ class Driver {
     [[nodiscard]] const Scheduler& scheduler() const { return scheduler_; }
 
   private:
-    void perform(Effects effects);
+    void apply(Effects effects);
     /// Executes the block that the last step has forwarded, if any, and adds the cost to `work`.
     void execute_forwarded_block(Work& work);
     void send_due_gossip();

@@ -116,27 +116,27 @@ class TestNode final : public Host {
     [[nodiscard]] base::Time now() const override { return now_; }
     [[nodiscard]] std::int64_t steady_ms() const override { return now_.seconds * 1'000; }
     [[nodiscard]] std::int64_t gossip_interval_ms() const override { return batch_ms; }
-    void perform(Reply effect) override { keep(std::move(effect)); }
-    void perform(SendMessage effect) override {
+    void apply(Reply effect) override { keep(std::move(effect)); }
+    void apply(SendMessage effect) override {
         swarm_.send(effect.peer, effect.bytes);
         keep(std::move(effect));
     }
-    void perform(const Disconnect& effect) override {
+    void apply(const Disconnect& effect) override {
         observed_.disconnect_reasons.push_back(effect.why.fault);
         swarm_.disconnect(effect.peer);
         keep(effect);
     }
-    void perform(const SetPeerWallet& effect) override { keep(effect); }
-    void perform(const DownloadFile& effect) override {
+    void apply(const SetPeerWallet& effect) override { keep(effect); }
+    void apply(const DownloadFile& effect) override {
         swarm_.fetch({effect.offer.id, effect.offer.name, folder_, "",
                       static_cast<std::size_t>(effect.bytes_max), effect.from});
         keep(effect);
     }
-    void perform(const RemoveFile& effect) override {
+    void apply(const RemoveFile& effect) override {
         swarm_.forget(effect.id);
         keep(effect);
     }
-    void perform(const ShareFile& effect) override {
+    void apply(const ShareFile& effect) override {
         const auto& name = effect.file.name;
         observed_.shared_files.push_back(name);
         if (const auto text = ::disk::read_file(disk, "segments/" + name, 1 << 24))
@@ -147,25 +147,25 @@ class TestNode final : public Host {
         swarm_.share({name, folder_, torrent.text});
         keep(effect);
     }
-    void perform(const RequestDraft& effect) override {
+    void apply(const RequestDraft& effect) override {
         draft_requested_ = true;
         keep(effect);
     }
-    void perform(StartMining effect) override {
+    void apply(StartMining effect) override {
         if (!effect.draft.entries.empty() || mines_empty_blocks_) draft = effect.draft;
         keep(std::move(effect));
     }
-    void perform(const StopMining& effect) override {
+    void apply(const StopMining& effect) override {
         draft.reset();
         keep(effect);
     }
-    void perform(const StoreBlock& effect) override { keep(effect); }
-    void perform(StorePrivate effect) override { keep(std::move(effect)); }
-    void perform(PublishView effect) override {
+    void apply(const StoreBlock& effect) override { keep(effect); }
+    void apply(StorePrivate effect) override { keep(std::move(effect)); }
+    void apply(PublishView effect) override {
         view_ = effect.view;
         keep(std::move(effect));
     }
-    void perform(const LogLine& effect) override { keep(effect); }
+    void apply(const LogLine& effect) override { keep(effect); }
     std::string sign(const SignVote& vote) override {
         ++observed_.votes_signed;
         keep(vote);

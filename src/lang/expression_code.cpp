@@ -46,8 +46,15 @@ std::optional<Json> constant_value(const Expr& expr) {
             }
             return *Json::object_of(std::move(members));  // the parser refuses duplicates
         }
-        default: return std::nullopt;
+        case Expr::Kind::name:
+        case Expr::Kind::member:
+        case Expr::Kind::index:
+        case Expr::Kind::call:
+        case Expr::Kind::with:
+        case Expr::Kind::unary:
+        case Expr::Kind::binary: break;
     }
+    return std::nullopt;
 }
 
 /// Whether computing the expression uses a port and so overwrites R.  `boxed`: as a JSON value.

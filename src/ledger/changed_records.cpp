@@ -13,7 +13,7 @@ constexpr std::uint64_t kRecordNode = 1;
 constexpr std::uint64_t kForkNode = 2;
 constexpr std::uint64_t kNoDifference = std::numeric_limits<std::uint64_t>::max();
 
-bool is_fork_node(ChangedRecords::Node node) { return (node & kForkNode) != 0; }
+bool is_fork_node(ChangedRecords::TreeRef node) { return (node & kForkNode) != 0; }
 
 unsigned byte_of_name(std::string_view name, std::uint64_t index) {
     return index < name.size() ? static_cast<unsigned char>(name[index]) : 0U;
@@ -32,14 +32,14 @@ std::uint64_t first_different_bit(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-ChangedRecords::Fork ChangedRecords::read_fork(Node node) {
+ChangedRecords::Fork ChangedRecords::read_fork(TreeRef node) {
     const auto fork = read_stored<Fork>(log_, node >> 2U);
     // A fork follows its sides, so that even a damaged tree has no cycle.
     if (fork.sides[0] >= node || fork.sides[1] >= node) log_.report_damage();
     return fork;
 }
 
-StoredRecord ChangedRecords::find_nearest(Node node, std::string_view name) {
+StoredRecord ChangedRecords::find_nearest(TreeRef node, std::string_view name) {
     while (is_fork_node(node)) {
         const auto fork = read_fork(node);
         node = fork.sides.at(bit_of_name(name, fork.bit));
@@ -53,13 +53,13 @@ std::optional<StoredRecord> ChangedRecords::find(std::string_view name) {
     return record.name == name ? std::optional{record} : std::nullopt;
 }
 
-ChangedRecords::Node ChangedRecords::write_with(std::span<const NewRecord> records,
-                                                StepWriter& step) {
+ChangedRecords::TreeRef ChangedRecords::write_with(std::span<const NewRecord> records,
+                                                   StepWriter& step) {
     return insert(root_, records, {}, step);
 }
 
-ChangedRecords::Node ChangedRecords::insert(Node old, std::span<const NewRecord> records,
-                                            std::string_view nearest, StepWriter& step) {
+ChangedRecords::TreeRef ChangedRecords::insert(TreeRef old, std::span<const NewRecord> records,
+                                               std::string_view nearest, StepWriter& step) {
     if (records.empty()) return old;
     const auto& first = records.front();
     if (old == 0) nearest = first.name;
@@ -88,7 +88,7 @@ void ChangedRecords::seek(std::string_view name) {
     if (root_ == 0) return;
     const auto nearest = find_nearest(root_, name).name;
     const auto bit = first_different_bit(name, nearest);
-    Node node = root_;
+    TreeRef node = root_;
     while (is_fork_node(node)) {
         const auto fork = read_fork(node);
         if (fork.bit > bit) break;
@@ -102,7 +102,7 @@ void ChangedRecords::seek(std::string_view name) {
 
 std::optional<StoredRecord> ChangedRecords::next() {
     if (unvisited_.empty()) return std::nullopt;
-    Node node = unvisited_.back();
+    TreeRef node = unvisited_.back();
     unvisited_.pop_back();
     while (is_fork_node(node)) {
         const auto fork = read_fork(node);

@@ -19,18 +19,18 @@ namespace ledger {
 class ChangedRecords {
   public:
     /// Four times an offset in the log, plus 1 for a record or 2 for a fork.  0 is the empty tree.
-    using Node = std::uint64_t;
+    using TreeRef = std::uint64_t;
     struct NewRecord {
         std::string_view name;
         std::uint64_t offset = 0;
     };
 
-    ChangedRecords(const StateLog& log, Node root) : log_{log}, root_{root} {}
+    ChangedRecords(const StateLog& log, TreeRef root) : log_{log}, root_{root} {}
 
     [[nodiscard]] std::optional<StoredRecord> find(std::string_view name);
     /// Appends the forks of a tree that also has these records, and returns its root.  Requires:
     /// the names are in strict order, and no key contains a zero byte.
-    [[nodiscard]] Node write_with(std::span<const NewRecord> records, StepWriter& step);
+    [[nodiscard]] TreeRef write_with(std::span<const NewRecord> records, StepWriter& step);
 
     /// Makes `next` begin with the first record whose name is not below `name`.
     void seek(std::string_view name);
@@ -38,20 +38,20 @@ class ChangedRecords {
 
   private:
     struct Fork {
-        std::array<Node, 2> sides{};
+        std::array<TreeRef, 2> sides{};
         std::uint64_t bit = 0;
     };
 
-    Fork read_fork(Node node);
+    Fork read_fork(TreeRef node);
     /// Returns a record that shares the most leading bits with `name`.  Requires: `node` is not 0.
-    StoredRecord find_nearest(Node node, std::string_view name);
+    StoredRecord find_nearest(TreeRef node, std::string_view name);
     /// `nearest` is the name in `old` that is nearest to the first record, or empty if unknown.
-    Node insert(Node old, std::span<const NewRecord> records, std::string_view nearest,
-                StepWriter& step);
+    TreeRef insert(TreeRef old, std::span<const NewRecord> records, std::string_view nearest,
+                   StepWriter& step);
 
     LogReader log_;
-    Node root_;
-    std::vector<Node> unvisited_;  // the last one is next
+    TreeRef root_;
+    std::vector<TreeRef> unvisited_;  // the last one is next
 };
 
 }  // namespace ledger

@@ -25,7 +25,7 @@ namespace ledger {
 /// The last bytes of a step.
 struct StepFooter {
     std::array<Subtree, 2> trees{};
-    ChangedRecords::Node changed_records = 0;
+    ChangedRecords::TreeRef changed_records = 0;
     std::uint64_t records = 0;         // in the whole state
     std::uint64_t added_bytes = 0;     // of the records with new names since the base
     std::uint64_t changes = 0;         // records that this step adds, replaces or deletes

@@ -42,7 +42,7 @@ class Trie {
     Trie() = default;
 
     [[nodiscard]] const Value* find(const base::Hash& key) const {
-        const Node* node = root_.get();
+        const TreeNode* node = root_.get();
         for (std::size_t depth = 0; node != nullptr && !node->is_leaf(); ++depth)
             node = (bit(key, depth) ? node->right : node->left).get();
         return node != nullptr && node->leaf->first == key ? &node->leaf->second : nullptr;
@@ -68,7 +68,7 @@ class Trie {
     };
     [[nodiscard]] Path path_to(const base::Hash& key) const {
         Path path;
-        const Node* node = root_.get();
+        const TreeNode* node = root_.get();
         for (std::size_t depth = 0; node != nullptr && !node->is_leaf(); ++depth) {
             const bool right = bit(key, depth);
             path.siblings.push_back(hash_of(right ? node->left : node->right));
@@ -83,9 +83,9 @@ class Trie {
     void for_each(const Visitor& visit) const { visit_all(root_.get(), visit); }
 
   private:
-    struct Node;
-    using NodePtr = std::shared_ptr<const Node>;
-    struct Node {
+    struct TreeNode;
+    using NodePtr = std::shared_ptr<const TreeNode>;
+    struct TreeNode {
         std::shared_ptr<const Leaf> leaf;  // null for an inner node, which has two leaves or more
         NodePtr left;
         NodePtr right;
@@ -103,11 +103,12 @@ class Trie {
     }
     static NodePtr make_leaf(std::shared_ptr<const Leaf> leaf) {
         const auto hash = Hasher::leaf(leaf->first, leaf->second);
-        return std::make_shared<const Node>(Node{std::move(leaf), nullptr, nullptr, hash});
+        return std::make_shared<const TreeNode>(TreeNode{std::move(leaf), nullptr, nullptr, hash});
     }
     static NodePtr make_node(NodePtr left, NodePtr right) {
         const auto hash = Hasher::node(hash_of(left), hash_of(right));
-        return std::make_shared<const Node>(Node{nullptr, std::move(left), std::move(right), hash});
+        return std::make_shared<const TreeNode>(
+            TreeNode{nullptr, std::move(left), std::move(right), hash});
     }
     /// Returns one side of a subtree.  A leaf lies on the side of its key, and the other is null.
     static const NodePtr& child(const NodePtr& node, std::size_t depth, bool is_right) {
@@ -147,7 +148,7 @@ class Trie {
         return right ? make_node(std::move(other), std::move(side))
                      : make_node(std::move(side), std::move(other));
     }
-    static void visit_all(const Node* node, const Visitor& visit) {
+    static void visit_all(const TreeNode* node, const Visitor& visit) {
         if (node == nullptr) return;
         if (node->is_leaf()) return visit(node->leaf->first, node->leaf->second);
         visit_all(node->left.get(), visit);

@@ -43,7 +43,7 @@ CertificatePin::CertificatePin(std::string host_port)
 void CertificatePin::check(const ServerCertificate& certificate, FirstUse first_use) const {
     if (certificate.problem.empty()) return remember_authority();
     if (first_use == FirstUse::pin && certificate.is_self_signed && load().empty() &&
-        save(certificate.fingerprint, Existing::keep))
+        save(certificate.fingerprint, SaveMode::keep))
         fmt::print(stderr,
                    "note: This is the first connection to {}. Its self-signed certificate is now "
                    "pinned. Compare its SHA-256 fingerprint with the one that `jotchain status` "
@@ -69,12 +69,12 @@ void CertificatePin::check(const ServerCertificate& certificate, FirstUse first_
 }
 
 void CertificatePin::set(const std::string& fingerprint) const {
-    save(fingerprint, Existing::replace);
+    save(fingerprint, SaveMode::replace);
 }
 
 void CertificatePin::remember_authority() const {
     try {
-        if (load() != kAuthorityPin) save(kAuthorityPin, Existing::replace);
+        if (load() != kAuthorityPin) save(kAuthorityPin, SaveMode::replace);
     } catch (const std::runtime_error&) {
         // An account that cannot write this file cannot pin the certificate of an attacker either.
     }
@@ -87,13 +87,13 @@ std::string CertificatePin::load() const {
     return pin->empty() ? "damaged" : *pin;
 }
 
-bool CertificatePin::save(const std::string& pin, Existing existing) const {
+bool CertificatePin::save(const std::string& pin, SaveMode mode) const {
     try {
         store::create_data_dir(folder_);
         const std::unique_ptr<DIR, DirectoryCloser> lock{::opendir(folder_.c_str())};
         if (lock == nullptr || ::flock(::dirfd(lock.get()), LOCK_EX) != 0)
             store::throw_errno(folder_);
-        if (existing == Existing::keep && std::filesystem::exists(path_)) return false;
+        if (mode == SaveMode::keep && std::filesystem::exists(path_)) return false;
         store::write_file(path_, pin + '\n', 0600);
         return true;
     } catch (const std::system_error& error) {

@@ -26,12 +26,12 @@ class CertificatePin {
     void set(const std::string& fingerprint) const;
 
   private:
-    enum class Existing { keep, replace };
+    enum class SaveMode { keep, replace };
 
     /// Returns an empty string only if there is no file.
     [[nodiscard]] std::string load() const;
     /// Returns whether it has written the file.
-    bool save(const std::string& pin, Existing existing) const;
+    bool save(const std::string& pin, SaveMode mode) const;
     void remember_authority() const;
 
     std::string host_port_;

@@ -325,43 +325,43 @@ std::int64_t Loop::steady_ms() const {
     return std::chrono::steady_clock::now().time_since_epoch() / milliseconds{1};
 }
 
-void Loop::perform(engine::Reply reply) {
+void Loop::apply(engine::Reply reply) {
     if (std::holds_alternative<engine::ExportResult>(reply.answer) && has_export_failed_)
         reply.answer = base::Refusal{base::Fault::low_disk_space};
     auto ticket = tickets_.extract(reply.ticket);
     if (ticket) ticket.mapped()(std::move(reply.answer));
 }
 
-void Loop::perform(engine::SendMessage message) {
+void Loop::apply(engine::SendMessage message) {
     if (message.is_push) return network_.torrents().push(message.peer, std::move(message.bytes));
     network_.torrents().send(message.peer, std::move(message.bytes));
 }
 
-void Loop::perform(const engine::ShareFile& file) {
+void Loop::apply(const engine::ShareFile& file) {
     if (chain::segment_number(file.file.name)) return;  // its torrents are among the StoreResults
     has_export_failed_ = !write_if_space([&] { files_.share(file); });
     if (node_.api.is_open()) refresh_info();  // the API offers the torrent at once
 }
 
-void Loop::perform(engine::StartMining what) {
+void Loop::apply(engine::StartMining what) {
     if (!std::exchange(has_mined_, true)) log_kernel_choice(miner::kernel_choice(), node_.log);
     miner_.start(jobs_.add(std::move(what.draft)));
 }
 
-void Loop::perform(const engine::StopMining&) {
+void Loop::apply(const engine::StopMining&) {
     draft_timer_.cancel();
     miner_.pause();
     jobs_.clear();
 }
 
-void Loop::perform(const engine::StoreBlock& block) {
+void Loop::apply(const engine::StoreBlock& block) {
     write_when_possible([&] {
         protocol_version_.raise_to(driver_.engine().chain().tip()->rules.version);
         storage_.append(block);
     });
 }
 
-void Loop::perform(const engine::StoreSecondCopy& what) {
+void Loop::apply(const engine::StoreSecondCopy& what) {
     if (second_copy_.exists()) return;
     const auto address = network_.address_of(what.peer);
     write_when_possible([&] { second_copy_.write(address); });
@@ -374,21 +374,21 @@ void Loop::perform(const engine::StoreSecondCopy& what) {
     refresh_info();
 }
 
-void Loop::perform(engine::StorePrivate what) {
+void Loop::apply(engine::StorePrivate what) {
     write_when_possible([&] { private_file_->write(what.writes); });
 }
 
-void Loop::perform(engine::ForwardHistory answer) {
+void Loop::apply(engine::ForwardHistory answer) {
     if (history_) history_->receive(std::move(answer));
 }
 
-void Loop::perform(engine::PublishView what) {
+void Loop::apply(engine::PublishView what) {
     lost_file_.update(what.view->lost);
     storage_.set_final(what.view->final);
     node_.api.publish(std::move(what.view));
 }
 
-void Loop::perform(const engine::LogLine& line) {
+void Loop::apply(const engine::LogLine& line) {
     node_.log.write("log", line.text, Json::object(), line.is_debug ? Level::debug : Level::info);
 }
 

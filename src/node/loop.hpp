@@ -61,22 +61,22 @@ class Loop final : engine::Host {
   private:
     [[nodiscard]] base::Time now() const override { return wall_clock(); }
     [[nodiscard]] std::int64_t steady_ms() const override;
-    void perform(engine::Reply reply) override;
-    void perform(engine::SendMessage message) override;
-    void perform(const engine::Disconnect& what) override { network_.disconnect(what); }
-    void perform(const engine::SetPeerWallet& what) override { network_.set_wallet(what); }
-    void perform(const engine::DownloadFile& file) override { files_.download(file); }
-    void perform(const engine::RemoveFile& file) override { files_.remove(file.id); }
-    void perform(const engine::ShareFile& file) override;
-    void perform(const engine::RequestDraft& request) override { draft_timer_.request(request); }
-    void perform(engine::StartMining what) override;
-    void perform(const engine::StopMining& what) override;
-    void perform(const engine::StoreBlock& block) override;
-    void perform(engine::StorePrivate what) override;
-    void perform(const engine::StoreSecondCopy& what) override;
-    void perform(engine::ForwardHistory answer) override;
-    void perform(engine::PublishView what) override;
-    void perform(const engine::LogLine& line) override;
+    void apply(engine::Reply reply) override;
+    void apply(engine::SendMessage message) override;
+    void apply(const engine::Disconnect& what) override { network_.disconnect(what); }
+    void apply(const engine::SetPeerWallet& what) override { network_.set_wallet(what); }
+    void apply(const engine::DownloadFile& file) override { files_.download(file); }
+    void apply(const engine::RemoveFile& file) override { files_.remove(file.id); }
+    void apply(const engine::ShareFile& file) override;
+    void apply(const engine::RequestDraft& request) override { draft_timer_.request(request); }
+    void apply(engine::StartMining what) override;
+    void apply(const engine::StopMining& what) override;
+    void apply(const engine::StoreBlock& block) override;
+    void apply(engine::StorePrivate what) override;
+    void apply(const engine::StoreSecondCopy& what) override;
+    void apply(engine::ForwardHistory answer) override;
+    void apply(engine::PublishView what) override;
+    void apply(const engine::LogLine& line) override;
     std::string sign(const engine::SignVote& vote) override;
     void note_progress() override { node_.heartbeat.beat(); }
 

@@ -8,17 +8,17 @@ namespace node {
 namespace {
 
 /// A response that counts in `bytes` as long as it exists.
-struct Counted {
+struct CountedResponse {
     api::Response response;
     std::shared_ptr<std::atomic<std::size_t>> bytes;
 
-    Counted(api::Response r, std::shared_ptr<std::atomic<std::size_t>> b)
+    CountedResponse(api::Response r, std::shared_ptr<std::atomic<std::size_t>> b)
         : response{std::move(r)}, bytes{std::move(b)} {
         *bytes += response.body.size();
     }
-    Counted(const Counted&) = delete;
-    Counted& operator=(const Counted&) = delete;
-    ~Counted() { *bytes -= response.body.size(); }
+    CountedResponse(const CountedResponse&) = delete;
+    CountedResponse& operator=(const CountedResponse&) = delete;
+    ~CountedResponse() { *bytes -= response.body.size(); }
 };
 
 }  // namespace
@@ -51,7 +51,7 @@ ResponsePtr SharedResponses::admit_locked(api::Response response) {
         return std::make_shared<const api::Response>(std::move(response));
     if (*bytes_ > 0 && *bytes_ + size > bytes_max_) return nullptr;
     response.body.shrink_to_fit();
-    const auto counted = std::make_shared<const Counted>(std::move(response), bytes_);
+    const auto counted = std::make_shared<const CountedResponse>(std::move(response), bytes_);
     return {counted, &counted->response};
 }
 

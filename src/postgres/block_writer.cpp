@@ -62,7 +62,8 @@ std::string BlockWriter::delete_records_sql(const std::vector<ledger::RecordKey>
         collections.sql(), keys.sql());
 }
 
-BlockWriter::Written BlockWriter::advance(const chain::ValidBlockPtr& final, base::Height last) {
+BlockWriter::CommitSummary BlockWriter::advance(const chain::ValidBlockPtr& final,
+                                                base::Height last) {
     // A lock is a write, so an idle writer takes none.
     const bool may_write = height_ < last;
     auto cursor = may_write ? begin_and_lock_cursor(database_) : read_cursor(database_);
@@ -73,7 +74,7 @@ BlockWriter::Written BlockWriter::advance(const chain::ValidBlockPtr& final, bas
         database_.execute("ROLLBACK");
         return {};
     }
-    Written written;
+    CommitSummary written;
     const auto commit_last = std::min(last, base::Height{cursor.height.value + commit_blocks_});
     for (bool commits = false; !commits;) {
         const auto rows = take_rows(final, cursor.height.next(), commit_last, last);

@@ -23,13 +23,13 @@ class BlockWriter {
     /// A transaction has at most `commit_blocks` blocks.  Creates the tables if there are none.
     BlockWriter(Connection& database, std::int64_t commit_blocks);
 
-    struct Written {
+    struct CommitSummary {
         std::int64_t blocks = 0;
         bool changes_functions = false;
     };
     /// Commits the next blocks up to `last`, but at most the rest of a segment.  Throws Mismatch if
     /// the database has blocks that are not in the chain.  Requires: `last` is not above `final`.
-    Written advance(const chain::ValidBlockPtr& final, base::Height last);
+    CommitSummary advance(const chain::ValidBlockPtr& final, base::Height last);
     /// The height of the cursor as it was last read or written.
     [[nodiscard]] base::Height height() const { return height_; }
 

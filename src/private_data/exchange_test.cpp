@@ -64,7 +64,7 @@ struct PrivateData : testing::Test {
     }
     ValueId submit(Node& node) {
         const auto token = mine({with_name("enrol")});
-        perform(node, node.exchange->submit(1, token, {&name, 1}, situation(node)));
+        apply_output(node, node.exchange->submit(1, token, {&name, 1}, situation(node)));
         return ledger::value_id({base::sha256(token)}, name.digest);
     }
 
@@ -94,7 +94,7 @@ struct PrivateData : testing::Test {
     void run(int seconds) {
         for (; seconds > 0; --seconds, ++now.seconds)
             for (auto* node : nodes)
-                if (node->exchange) perform(*node, node->exchange->tick(situation(*node)));
+                if (node->exchange) apply_output(*node, node->exchange->tick(situation(*node)));
     }
     Situation situation(const Node& node) {
         const auto tip = node.old_tip ? node.old_tip : net.chain->tip();
@@ -106,7 +106,7 @@ struct PrivateData : testing::Test {
                 peer->old_tip == node.old_tip};
         return result;
     }
-    void perform(Node& node, const Output& output) {
+    void apply_output(Node& node, const Output& output) {
         for (const auto& [key, text] : output.writes) {
             node.disk.erase(key);
             if (text) node.disk[key] = *text;
@@ -119,7 +119,7 @@ struct PrivateData : testing::Test {
             const auto decoded = wire::decode(bytes).value();
             if (const auto* what = std::get_if<wire::PrivateMessage>(&decoded);
                 what && peer.exchange)
-                perform(peer, peer.exchange->receive(node.id, *what, situation(peer)));
+                apply_output(peer, peer.exchange->receive(node.id, *what, situation(peer)));
         }
     }
 
@@ -231,8 +231,8 @@ TEST_F(PrivateData, a_copied_digest_and_one_from_the_arguments_open_nothing) {
         const auto id = submit(founder);
         mine({action});
         run(10);
-        perform(founder,
-                founder.exchange->receive(bob.id, wire::GetPrivate{{id}, {}}, situation(founder)));
+        apply_output(founder, founder.exchange->receive(bob.id, wire::GetPrivate{{id}, {}},
+                                                        situation(founder)));
         EXPECT_TRUE(have_seen.empty());
         call("erase");
     }
@@ -246,8 +246,9 @@ TEST_F(PrivateData, a_false_value_and_a_deposit_without_a_transaction_are_not_st
     const std::vector<wire::PrivateItem> items{
         {id, {}, {}, contract::make_disclosure(random(16), "Eve").text},
         {{base::sha256("unknown")}, {}, {base::sha256("reader")}, "a.b.c.d.e"}};
-    perform(alice, alice.exchange->receive(bob.id, wire::PutPrivate{items}, situation(alice)));
-    perform(alice, alice.exchange->receive(bob.id, wire::PrivateItems{items}, situation(alice)));
+    apply_output(alice, alice.exchange->receive(bob.id, wire::PutPrivate{items}, situation(alice)));
+    apply_output(alice,
+                 alice.exchange->receive(bob.id, wire::PrivateItems{items}, situation(alice)));
     EXPECT_EQ(alice.disk, disk);
     EXPECT_EQ(alice->missing, 1);
 }
@@ -288,7 +289,7 @@ TEST_F(PrivateData, missing_blocks_and_a_lost_role_delete_nothing) {
 
 TEST_F(PrivateData, the_value_of_a_lost_transaction_is_deleted_when_no_block_can_contain_it) {
     const auto token = net.tx("founder", seq + 1, {with_name("enrol")});
-    perform(founder, founder.exchange->submit(1, token, {&name, 1}, situation(founder)));
+    apply_output(founder, founder.exchange->submit(1, token, {&name, 1}, situation(founder)));
     net.now = now = {now.seconds + 9 * kDay};
     run(1);
     EXPECT_EQ(founder->count, 1);
@@ -307,8 +308,8 @@ TEST_F(PrivateData, a_restored_backup_serves_nothing_before_it_has_caught_up) {
     start(founder);
     EXPECT_EQ(founder->deleted_by_members.at({net.key("alice").id().hash}), base::Height{});
     have_seen.clear();
-    perform(founder,
-            founder.exchange->receive(alice.id, wire::GetPrivate{{id}, {}}, situation(founder)));
+    apply_output(founder, founder.exchange->receive(alice.id, wire::GetPrivate{{id}, {}},
+                                                    situation(founder)));
     EXPECT_TRUE(have_seen.empty());
     founder.old_tip = nullptr;
     run(1);

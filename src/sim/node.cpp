@@ -196,27 +196,25 @@ void Node::after_step() {
     if (draft_request_ && draft_request_->new_tip) allow_draft();
 }
 
-void Node::perform(engine::SendMessage effect) {
-    swarm_->send(effect.peer, std::move(effect.bytes));
-}
+void Node::apply(engine::SendMessage effect) { swarm_->send(effect.peer, std::move(effect.bytes)); }
 
-void Node::perform(const engine::Disconnect& effect) {
+void Node::apply(const engine::Disconnect& effect) {
     disconnects_.push_back(std::string{base::rule(effect.why.fault).number} + ' ' +
                            effect.why.detail);
     close(effect.peer, "rule " + disconnects_.back());
 }
 
-void Node::perform(const engine::SetPeerWallet& effect) {
+void Node::apply(const engine::SetPeerWallet& effect) {
     peers_.at(effect.peer).is_member = effect.wallet.has_value();
     if (!slots_.set_wallet(effect.peer, effect.wallet)) close(effect.peer, "no slot is free");
 }
 
-void Node::perform(const engine::DownloadFile& effect) {
+void Node::apply(const engine::DownloadFile& effect) {
     swarm_->fetch({effect.offer.id, effect.offer.name, '/' + name_ + "/download", "",
                    static_cast<std::size_t>(effect.bytes_max), effect.from});
 }
 
-void Node::perform(const engine::ShareFile& effect) {
+void Node::apply(const engine::ShareFile& effect) {
     JOT_ASSERT(effect.source == engine::ShareFile::Source::disk);  // simulations export no blocks
     seed_segment(effect.file);
 }
@@ -244,7 +242,7 @@ void Node::read_download(const wire::FileFetched& file) {
         driver_->handle_all(engine::file_events(file.name, *text, file.id));
 }
 
-void Node::perform(const engine::StoreBlock& effect) {
+void Node::apply(const engine::StoreBlock& effect) {
     std::string_view lines = effect.lines;
     try {
         storage.append(*chain::read_next_block(lines), effect.must_sync);
@@ -253,7 +251,7 @@ void Node::perform(const engine::StoreBlock& effect) {
     }
 }
 
-void Node::perform(engine::StartMining effect) {
+void Node::apply(engine::StartMining effect) {
     draft_ = std::move(effect.draft);
     ++job_;
     if (on_job) on_job(job_, draft_->header.difficulty);

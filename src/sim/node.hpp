@@ -125,20 +125,20 @@ class Node final : public engine::Host {
     void seed_segment(const wire::FileOffer& file);
     void read_download(const wire::FileFetched& file);
 
-    void perform(engine::Reply effect) override { answer_ = std::move(effect.answer); }
-    void perform(engine::SendMessage effect) override;
-    void perform(const engine::Disconnect& effect) override;
-    void perform(const engine::SetPeerWallet& effect) override;
-    void perform(const engine::DownloadFile& effect) override;
-    void perform(const engine::RemoveFile& effect) override { swarm_->forget(effect.id); }
-    void perform(const engine::ShareFile& effect) override;
-    void perform(const engine::RequestDraft& effect) override { draft_request_ = effect; }
-    void perform(engine::StartMining effect) override;
-    void perform(const engine::StopMining&) override { draft_.reset(); }
-    void perform(const engine::StoreBlock& effect) override;
-    void perform(engine::StorePrivate) override {}  // simulated nodes keep no private values
-    void perform(engine::PublishView effect) override { set_view(std::move(effect.view)); }
-    void perform(const engine::LogLine&) override {}
+    void apply(engine::Reply effect) override { answer_ = std::move(effect.answer); }
+    void apply(engine::SendMessage effect) override;
+    void apply(const engine::Disconnect& effect) override;
+    void apply(const engine::SetPeerWallet& effect) override;
+    void apply(const engine::DownloadFile& effect) override;
+    void apply(const engine::RemoveFile& effect) override { swarm_->forget(effect.id); }
+    void apply(const engine::ShareFile& effect) override;
+    void apply(const engine::RequestDraft& effect) override { draft_request_ = effect; }
+    void apply(engine::StartMining effect) override;
+    void apply(const engine::StopMining&) override { draft_.reset(); }
+    void apply(const engine::StoreBlock& effect) override;
+    void apply(engine::StorePrivate) override {}  // simulated nodes keep no private values
+    void apply(engine::PublishView effect) override { set_view(std::move(effect.view)); }
+    void apply(const engine::LogLine&) override {}
     std::string sign(const engine::SignVote& vote) override;
     bool may_continue() override;
     void after_step() override;

@@ -53,7 +53,7 @@ class Run {
     TestResult run() {
         result_.name = test_.name;
         for (const Step& step : test_.steps) {
-            result_.failure = perform(step);
+            result_.failure = run_step(step);
             if (result_.failure) break;
         }
         return std::move(result_);
@@ -62,7 +62,7 @@ class Run {
   private:
     using Failure = std::optional<Diagnostic>;
 
-    Failure perform(const Step& step) {
+    Failure run_step(const Step& step) {
         switch (step.kind) {
             case Step::Kind::given: return put_record(step);
             case Step::Kind::call: return call(step);

@@ -31,7 +31,8 @@ RunResult run_plain(Memory<Word>& memory, std::int64_t pc, std::int64_t& gas, Po
             if (b >= 0) m[b] = value;
         } else if (b < 0) {
             answer = ports.out(b, value, gas);
-            if (answer > PortAnswer::jump) return {kHalts[int(answer)], pc, b};
+            if (answer != PortAnswer::ok && answer != PortAnswer::jump)
+                return {kHalts[int(answer)], pc, b};
             taken = answer == PortAnswer::jump;
             next = value;
         } else {

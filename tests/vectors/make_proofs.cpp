@@ -220,13 +220,13 @@ void add_replaced_witnesses(VectorFiles& out) {
 
 // ---- changed proofs ----
 
-struct Refused {
+struct InvalidProof {
     const char* name;
     Rule rule;
     Json proof;
     const char* place = nullptr;
 };
-void add_refused(VectorFiles& out, const Network& net, const std::vector<Refused>& refused) {
+void add_refused(VectorFiles& out, const Network& net, const std::vector<InvalidProof>& refused) {
     for (const auto& [name, rule, proof, place] : refused)
         add(out, name, rule, {signed_by("alice", proof), place, false, {net.id(), std::nullopt}});
 }

@@ -159,14 +159,14 @@ class DevSession {
 
     /// Registers the actions that differ from those of the node.  Returns false if there are none.
     bool register_changes(const Source& source) {
-        struct Submitted {
+        struct Registration {
             std::string name;
             std::int64_t version;
             std::string id;
         };
         const auto begin = Clock::now();
         const auto functions = get(network_.url(), "/v1/state/functions");
-        std::vector<Submitted> submitted;
+        std::vector<Registration> submitted;
         for (auto action : source.contract.actions) {
             if (!raise_version(action, functions)) continue;
             const auto text = action.version == source.contract.file.version
