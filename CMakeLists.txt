@@ -11,7 +11,7 @@ option(JOT_FUZZ "build the fuzz targets; use the preset `fuzz`" OFF)
 option(JOT_BENCH "build the benchmarks; needs libbenchmark-dev" OFF)
 
 find_program(CCACHE ccache)
-if(CCACHE)  # all checkouts share one cache, also for precompiled headers
+if(CCACHE)  # all checkouts share one cache, even for precompiled headers
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()

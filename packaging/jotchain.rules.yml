@@ -9,7 +9,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Prometheus cannot read the metrics of {{ $labels.instance }}."
-          description: "Run `systemctl status jotchain` there. If the node runs, the page Targets of Prometheus shows the error."
+          description: "Run `systemctl status jotchain` there. If the node runs, the Targets page in Prometheus shows the error."
 
       - alert: JotchainLoopStuck
         expr: jotchain_loop_step_age_seconds > 10
@@ -51,7 +51,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "At the present rate, the disk of {{ $labels.instance }} is full within three days."
+          summary: "At the current rate, the disk of {{ $labels.instance }} is full within three days."
           description: "Find what grows with `du`, or enlarge the disk."
 
       - alert: JotchainNoPeers

@@ -2,7 +2,7 @@
 """Writes the reference of all settings into docs/CONFIGURATION.md.
 
 configuration_doc.py [PROGRAM]           rewrites the file; the default program is build/release/jotchain
-configuration_doc.py [PROGRAM] --check   exit code 1 if the file is out of date
+configuration_doc.py [PROGRAM] --check   exit status 1 if the file is out of date
 """
 import pathlib
 import subprocess

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Refuses names and phrases that the project no longer uses, so that copied or merged text does not bring them back.
 
-plain_words.py ROOT          prints each of them in code, scripts and documents; exit code 1 if there is one
+plain_words.py ROOT          prints each of them in code, scripts and documents; exit status 1 if there is one
 plain_words.py --self-test   writes each of them into a temporary file and must find it
 """
 import pathlib
@@ -43,6 +43,7 @@ PHRASES = {
     r"(fell|fallen|falls?) out of the chain": "was reverted",
     r"greeted": "connected, ready",
     r"anew": "again",
+    r"small letters": "lowercase",
 }
 
 FOLDERS = ("src", "programs", "tests", "bench", "docs", "scripts", "web", "packaging", "contracts", "cmake", ".ci",
@@ -85,7 +86,8 @@ def self_test():
     wrong = [*NAMES, "Whoever signs", "revoked for ever", "the wallet is no more", "after so many blocks",
              "finality bears 1 that lies", "the law of block 0", "the HTTP door", "a witness is convicted",
              "the block is judged", "it stands in the chain", "waited in vain", "the v1 twin", "a digger",
-             "has no seat", "what fell out of the chain", "the peer was greeted", "vote anew"]
+             "has no seat", "what fell out of the chain", "the peer was greeted", "vote anew",
+             "use small letters"]
     right = ["is no more than 5 s", "so many that the table has a filter", "outdoors", "a judgment", "see_whoever_calls",
              "lawn", "winter", "it stands for a value", "kLawn", "law_gas_2"]
     with tempfile.TemporaryDirectory() as folder:

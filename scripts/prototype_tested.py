@@ -2,7 +2,7 @@
 """Checks that the files and tests in docs/PROTOTYPE.md exist.
 
 prototype_tested.py ROOT BUILD   prints rows without a test that are not **open**, names of files or tests
-                                 that do not exist, and missing ids; exit code 1 if there are any
+                                 that do not exist, and missing ids; exit status 1 if there are any
 prototype_tested.py --self-test  creates each of these faults and must find it
 """
 import json

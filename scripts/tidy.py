@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Checks the C++ sources against the module declarations in src/CMakeLists.txt.
 
-tidy.py ROOT          prints every violation; exit code 1 if there is one
+tidy.py ROOT          prints every violation; exit status 1 if there is one
 tidy.py --self-test   creates violations in a temporary directory and must find each
 tidy.py --longest     prints the longest files and functions, which may need another structure
 """
@@ -19,7 +19,7 @@ EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
 # Pure code that starts no threads, but that several threads call.  It may include these headers.
 THREAD_SAFE = "chain_store ledger/checked_bytes"
 LOCKS = {"atomic", "mutex"}
-# The only places that may include the headers of a foreign library.
+# The only places that may include the headers of a third-party library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "jemalloc/": "node/store_tasks",
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
            "openssl/": "base jose wallet node/http_tls swarm/tls",

@@ -43,7 +43,7 @@ void wait_until(const std::string& what, const std::function<bool()>& condition)
     const auto until = Clock::now() + kTimeout;
     while (!condition()) {
         if (Clock::now() > until)
-            throw std::runtime_error{"The demo has waited " + std::to_string(kTimeout.count()) +
+            throw std::runtime_error{"The demo waited " + std::to_string(kTimeout.count()) +
                                      " s for this, without success: " + what + '.'};
         std::this_thread::sleep_for(std::chrono::milliseconds{50});
     }

@@ -99,8 +99,9 @@ void wait_for_sync(const CommonOptions& common) {
         if (const auto* storage = status.find("storage");
             storage && flag_of(*storage, "low_disk")) {
             if (!common.json)
-                print("The node takes no blocks, because its disk is nearly full. Free some space, "
-                      "or restart it with a lower --disk-reserve. See `jotchain status`.");
+                print("The node is not accepting blocks, because its disk is nearly full. Free "
+                      "some space, or restart it with a lower --disk-reserve. See `jotchain "
+                      "status`.");
             return;
         }
         const auto now = steady_clock::now();

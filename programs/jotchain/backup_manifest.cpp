@@ -100,7 +100,7 @@ BackupManifest read_manifest(const std::string& folder) {
     const auto* format = json ? json->find("format") : nullptr;
     if (format != nullptr && format->integer() != nullptr && *format->integer() > kBackupFormat)
         throw RefusedError{"A newer version of jotchain has written " + folder +
-                           ". Install this version to restore the backup."};
+                           ". Install that version to restore the backup."};
     if (format == nullptr || *format != Json{kBackupFormat} ||
         !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"}))
         throw damaged;

@@ -122,7 +122,7 @@ class PageConnection {
 /// text what they do.
 void show_requested_actions(const Json::Array& actions) {
     if (base::write_json(actions).size() > api::kSigningRequestBytesMax)
-        throw RefusedError{"The actions have more than 8 KiB. Use `jotchain submit`."};
+        throw RefusedError{"The actions are larger than 8 KiB. Use `jotchain submit`."};
     std::string names;
     for (const Json& action : actions) {
         const auto* name =

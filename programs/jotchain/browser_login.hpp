@@ -6,7 +6,7 @@
 
 namespace programs {
 
-/// Signs in the web page of the node at `origin`.  Then shows each transaction or certificate
+/// Signs in to the web page of the node at `origin`.  Then shows each transaction or certificate
 /// of the page, and signs it if the user agrees.  Returns when the session ends, stdin is closed,
 /// or the user presses Control-C.  Writes a temporary file to `home` if it opens a browser.
 void run_browser_login(jose::Signer& signer, const std::string& origin, const std::string& home,

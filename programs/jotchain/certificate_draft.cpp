@@ -111,7 +111,7 @@ void CertificateDraft::read_issuer(const jose::PublicKey& key) {
            Json::object({{"jwk", jose::to_jwk(key)}, {"roles", member_of(member, "roles")}}));
 
     const auto site = find(origin_, "/v1/state/certificate_site/site");
-    if (!site) throw RefusedError{"An admin must first set the address of the web site."};
+    if (!site) throw RefusedError{"An admin must first set the address of the website."};
     badge_.site_url = text_of(*site, "url");
     badge_.issuer = text_of(*site, "name");
     expect({"certificate_site", "site"},
@@ -186,7 +186,7 @@ void CertificateDraft::show() const {
     print("\nThe page wants to issue this certificate:");
     print_row("  title", badge_.title());
     print_row("  issuer", quote(badge_.issuer));
-    print_row("  web site", quote(badge_.site_url));
+    print_row("  website", quote(badge_.site_url));
     print_row("  student", quote(badge_.student_name) + ", ID " + quote(student_));
     print_row("  department", quote(badge_.department));
     for (const auto& grade : badge_.grades)

@@ -57,7 +57,7 @@ chain::BlockToken prove_final_block(const std::string& url, const ledger::Checkp
     auto checked = chain::check_unsigned_proof(std::move(*proof), verifier);
     if (!checked) throw RefusedError{checked.error()};
     if (checked->block.header.height != height)
-        throw RefusedError{"The node answered with another proof than the requested one."};
+        throw RefusedError{"The node answered with a different proof from the one requested."};
     return std::move(checked->block);
 }
 

@@ -65,7 +65,7 @@ std::unique_ptr<DecryptedFile> decrypt_with_old_passphrase(const std::string& pa
                                                            const Passphrase& old, bool may_ask) {
     if (auto file = try_passphrases(path, text, {old})) return file;
     const auto problem =
-        path + " has another passphrase than the wallet, probably that of an earlier wallet.";
+        path + " has a different passphrase from the wallet, probably that of an earlier wallet.";
     if (!may_ask) throw RefusedError{problem + " Pass it once with --previous-passphrase-file."};
     print_error(problem);
     return decrypt_file(path, text, nullptr);
@@ -108,7 +108,7 @@ std::string prepare_wallet_file(const CommonOptions& common) {
     auto path = wallet_path(common);
     if (fs::exists(path))
         throw UsageError{"The wallet " + path +
-                         " exists already. To create another one, choose a name with --wallet."};
+                         " already exists. To create another one, choose a name with --wallet."};
     store::create_data_dir(common.home);
     return path;
 }

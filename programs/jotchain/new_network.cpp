@@ -110,8 +110,10 @@ void add_network_options(Command& command, NewNetwork& options) {
                        "lowest difficulty, with which the network starts: the expected number of "
                        "attempts to mine a block (default: what one thread of this machine does in "
                        "a second)");
-    command.add_number("--miner-spacing NUMBER", options.miner_spacing, {1, 64},
-                       "of this many consecutive blocks, a miner may mine only one");
+    command.add_number(
+        "--miner-spacing NUMBER", options.miner_spacing, {1, 64},
+        "a miner may mine only one block in any run of this many blocks; the effective "
+        "value is at most half the number of miners, rounded up");
     command.add_number(
         "--private-keep-seconds SECONDS", options.private_keep_seconds, {0, 31'536'000},
         "how long nodes keep a private value after a contract has cleared or replaced it");

@@ -31,7 +31,7 @@ struct NewNetwork {
 /// Adds the options that set the parameters of the network.
 void add_network_options(Command& command, NewNetwork& options);
 
-/// Throws UsageError if the data directory belongs to a network, also if it has lost its genesis
+/// Throws UsageError if the data directory belongs to a network, even if it has lost its genesis
 /// file.
 void refuse_existing_network(const std::string& home);
 

@@ -43,7 +43,7 @@ void check_against_proposal(const std::string& url, const Change& change) {
     const auto tx = ledger::parse_tx(text_of(found, "token"));
     const auto proposal = Json::object({{"action", "propose_change"}, {"actions", change.actions}});
     if (!tx || tx->id.hex() != change.id || tx->actions != Json::Array(1, proposal))
-        throw RefusedError{"The node shows other actions for the change " + change.id +
+        throw RefusedError{"The node shows different actions for the change " + change.id +
                            " than were proposed. Do not trust this node. Use your own."};
 }
 
@@ -63,7 +63,7 @@ std::string explain_reader_roles(const std::vector<std::string>& given) {
         if (role.starts_with(kPrefix)) collections.push_back(role.substr(kPrefix.size()));
     if (collections.empty()) return {};
     return " The wallet can then read all private values in " + join(collections) +
-           ", also the existing ones. Its owner can keep copies after losing the role.";
+           ", including existing ones. Its owner can keep copies after losing the role.";
 }
 
 /// Points out a name that could be mistaken for another one.
@@ -233,7 +233,7 @@ void OpenChanges::describe_action(const Json& action, ChangedRoles& changed,
         sentences.push_back(fmt::format("Revoke {}. Its roles: {}.", subject(), roles()));
     else if (name == "restore_wallet")
         sentences.push_back(
-            fmt::format("Restore {}, which was revoked. Its roles: {}.", subject(), roles()));
+            fmt::format("Reinstate {}, which was revoked. Its roles: {}.", subject(), roles()));
     else if (name == "set_key") {
         const auto token = jose::parse_jws(text_of(action, "token"));
         sentences.push_back(fmt::format("Replace the key of {} with the key {}. Anyone who has "

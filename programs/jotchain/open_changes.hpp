@@ -21,7 +21,7 @@ struct Change {
     base::Height height;                 // of its block
 };
 
-/// How many of the present admins have approved a change.
+/// How many of the current admins have approved a change.
 struct ApprovalCount {
     std::size_t approved = 0;
     std::size_t needed = 0;
@@ -41,7 +41,7 @@ class OpenChanges {
     /// UsageError if there is not exactly one.
     [[nodiscard]] const Change& identify(const std::string& beginning) const;
 
-    /// A sentence for each thing that the change does.  Names the present values, too.
+    /// A sentence for each thing that the change does.  Names the current values, too.
     [[nodiscard]] std::vector<std::string> describe(const Change& change) const;
     [[nodiscard]] ApprovalCount count_approvals(const Change& change) const;
     /// Says how many admins have approved, how many must, and who can.

@@ -63,7 +63,8 @@ void change_passphrase(const PassphraseChangeOptions& options, const std::vector
                 try_passphrases(path, wallet::read_key_file(path), {opened.passphrase}))
             add(path, *file);
         else
-            print_error("warning: " + path.string() + " has another passphrase, and keeps it.");
+            print_error("warning: " + path.string() +
+                        " has a different passphrase, which was not changed.");
     }
     replacements.push_back(sheet.make_replacement(passphrase));
     wallet::replace_files(first.parent_path(), replacements);

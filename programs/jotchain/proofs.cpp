@@ -93,12 +93,12 @@ SignedProof sign_proof(jose::Signer& signer, const Json& payload, const ProofSub
     if (!proof) throw RefusedError{proof.error()};
     if (pin && proof->start != *pin)
         throw RefusedError{fmt::format(
-            "Block {} of this node has another id than the pin. Check the pin. If it is right, the "
-            "node belongs to another network, or follows another chain than the one that was "
-            "published.",
+            "Block {} of this node has a different id from the pin. Check the pin. If it is right, "
+            "the node belongs to another network, or follows a different chain from the one "
+            "that was published.",
             pin->height.value)};
     if ((!pin && proof->start.height.value != 0) || !is_about(proof->proof, subject))
-        throw RefusedError{"The node answered with another proof than the requested one."};
+        throw RefusedError{"The node answered with a different proof from the one requested."};
     return {std::move(token), std::move(*proof)};
 }
 

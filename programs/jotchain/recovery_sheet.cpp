@@ -61,7 +61,7 @@ RecoverySheet::RecoverySheet(const SheetOptions& options, const fs::path& key_fi
     : options_{options}, key_file_{key_file}, code_{wallet::generate_recovery_code()} {
     if (options_.file.empty()) return;
     if (fs::exists(fs::symlink_status(options_.file)))
-        throw UsageError{options_.file + " exists already. Choose a new file for the sheet."};
+        throw UsageError{options_.file + " already exists. Choose a new file for the sheet."};
     wallet::write_new_file(options_.file, jose::Secret{make_text()}.bytes);
 }
 

@@ -100,7 +100,7 @@ void add_node_options(Command& command, NodeOptions& options) {
     add_source_options(command, options.sources);
     command.add_flag(
         "--vote-without-history", node.vote_without_history,
-        "vote at once although votes.json is lost. A witness whose new vote contradicts "
+        "vote immediately even though votes.json is lost. A witness whose new vote contradicts "
         "an old one can lose its role.");
     command.add_flag("--only-member", node.only_member,
                      "after a restore, do not wait for the node of another member. If an "
@@ -184,12 +184,13 @@ void add_node_options(Command& command, NodeOptions& options) {
         .add_number("--upload-limit RATE", node.upload_limit, {0, kRateMax},
                     "maximum upload rate in KiB/s; 0: no limit")
         .too_low("Peers get the blocks and votes of this node late, and new nodes join slowly.")
-        .too_high("A node that joins can use the whole line while it downloads the ledger.");
+        .too_high(
+            "A node that joins can use all the upload bandwidth while it downloads the ledger.");
     command
         .add_number("--download-limit RATE", node.download_limit, {0, kRateMax},
                     "maximum download rate in KiB/s; 0: no limit")
         .too_low("The node falls behind when the network is busy.")
-        .too_high("The node can use the whole line while it catches up.");
+        .too_high("The node can use all the download bandwidth while it catches up.");
 
     command.begin_settings("HTTP API");
     command
@@ -238,14 +239,14 @@ void add_node_options(Command& command, NodeOptions& options) {
     command
         .add_number("--disk-reserve MIB", node.disk_reserve, {1, 1 << 30},
                     "with fewer free MiB on the disk, do not mine, vote or accept transactions")
-        .too_low("The warning comes late, and other programs on the machine find a full disk.")
+        .too_low("The warning comes late, and other programs on the machine run into a full disk.")
         .too_high("The node stops working although the disk has space.");
     command
         .add_number(
             "--base-changes NUMBER", node.base_changes, {1, 1'000'000'000},
-            "least number of changed records between two base files of the state; for tests")
-        .too_low("The node writes its whole state more often, and seeds other snapshots than its "
-                 "peers.")
+            "minimum number of changed records between two base files of the state; for tests")
+        .too_low("The node writes its whole state more often, and seeds different snapshots from "
+                 "its peers.")
         .too_high("A start takes longer, and the node offers older snapshots to new nodes.");
 
     command.begin_settings("Log");

@@ -49,10 +49,10 @@ std::string find_type_mistake(const OptionInfo& option, ConfigEntry::Type type) 
     switch (option.kind) {
         case OptionInfo::Kind::number:
             return type == integer ? "" : "a whole number without quotes";
-        case OptionInfo::Kind::text: return type == string ? "" : "a text in quotes";
+        case OptionInfo::Kind::text: return type == string ? "" : "a quoted string";
         case OptionInfo::Kind::list:
             return type == strings ? ""
-                                   : "a list of texts, such as [\"" + option.value_name + "\"]";
+                                   : "a list of strings, such as [\"" + option.value_name + "\"]";
         case OptionInfo::Kind::flag:
         case OptionInfo::Kind::choice: break;
     }

@@ -56,7 +56,8 @@ void SetupServer::handle(const api::Request& request, const node::Respond& respo
     if (request.method != "POST") return respond(api::json_response(base::Json::object()));
     const std::scoped_lock lock{mutex_};
     if (request_)
-        return respond(api::problem(409, "Conflict", "Another page creates the network."));
+        return respond(
+            api::problem(409, "Conflict", "Another page is already creating the network."));
     request_ = SetupRequest{request.body, respond};
     has_request_.notify_one();
 }

@@ -9,7 +9,7 @@
 
 namespace programs {
 
-/// The directory of a web site for certificates.  All functions throw std::system_error.
+/// The directory of a website for certificates.  All functions throw std::system_error.
 class SiteDirectory {
   public:
     /// Throws UsageError if the directory has visible files, but is not a site of this network.

@@ -21,7 +21,7 @@ class ImportJournal {
   public:
     /// Makes a journal without a file.
     ImportJournal() = default;
-    /// Opens and locks the file.  Throws UsageError, also if another import has locked it.
+    /// Opens and locks the file.  Throws UsageError, including when another import has locked it.
     ImportJournal(std::string path, bool may_create);
 
     /// Returns the transactions that were signed for the row in earlier runs, oldest first.

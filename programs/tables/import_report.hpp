@@ -6,7 +6,7 @@
 
 namespace programs {
 
-/// Describes the present state of an import.
+/// Describes the current state of an import.
 class ImportReport {
   public:
     ImportReport(const csv::Table& table, const Import& job) : table_{table}, job_{job} {}

@@ -104,7 +104,7 @@ void warn_of_similar_keys(RecordReader reader, const RowList& rows) {
     for (auto* row : added)
         if (const auto other = find_or_add(row->record); other != row->record)
             row->add_warning(row->record + " differs from " + other +
-                             " only in capital letters, and becomes a second record.");
+                             " only in capitalisation, and becomes a second record.");
 }
 
 }  // namespace programs

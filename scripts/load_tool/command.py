@@ -21,7 +21,7 @@ from .sender import Sender
 from .tokens import TokenFile
 from .usage import Usage
 
-EPILOG = """The exit code is 0 if the network has handled the load, 1 if it has not, 2 for wrong options, 3 if the
+EPILOG = """The exit status is 0 if the network has handled the load, 1 if it has not, 2 for wrong options, 3 if the
 measurement was not possible, and 130 after Ctrl-C.  A run takes about a minute longer than --seconds.
 Example: scripts/load --rate 500 --seconds 60 --read-model off"""
 RATE_PER_WALLET_MAX = 100  # a wallet sends at most one request in each tick of the sender

@@ -250,7 +250,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
                              ", and the rest of this status is as old. Check that its disk "
                              "answers, and that the reader of its log has not stopped. If it "
                              "still hangs, restart it.");
-    if (info.storage.rebuilt_percent) return sentences;  // all other advice needs the present state
+    if (info.storage.rebuilt_percent) return sentences;  // all other advice needs the current state
     const auto add = [&sentences](std::string text) {
         if (!text.empty()) sentences.push_back(std::move(text));
     };

@@ -17,7 +17,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info);
 /// How many more witnesses must vote for the newest checkpoint.
 std::int64_t missing_votes(const engine::View& view);
 
-/// Returns nullopt unless the node uses the present key of a wallet that is not revoked.
+/// Returns nullopt unless the node uses the current key of a wallet that is not revoked.
 std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const NodeInfo& info);
 
 }  // namespace api

@@ -128,7 +128,7 @@ std::vector<Metric> block_metrics() {
          "The time between blocks that the parameters of the network aim at.",
          [](Sources in) { return sample(in.view.tip->params().interval_seconds); }},
         {"jotchain_blocks_total", counter,
-         "Blocks that the node has added to its best chain, also while it catches up.",
+         "Blocks that the node has added to its best chain, including while it catches up.",
          [](Sources in) { return sample(in.chain.blocks); }},
         {"jotchain_reorganisations_total", counter,
          "How often the node has replaced blocks of its best chain.",

@@ -55,7 +55,7 @@ struct ReplicationInfo {
 /// The files in which the node keeps its blocks and its state.
 struct StorageInfo {
     base::Height saved;  // a start executes only the blocks above it
-    base::Height base;   // of the present base file
+    base::Height base;   // of the current base file
     bool is_writing_base = false;
     std::int64_t base_needs_bytes = 0;  // of free space, if the next base file waits for it
     bool is_disk_low = false;           // the node does not mine, vote or accept transactions

@@ -29,7 +29,7 @@ constexpr const char* kOtherStart =
     "as the parameter `start` of the API.";
 
 Response refuse_large_proof() {
-    return bad_request("The proof would have more than 1 MiB. Request fewer records. " +
+    return bad_request("The proof would be larger than 1 MiB. Request fewer records. " +
                        std::string{kOtherStart});
 }
 

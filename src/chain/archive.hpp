@@ -32,7 +32,7 @@ class Archive {
     /// The lines of the block, as `block_text` returns them.
     [[nodiscard]] virtual std::string text(base::Height height) const = 0;
     [[nodiscard]] virtual ExecutedBlock block(base::Height height) const = 0;
-    /// Returns nullopt if the block lies below the present base file.
+    /// Returns nullopt if the block lies below the current base file.
     [[nodiscard]] virtual std::optional<ledger::State> state(base::Height height) const = 0;
 };
 

@@ -44,7 +44,7 @@ class Chain {
     /// drafts, `add` checks all other rules but does not execute the entries again.  Requires: the
     /// draft is as `draft_block` has returned it.
     void keep_draft(Draft& draft);
-    /// Validates and adds a block.  Returns it, also if it is already in memory.  Refuses with
+    /// Validates and adds a block.  Returns it, even if it is already in memory.  Refuses with
     /// `unknown_parent`, with `below_final` if its chain does not contain the last final block or
     /// the pinned one, and with the rules of validate_block.
     base::RuleResult<ValidBlockPtr> add(Block block, base::Time now,

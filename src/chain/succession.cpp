@@ -12,7 +12,7 @@
 // after T, which the votes name by its hash.  These checks are necessary:
 // 1.  Two thirds of the known witnesses signed.  Otherwise anyone could invent the next ones.
 // 2.  Two thirds of the voters in T's own state signed too.  Otherwise two honest witnesses of an
-//     old list of three could prove a branch that lost, although the present witnesses voted for
+//     old list of three could prove a branch that lost, although the current witnesses voted for
 //     another one.
 // 3.  `restarts` is that of the start.  If the network was split for longer than
 //     `finality_timeout_blocks`, each side has replaced its list, and both could be proven.

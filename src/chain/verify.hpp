@@ -14,7 +14,7 @@ struct FileSummary {
     std::int64_t entries = 0;
     std::int64_t signatures = 0;
     std::int64_t applied = 0;
-    std::int64_t failed = 0;  // entries whose receipt has another status than 0
+    std::int64_t failed = 0;  // entries whose receipt has a status other than 0
     std::int64_t gas = 0;
 };
 

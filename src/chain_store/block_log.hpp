@@ -38,7 +38,7 @@ class BlockLog {
     /// Gets the lines of a block and the offset behind its record.  Returns false to stop.
     using Visitor = std::function<bool(std::string_view lines, std::uint64_t end)>;
     /// Visits the intact records from `from`, or from `begin()` if that is higher, up to the
-    /// present end.  The visitor may append and drop.  Returns how many damaged bytes it skipped.
+    /// current end.  The visitor may append and drop.  Returns how many damaged bytes it skipped.
     std::uint64_t read(std::uint64_t from, const Visitor& visit) const;
 
     /// Appends a block and returns the offset behind its record.  Calls `on_written` when the
@@ -59,10 +59,10 @@ class BlockLog {
     /// Writes a record to the new file and returns the offset behind it.
     using Add = std::function<std::uint64_t(std::string_view lines)>;
     /// Atomically replaces all records by those that `fill` adds.  Their offsets begin at the
-    /// present `end()`.  `fill` may read the old records, and `append` waits.  If anything throws,
+    /// current `end()`.  `fill` may read the old records, and `append` waits.  If anything throws,
     /// the log is unchanged.
     void rewrite(const std::function<void(const Add&)>& fill);
-    /// Keeps the present file as PATH.damaged-N, and returns that path.
+    /// Keeps the current file as PATH.damaged-N, and returns that path.
     [[nodiscard]] std::string keep_damaged_file();
     /// Reads the header again.  `rewrite` repairs it.
     [[nodiscard]] bool has_intact_header() const;

@@ -109,7 +109,7 @@ class ChainStore {
     std::optional<chain::SavedBlock> write_base_step();
     /// Deletes the files of an unfinished base.  The next step begins again.
     void cancel_base();
-    /// Deletes the base before the present one.  Returns false if there is none.
+    /// Deletes the base before the current one.  Returns false if there is none.
     bool delete_previous_base();
     /// Removes the blocks from `blocks.log` that are in a complete segment and below the saved
     /// block.  Returns at once if there are none, and during the replay.
@@ -128,7 +128,7 @@ class ChainStore {
     [[nodiscard]] std::vector<Damage> damage() const;
     /// Returns the repairs since the last call.
     [[nodiscard]] std::vector<Repair> take_repairs();
-    /// The present base and the previous one, the newest first, without that of block 0.
+    /// The current base and the previous one, the newest first, without that of block 0.
     [[nodiscard]] std::vector<OfferedBase> bases() const;
 
   private:

@@ -131,7 +131,7 @@ bool Generation::check_next_part(std::uint64_t bytes) {
         checked_.base_bytes += base_.read_pages(checked_.base_bytes, bytes).size();
         return false;
     }
-    // An incomplete page ends the check of the log, also if the log has grown since.
+    // An incomplete page ends the check of the log, even if the log has grown since.
     if (checked_.log_bytes < log_.size() && checked_.log_bytes % ledger::kPageBytes == 0) {
         checked_.log_bytes += log_.read_pages(checked_.log_bytes, bytes).size();
         return false;

@@ -24,7 +24,7 @@ struct BaseDescription {
     ledger::FileEnd end;
 };
 
-/// The file that names the present generation.
+/// The file that names the current generation.
 struct CurrentGeneration {
     static constexpr const char* kName = "current";
     static constexpr std::array<char, 16> kMagic{"jotchain log 1"};

@@ -44,7 +44,7 @@ void remove_other_generations(const GenerationFolder& folder, const CurrentGener
     }
 }
 
-/// The base before the present one, which is kept only for peers that still download it.  Nothing
+/// The base before the current one, which is kept only for peers that still download it.  Nothing
 /// depends on it, so it is deleted if it is damaged.
 class PreviousBase {
   public:

@@ -19,7 +19,7 @@ struct GenerationOptions {
     /// The least number of changes from one base to the next.
     std::int64_t base_changes = 100'000;
     /// Receives the path of a damaged file before ledger::DamagedFile is thrown.  Any thread that
-    /// reads a state can call it, also after the Generations are destroyed.
+    /// reads a state can call it, even after the Generations are destroyed.
     std::function<void(const std::string& path)> on_damage = {};
     /// About this many bytes are written or checked in one step.
     std::uint64_t step_bytes = 1 << 20;
@@ -33,7 +33,7 @@ struct StoredBase {
 };
 
 /// The states from a base to a saved block.  It is immutable, and any thread may read it.  It keeps
-/// its files open, also if they are deleted.
+/// its files open, even if they are deleted.
 class SavedStates {
   public:
     virtual ~SavedStates() = default;
@@ -87,7 +87,7 @@ class Generations {
     /// Deletes the files of an unfinished switch.
     void cancel_switch();
 
-    /// The present base, and then the previous one if it is kept.
+    /// The current base, and then the previous one if it is kept.
     [[nodiscard]] std::vector<StoredBase> bases() const;
     /// Returns false if there is no previous base.
     bool delete_previous_base();

@@ -49,13 +49,13 @@ class NextGeneration {
     /// Requires: a base is due, and `present` outlives this object.
     NextGeneration(GenerationFolder& folder, Generation& present);
 
-    /// Returns the new generation when it has all states of the present one, and null before.
+    /// Returns the new generation when it has all states of the current one, and null before.
     [[nodiscard]] std::unique_ptr<Generation> write_step(std::uint64_t bytes);
     [[nodiscard]] base::Height height() const { return due_.height; }
     [[nodiscard]] std::uint64_t written_bytes() const;
 
   private:
-    /// The end of the last applied block in the log of the present generation.
+    /// The end of the last applied block in the log of the current generation.
     [[nodiscard]] std::uint64_t applied_bytes() const;
     void apply_later_blocks(std::uint64_t bytes);
 

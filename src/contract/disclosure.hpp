@@ -30,8 +30,8 @@ struct Disclosure {
 
 /// Requires: `salt` has kSaltBytes random bytes that were never used before.
 Disclosure make_disclosure(std::string_view salt, base::Json value);
-/// Refuses with `bad_disclosure`, also if the salt is short or the value has a member `...` or
-/// `_sd`.  The detail never contains a part of the text.
+/// Refuses with `bad_disclosure`, including when the salt is short or the value has a member `...`
+/// or `_sd`.  The detail never contains a part of the text.
 base::RuleResult<Disclosure> parse_disclosure(std::string_view text);
 std::string digest_of(std::string_view disclosure);
 
@@ -48,7 +48,7 @@ struct SdJwt {
     std::string token;
     std::vector<Disclosure> disclosures;
 };
-/// Does not look at the token.  Refuses with `bad_disclosure`, also if one occurs twice.
+/// Does not look at the token.  Refuses with `bad_disclosure`, including when one occurs twice.
 base::RuleResult<SdJwt> parse_sd_jwt(std::string_view text);
 /// Returns the token alone if there are no disclosures.
 std::string write_sd_jwt(const SdJwt& sd_jwt);

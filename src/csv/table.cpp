@@ -85,7 +85,8 @@ class RowReader {
             }
             if (skip_line_end()) return row;
             if (!skip({&separator_, 1}))
-                return fail("has text after a closing quote. Write a quote inside quotes twice.");
+                return fail(
+                    "has text after a closing quote. Inside quotes, write each quote twice.");
         }
     }
 

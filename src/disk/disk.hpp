@@ -30,7 +30,7 @@ class NoSpace : public std::system_error {
 
 /// Points to the first byte of a mapped file, which is aligned to 16 bytes.  The address stays
 /// valid while the file grows, and after it is closed, renamed or removed.  Only bytes below the
-/// present size of the file may be read.  Releasing a large removed file takes long.
+/// current size of the file may be read.  Releasing a large removed file takes long.
 using Mapping = std::shared_ptr<const char>;
 
 /// Tells the operating system whether to read ahead.
@@ -51,7 +51,7 @@ class File {
 
     /// Appends all bytes or, if it throws, none.
     virtual void append(std::string_view bytes) = 0;
-    /// Requires: `size` is not more than the present size.
+    /// Requires: `size` is not more than the current size.
     virtual void truncate(std::uint64_t size) = 0;
     virtual void sync() = 0;
 };

@@ -102,7 +102,7 @@ base::Result<std::unique_ptr<Signer>> signer_from_der(std::string_view private_d
 
 /// Makes a signed token.  Its `kid` is the id of the signer's key.
 std::string sign_token(Signer& signer, Typ typ, std::string_view payload);
-/// Signs a signing input that exists already, such as that of a mined block.
+/// Signs a signing input that already exists, such as that of a mined block.
 std::string sign_input(Signer& signer, std::string_view signing_input);
 
 }  // namespace jose

@@ -87,7 +87,7 @@ base::RuleResult<void> apply_all(const Json::Array& actions, const TxContext& co
     return {};
 }
 
-/// Returns true if more than half of the present admins have approved.
+/// Returns true if more than half of the current admins have approved.
 bool is_approved(const Change& change, const std::vector<WalletId>& admins) {
     const auto count = std::ranges::count_if(change.approvals, [&](const WalletId& id) {
         return std::ranges::binary_search(admins, id);

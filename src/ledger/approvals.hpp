@@ -33,7 +33,7 @@ constexpr std::size_t approvals_needed(std::size_t admins) { return admins / 2 +
 /// Returns nullopt if there is no change with this id, or if it has ended at this time.
 std::optional<Change> find_open_change(const contract::RecordView& state, const std::string& id,
                                        base::Time time);
-/// Returns the changes of the present admins that have not ended at this time.
+/// Returns the changes of the current admins that have not ended at this time.
 std::vector<Change> find_open_changes(const contract::RecordView& state, base::Time time);
 
 /// Returns true if one admin alone may not use the action, because the network has several.  The
@@ -45,7 +45,7 @@ bool needs_approval(const base::Json& action, const TxContext& context,
 /// an approval, so the only admin of a network applies them at once.  See ProtocolAction::Apply.
 base::RuleResult<void> propose_change(const base::Json& arguments, const TxContext& context,
                                       Overlay& changes, ValidationCache& cache);
-/// The action `approve_change` {`change`}.  When more than half of the present admins have
+/// The action `approve_change` {`change`}.  When more than half of the current admins have
 /// approved, it applies the actions.  If one of them is no longer valid, the approval is refused.
 ///
 /// An admin who has left must not block the others.  So after kAbsenceSeconds the proposer

@@ -127,7 +127,7 @@ TEST_F(Admins, the_approval_of_a_removed_admin_does_not_count) {
     const auto removal = apply("founder", propose({net.set_roles("alice", {"miner"})}));
     apply("bob", about("approve_change", removal));
     apply("founder", about("approve_change", change));
-    EXPECT_TRUE(is_open(change)) << "one of two present admins has approved";
+    EXPECT_TRUE(is_open(change)) << "one of two current admins has approved";
     apply("bob", about("approve_change", change));
     EXPECT_TRUE(net.chain->tip()->state.get({"params", "next"}).has_value());
 }

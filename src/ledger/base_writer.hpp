@@ -28,7 +28,7 @@ class BaseWriter {
 
     /// All sections before this one are complete.
     [[nodiscard]] Section section() const { return section_; }
-    /// Returns about `bytes` of the present section.  Requires: it is not `end_`.
+    /// Returns about `bytes` of the current section.  Requires: it is not `end_`.
     [[nodiscard]] Part write_part(std::uint64_t bytes);
 
   private:

@@ -167,7 +167,7 @@ base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, 
 
 namespace {
 
-/// Returns the wallet with this id, also if it is revoked.
+/// Returns the wallet with this id, even if it is revoked.
 base::RuleResult<Wallet> find_any_wallet(const contract::RecordView& state, const Json& id) {
     const auto* text = id.string();
     const auto wallet_id = text == nullptr ? base::Result<base::WalletId>{Fault::bad_base64url}

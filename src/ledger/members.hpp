@@ -19,7 +19,8 @@ namespace ledger {
 base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std::string name,
                                   const std::vector<std::string>& roles);
 
-/// Returns the wallet with this id.  Refuses with `no_such_wallet`, also if the wallet is revoked.
+/// Returns the wallet with this id.  Refuses with `no_such_wallet`, including when the wallet is
+/// revoked.
 base::RuleResult<Wallet> find_active_wallet(const contract::RecordView& state,
                                             const base::Json& id);
 

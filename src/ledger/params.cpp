@@ -68,7 +68,7 @@ static_assert((bytes_of_ids(kWitnessesMax) + 4'096) * 4 / 3 + 1'024 <= kBlockTok
               "block 0 must have space for all first witnesses, and 4 KiB for the rest");
 static_assert(kTxGas + kTokenByteGas * kTokenBytes + 4'000 + 2 * kRegisterFunctionGas <=
                   limits_of("tx_gas_max").min,
-              "the lowest tx_gas_max must allow the largest token, also if it proposes a function");
+              "the lowest tx_gas_max must allow the largest token, even if it proposes a function");
 static_assert(limits_of("tx_gas_max").min <= limits_of("block_gas_max").min);
 static_assert(kTokenBytes * 3 / 4 + bytes_of_ids(kAdminsMax) + 512 <= kRecordBytesCeiling &&
                   bytes_of_ids(kMinersMax) + 512 <= kRecordBytesCeiling &&

@@ -68,7 +68,7 @@ void activate_planned_rules(Overlay& changes, base::Height height) {
 
 namespace {
 
-/// `difficulty_min` may be raised to at most this part of the present difficulty.  A higher one
+/// `difficulty_min` may be raised to at most this part of the current difficulty.  A higher one
 /// could stop the network.
 constexpr std::int64_t kDifficultyShare = 16;
 

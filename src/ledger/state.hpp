@@ -88,9 +88,9 @@ class State final : public contract::RecordView {
     /// returned this state.
     [[nodiscard]] RecordDiff protocol_changes() const;
 
-    /// Returns the same records as a child of `parent`, and without a reference to the present
+    /// Returns the same records as a child of `parent`, and without a reference to the current
     /// parent.  Requires: both parents have the same records.  It takes constant time if `parent`
-    /// is the saved copy of the present one.  After a new base, it applies the changes again.
+    /// is the saved copy of the current one.  After a new base, it applies the changes again.
     [[nodiscard]] State moved_onto(const State& parent) const;
     /// Makes all later reads compare the files with their checksums again.  Returns false if the
     /// state has no files.
@@ -139,7 +139,7 @@ struct Wallet {
 };
 
 std::optional<Wallet> find_wallet(const contract::RecordView& state, const base::WalletId& id);
-/// Returns the wallet whose present key has this thumbprint, also if the wallet is revoked.
+/// Returns the wallet whose current key has this thumbprint, even if the wallet is revoked.
 std::optional<Wallet> find_wallet_by_key(const contract::RecordView& state, const base::KeyId& key);
 
 /// Decoded wallets, with the texts of the two records from which each was read.  If a state has the

@@ -55,7 +55,7 @@ std::optional<KeyRecord> read_key_record(const contract::RecordView& state, cons
                      jwk == nullptr ? std::nullopt : std::optional{*jwk}};
 }
 
-/// Returns true if this is the present key of one of these wallets, which are sorted.
+/// Returns true if this is the current key of one of these wallets, which are sorted.
 bool is_key_of(const std::vector<WalletId>& wallets, const KeyId& key,
                const contract::RecordView& state) {
     const auto record = read_key_record(state, key);

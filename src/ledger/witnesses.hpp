@@ -52,16 +52,16 @@ bool two_thirds(std::size_t votes, std::size_t voters);
 struct VotingKey {
     jose::PublicKey key;
     base::WalletId wallet;
-    bool has_role = false;  // it is the present key of a wallet with the role `witness`
+    bool has_role = false;  // it is the current key of a wallet with the role `witness`
 };
 /// Returns nullopt if the key was never registered, or if its wallet is revoked.  A key that its
 /// wallet has replaced can still vote, as long as it is in the list of voters.
 std::optional<VotingKey> find_voting_key(const contract::RecordView& state, const base::KeyId& id,
                                          ValidationCache& cache);
 /// Returns the keys that may sign a vote for the checkpoint with this state, sorted: the voters,
-/// and the present keys of the wallets with the role `witness`, without those of revoked wallets.
+/// and the current keys of the wallets with the role `witness`, without those of revoked wallets.
 std::vector<base::KeyId> keys_that_may_vote(const contract::RecordView& state);
-/// Returns a key that was ever registered, also if it was replaced or its wallet is revoked.
+/// Returns a key that was ever registered, even if it was replaced or its wallet is revoked.
 std::optional<jose::PublicKey> find_registered_key(const contract::RecordView& state,
                                                    const base::KeyId& id, ValidationCache& cache);
 /// Refuses with `bad_signature` if the signature is not valid.  Each vote is verified only once.

@@ -15,7 +15,7 @@ namespace node {
 /// Several processes can use the same pin at the same time.
 class CertificatePin {
   public:
-    /// Requires: `host_port` is in small letters, and contains a port but no slash.
+    /// Requires: `host_port` is lowercase, and contains a port but no slash.
     explicit CertificatePin(std::string host_port);
 
     /// Accepts a certificate that an authority confirms or that is pinned.  If `first_use` allows

@@ -17,7 +17,7 @@ class FileChecks {
 
     void check_if_due();
     [[nodiscard]] std::chrono::steady_clock::time_point next_time() const { return next_; }
-    /// Finishes the present round quickly.
+    /// Finishes the current round quickly.
     void hurry() { is_hurried_ = true; }
     void record_clean_exit();
 

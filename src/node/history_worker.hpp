@@ -37,7 +37,7 @@ class HistoryWorker {
 
     /// Requires: the worker is not busy.
     void start(Source source);
-    /// Makes the job end after the present block.
+    /// Makes the job end after the current block.
     void interrupt() { thread_.request_stop(); }
     /// Returns true from `start` until `take_report` returns the report.
     [[nodiscard]] bool is_busy() const { return report_.valid(); }

@@ -99,7 +99,7 @@ void connect(Socket& socket, const Address& to, int timeout_seconds) {
         throw ConnectionError{"No node answers at " + to.origin() + ". Is it running?"};
 }
 
-/// `name` must be in small letters.  Returns an empty string if there is no such header.
+/// `name` must be lowercase.  Returns an empty string if there is no such header.
 std::string header_value(std::string_view head, std::string_view name) {
     const auto lower = [](char c) {
         return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;

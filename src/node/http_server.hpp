@@ -74,7 +74,7 @@ class Reply {
     TakeOver take_over_;
 };
 
-/// Sends the response.  Any thread may call it at any time, also after the server was destroyed.
+/// Sends the response.  Any thread may call it at any time, even after the server was destroyed.
 /// Calls after the first one do nothing.  If the last copy is destroyed without a call, the client
 /// gets 500.
 using Respond = std::function<void(Reply)>;

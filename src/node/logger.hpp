@@ -28,7 +28,7 @@ class Logger {
     void write_lines(std::string_view event, std::string_view text, base::Json values,
                      Level level = Level::info) const;
     /// Appends all further lines to this file.  Redirects the standard output
-    /// and standard error of the process to it, too.  When the file has more than 16 MiB, it
+    /// and standard error of the process to it, too.  When the file is larger than 16 MiB, it
     /// replaces PATH.1, and a new file begins.  Throws std::system_error.
     void continue_in(std::string path);
     [[nodiscard]] bool is_enabled(Level level) const {

@@ -167,7 +167,7 @@ struct Node::Impl {
                      const chain::ValidBlock& genesis) {
         if (link.id != torrent)
             throw StartupError{options.home +
-                               " belongs to another network than the link. Choose another data "
+                               " belongs to a different network from the link. Choose another data "
                                "directory with --home."};
         log.write("joined",
                   "network " + chain::network_name(genesis) + ", id " + genesis.id().hex());

@@ -23,7 +23,7 @@ class VerifyingAhead : public testing::Test {
         for (int seq = 1; seq <= 35; ++seq) tokens.push_back(net.tx(who, seq, {chain::note(who)}));
         return tokens;
     }
-    /// Makes a signed block with these entries, also if they are not valid.
+    /// Makes a signed block with these entries, even if they are not valid.
     chain::Block block_with(const std::vector<std::string>& entries, const char* miner = "alice") {
         auto header = net.block_on(net.chain->tip(), entries).token.header;
         header.entries_count = std::ssize(entries);

@@ -53,7 +53,7 @@ Snapshot::Snapshot(Connection& database) : database_{database} {
 }
 
 RootBuilder Snapshot::read_records() {
-    // A view could show other rows to this command than to its readers.
+    // A view could show this command different rows from those its readers see.
     if (database_.query_text(
             "SELECT relkind FROM pg_class WHERE oid = 'jotchain.records'::regclass") != "r")
         throw DatabaseError{"jotchain.records is not an ordinary table, so it cannot be verified."};

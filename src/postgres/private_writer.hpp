@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Private values do not follow the cursor.  A node can get a value long after its block, and must
 // not keep one because a block once named it.  So the table is compared with the last final state:
-// it has the values of the present records that the wallet of the node may read.
+// it has the values of the current records that the wallet of the node may read.
 #pragma once
 #include <chrono>
 #include <map>

@@ -86,7 +86,7 @@ CREATE SCHEMA IF NOT EXISTS jotchain_private;
 -- The views of jotchain_views, with the private members as further columns.
 CREATE SCHEMA IF NOT EXISTS jotchain_private_views;
 
--- The private values of the present records.  In jotchain.records, such a value is [{"...":DIGEST}].
+-- The private values of the current records.  In jotchain.records, such a value is [{"...":DIGEST}].
 CREATE TABLE jotchain_private.record_values (
     collection text COLLATE "C" NOT NULL,
     key        text COLLATE "C" NOT NULL,

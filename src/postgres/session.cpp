@@ -120,7 +120,7 @@ void Session::update_views(const chain::ValidBlock& final) {
             if (error.state().empty()) throw;
             views_due_ = Clock::now() + kRetry;
             log_({"view_outdated",
-                  fmt::format("The view of {} cannot get the columns of the present contract. {}. "
+                  fmt::format("The view of {} cannot get the columns of the current contract. {}. "
                               "Drop your own views that use it. The next attempt is in a minute.",
                               collection, error.what()),
                   LogLine::Level::warning, Json::object({{"collection", collection}})});

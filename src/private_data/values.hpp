@@ -55,7 +55,7 @@ class Values {
     std::set<ValueId> ids_;
     std::set<ValueId> only_here_;
     ValueId next_swept_;
-    base::Height sweep_height_;  // becomes `deleted_up_to_` at the end of the present sweep
+    base::Height sweep_height_;  // becomes `deleted_up_to_` at the end of the current sweep
     base::Height deleted_up_to_;
     std::int64_t cleared_in_sweep_ = 0;
     std::int64_t cleared_ = 0;

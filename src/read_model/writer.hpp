@@ -14,7 +14,8 @@ namespace read_model {
 /// After an exception, the object must be destroyed.  The file then has its last commit.
 class Writer {
   public:
-    /// Creates the file if there is none.  Throws DamagedFile, also if it has another schema.
+    /// Creates the file if there is none.  Throws DamagedFile, including when it has another
+    /// schema.
     explicit Writer(const std::string& path);
 
     /// Writes one commit of limited size.  Returns the height of the newest block in the file, or

@@ -116,7 +116,7 @@ void InvariantChecker::check_finality(const chain::ValidBlock& block, const Hist
         }
         if (recorded.size() != votes.size() || key_texts(recorded) != votes)
             add_fault(in_block(block) + "the record finality/" + std::to_string(height) +
-                      " has other votes than the chain.");
+                      " has different votes from the chain.");
     }
     const auto highest = justified.empty() ? 0 : *justified.rbegin();
     if (now.justified.value != highest)

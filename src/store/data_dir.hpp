@@ -35,7 +35,7 @@ class DataDir {
     /// Does the same for a text that is too large for one string.
     void write_file(const std::string& name, const NextPart& next_part, unsigned mode) const;
     /// Returns the content of a file, or nullopt if it does not exist.  Throws std::system_error,
-    /// also if the file has more than `bytes_max` bytes.
+    /// including when the file has more than `bytes_max` bytes.
     [[nodiscard]] std::optional<std::string> read_file(const std::string& name,
                                                        std::size_t bytes_max) const;
 

@@ -32,7 +32,7 @@ class ErasableLog {
 
     /// The number of complete lines that could not be read.
     [[nodiscard]] std::int64_t damaged_lines() const { return damaged_lines_; }
-    /// Removes everything but the present lines.  Must be called once before `write`.
+    /// Removes everything but the current lines.  Must be called once before `write`.
     void compact();
 
     /// A new text without a newline, or nullopt to delete the key.

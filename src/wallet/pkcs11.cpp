@@ -93,7 +93,7 @@ class Module {
     const CK_FUNCTION_LIST* operator->() const { return functions_; }
 
   private:
-    /// A process initialises a module only once, also if it uses two keys in it.
+    /// A process initialises a module only once, even if it uses two keys in it.
     struct Users {
         std::mutex mutex;
         std::map<const CK_FUNCTION_LIST*, int> sessions;

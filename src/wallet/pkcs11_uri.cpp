@@ -61,7 +61,7 @@ Pkcs11Uri::Pkcs11Uri(std::string_view text) : text_{text} {
         refuse_uri("must name the token with `token` or `serial`");
     if (!find("object") && !find("id")) refuse_uri("must name the key with `object` or `id`");
     if (find("type").value_or("private") != "private")
-        refuse_uri("has another `type` than private");
+        refuse_uri("has a `type` other than private");
     if (!find("module-path").value_or("").starts_with('/'))
         refuse_uri("needs `module-path` with the absolute path of the library of the HSM");
     if (find("pin-source") && !pin_file().starts_with('/'))

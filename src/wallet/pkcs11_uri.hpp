@@ -12,7 +12,7 @@ namespace wallet {
 class Pkcs11Uri {
   public:
     /// Throws Error.  Its message contains no value of the URI, because one could be a PIN.
-    /// Refuses unknown attributes: without them, the URI could match another key than intended.
+    /// Refuses unknown attributes: without them, the URI could match an unintended key.
     explicit Pkcs11Uri(std::string_view text);
 
     [[nodiscard]] const std::string& text() const { return text_; }

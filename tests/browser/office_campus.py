@@ -65,7 +65,7 @@ def start_with_an_empty_registry():
     page.fill("Department", "History")
     page.fill("Capacity", 6)
     page.click("Save")
-    page.see("Nobody attends this course yet")
+    page.see("Nobody is enrolled in this course yet")
     students = [{"id": key, "name": name, "department": ("Law", "History")[index % 2]}
                 for index, (key, name) in enumerate(zip(IDS, NAMES))]
     ANNA.submit(node, *({"action": "register_student", "student": student} for student in students))
@@ -172,9 +172,9 @@ def vote_and_hand_on_a_token():
     page.click("Save")
     page.see("Seal Yours")
     page.check_accessibility("tokens")
-    page.click("Hand on")
+    page.click("Transfer")
     page.fill("To", INES.id)
-    page.click("Hand on")
+    page.click("Transfer")
     page.see(INES.name, ".tokens")
 
 

@@ -1,5 +1,5 @@
 """An office issues, prints, replaces and withdraws certificates in the web application.  A stranger scans their codes
-and checks them on the static web site after all nodes have stopped."""
+and checks them on the static website after all nodes have stopped."""
 # Threat: script-in-record
 from devtools import Browser
 from harness import wait_for, wait_for_same_head
@@ -46,8 +46,8 @@ page.see("Transcript of records", ".paper")
 page.check_accessibility("issue")
 page.click("Issue")
 transcript = wait_for_issued(page)
-page.see("only if the university’s own web site names the address", ".paper")
-page.see("Web site Not published yet")
+page.see("only if the university’s own website names the address", ".paper")
+page.see("Website Not published yet")
 page.check_accessibility("issued")
 assert count_printed_pages(page, "transcript") == 1
 old_link = scan(page)
@@ -61,7 +61,7 @@ wait_for_issued(page)
 assert "Medieval History" not in page.text(".paper")
 single = [scan(page), page.download("Save as a file"), page.download("Save as a picture")]
 
-# Each of many students gets one transcript, also if the clerk tries again.  40 grades fit on one page.
+# Each of many students gets one transcript, even if the clerk tries again.  40 grades fit on one page.
 page.go("#issue/S002/S003/S004")
 page.click("Issue")
 page.click("Issue the rest")
@@ -76,7 +76,7 @@ assert len(nodes[0].records("certificates")) == 4
 long_link = scan(page)
 publish()
 
-# A withdrawal reaches the web site with its next update.
+# A withdrawal reaches the website with its next update.
 page.go("#certificates")
 page.click(MARKUP)
 page.see("Can be checked")
@@ -84,7 +84,7 @@ withdrawn = [scan(page), page.download("Save as a picture")]
 page.click("Withdraw")
 page.check_accessibility("withdraw")
 page.click("Withdraw")
-page.see("The web site still shows it as genuine")
+page.see("The website still shows it as genuine")
 page.check_accessibility("withdrawn")
 site.check(withdrawn[0], "Genuine")
 submit_final(nodes[0], grade(1, "C001", "A"))

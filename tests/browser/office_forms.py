@@ -191,7 +191,7 @@ def check_data_of_one_person():
 def check_missing_roles():
     page.sign_in(INES)
     page.go("#data/students/17-B")
-    page.see("Not with your roles")
+    page.see("Your roles do not allow it")
     assert "Delete…" not in page.text()
     page.go("#functions/add_gardener")
     page.see("An admin can give you one: Anna Lindqvist.")

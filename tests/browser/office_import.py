@@ -88,7 +88,7 @@ def test_corrections_in_place():
     page.click("Include them")
     page.see("Save 3 rows and overwrite 1 record")
     page.click("5 to look at")
-    for text in "476 unchanged", "differs from S1 only in capital letters", "Did you mean History?":
+    for text in "476 unchanged", "differs from S1 only in capitalisation", "Did you mean History?":
         page.see(text)
     page.fill("Name, row 58", "=1+1")
     page.fill("Date of birth, row 212", "2004-02-28")
@@ -134,7 +134,7 @@ def test_columns():
     page.drop("workbook", "PK\3\4\0")
     page.see("This is not a CSV file.")
     page.drop("courses", "Code;Name;Department;Capacity", "C1;Art;Art;3", "C2;Law;Law;many")
-    page.see("No column is the ID yet.")
+    page.see("No column is assigned to ID yet.")
     page.fill("Code becomes", "ID")
     page.click("Check the rows")
     page.see("Capacity must be a whole number")

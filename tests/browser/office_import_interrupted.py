@@ -1,4 +1,4 @@
-"""The page saves each row once, also if its tab is closed or its node is killed, and no record shows what is saved."""
+"""The page saves each row once, even if its tab is closed or its node is killed, and no record shows what is saved."""
 # Threat: interrupted-import, import-journal
 import contextlib
 import signal

@@ -127,7 +127,7 @@ admin.see("This link is damaged")
 admin.go(link)
 admin.see(code)
 admin.click("It is the same")
-admin.see("will be restored")
+admin.see("will be reinstated")
 admin.click("Replace the key")
 guest.see("Tomáš Ivanov", ".me")
 new_key = decrypt(new_file, PASSPHRASE)
@@ -141,8 +141,8 @@ guest.open("about:blank")
 
 # The only admin restores a member and appoints a second admin at once.
 ANNA.submit(node, {"action": "revoke_wallet", "wallet": WEN.id}, json.loads(student(1, "Ada Byron")))
-admin.click("Restore: Wen")
-admin.click("Restore")
+admin.click("Reinstate: Wen")
+admin.click("Reinstate")
 admin.see_no("Revoked")
 admin.go("#approvals")
 admin.see("Invite two more admins.")
@@ -160,7 +160,7 @@ admin.click("Students")
 admin.check_accessibility("roles")
 admin.click("Save")
 wait_for_roles(WEN.id, "registrar", "teacher")
-admin.click("Waits for approval")
+admin.click("Awaiting approval")
 admin.see("Your approval is counted. 1 approval is missing.")
 other = Page(browser, second, "#approvals")
 other.click("Change what Wen Tanaka may do")
@@ -190,7 +190,8 @@ address = propose(
     {"action": "retire_function", "name": "erase_student"})
 admin.go(address)
 for text in ("and 7 more", "deleted after 7 days 1 day", "100 blocks", "2. Let “<img src=x>\\u{202e}” in", impostor.id,
-             "(new member)", "Gets Admin", "4. Replace the key of Anna Lindqvist", "5. Revoke Ines", "6. Restore Ines",
+             "(new member)", "Gets Admin", "4. Replace the key of Anna Lindqvist", "5. Revoke Ines",
+             "6. Reinstate Ines",
              "Every member", "Private fields grade None", "jotchain changes --source",
              "8. Retire the function erase_student"):
     admin.see(text)
@@ -253,7 +254,7 @@ other.click("Sign in")
 other.click("Forget the file")
 assert "wallet" not in other.run("Object.keys(localStorage).join()")
 
-# The page signs out after the chosen time without use, also if somebody has stopped the time of day.
+# The page signs out after the chosen time without use, even if somebody has stopped the time of day.
 other.go("#students/S001")
 other.see("Ada Byron")
 LATER = "{ const now = performance.now(); performance.now = () => now + %d * 60_000; }"

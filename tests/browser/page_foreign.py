@@ -1,5 +1,5 @@
 """A web page of another site is open in Chromium on the node's machine. It can neither read from the
-API nor send commands, also if its own name suddenly resolves to 127.0.0.1 (DNS rebinding). A link on
+API nor send commands, even if its own name suddenly resolves to 127.0.0.1 (DNS rebinding). A link on
 it can still open the node's page."""
 # Threat: cross-site
 import http.server

@@ -1,5 +1,5 @@
 """`jotchain login --browser` signs in one page in Chromium.  The command shows each transaction of the page,
-and signs it only after a yes.  The page, the command and the operator can each end the session."""
+and signs it only if confirmed.  The page, the command and the operator can each end the session."""
 # Threat: unwanted-signature, stolen-access-token
 import json
 import pathlib

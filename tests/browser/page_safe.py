@@ -104,7 +104,7 @@ tab.choose_file(sheet)
 visit("#import/register_student", IMAGE)
 tab.run("window.confirm = () => true")  # The import may ask before it is left.
 
-# Each key is a link to its record and history, also if it looks like HTML.
+# Each key is a link to its record and history, even if it looks like HTML.
 for collection in "students", "courses", "proposals", "nfts":
     visit(f"#records/{collection}", *SHORT)
     links = dict(tab.each("tbody th a", "[e.textContent, e.getAttribute('href')]"))

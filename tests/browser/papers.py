@@ -1,4 +1,4 @@
-"""For tests of certificates: students with grades, a printer, a camera, and the web site of the university."""
+"""For tests of certificates: students with grades, a printer, a camera, and the website of the university."""
 import base64
 import functools
 import http.server

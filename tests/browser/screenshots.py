@@ -42,7 +42,7 @@ def take_first_run(browser):
     tab = Page(browser, setup, setup.address)
     tab.fill("Name of the network", "Ostervik University")
     tab.save_pictures(OUT / "setup-name")
-    tab.click("Go on")
+    tab.click("Continue")
     for label, text in ("Your name", ANNA.name), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
         tab.fill(label, text)
     tab.save_pictures(OUT / "setup-wallet")

@@ -169,7 +169,7 @@ assert publish()["issued"] == 5
 office.go("#certificates")
 office.wait("the states", "document.querySelector('tbody')?.innerText.match(/Not valid/g)?.length === 9")
 office.go("#certificates/" + false[3]["id"])
-office.see("The web site has not accepted this certificate.")
+office.see("The website has not accepted this certificate.")
 assert "Can be checked" not in office.text()
 office.open("about:blank")
 

@@ -72,7 +72,7 @@ class LyingNode(http.server.BaseHTTPRequestHandler):
 
 liar = http.server.HTTPServer(("127.0.0.1", 0), LyingNode)
 threading.Thread(target=liar.serve_forever, daemon=True).start()
-assert "shows other actions" in bob.cli("approve", change, "--node", f"http://127.0.0.1:{liar.server_port}", code=1)
+assert "shows different actions" in bob.cli("approve", change, "--node", f"http://127.0.0.1:{liar.server_port}", code=1)
 output = bob.cli("approve", change)
 assert "Change interval_seconds from 1 to 2" in output, output
 assert "Approved. The change was applied." in output.splitlines(), output

@@ -58,4 +58,4 @@ without_arguments = run()  # shows the first steps
 assert without_arguments.returncode == 2 and "jotchain wallet new" in without_arguments.stderr, without_arguments
 version = run("--version")
 assert re.fullmatch(r"\d+\.\d+\.\d+", version.stdout.strip()), version
-assert "back to the base file" in " ".join(run("proof", "--help").stdout.split())
+assert "as far as the base file" in " ".join(run("proof", "--help").stdout.split())

@@ -81,7 +81,7 @@ def check_answer(method, url, response, body):
 
 
 def fetch(url, body=None, headers=None, retries=100):
-    """Returns status and body of the response, also for errors.  Sets the content type that a node requires.
+    """Returns status and body of the response, even for errors.  Sets the content type that a node requires.
     Repeats a GET request that gets 503 with Retry-After."""
     if body is not None and not headers:
         headers = {"Content-Type": f"application/{'jwt' if url.endswith('/tokens') else 'json'}"}

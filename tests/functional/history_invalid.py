@@ -1,5 +1,5 @@
 """The witness has made an invalid block final, before or after the snapshot.  A newcomer names the block and the rule,
-also after a restart without peers, and neither mines nor votes."""
+even after a restart without peers, and neither mines nor votes."""
 # Threat: invalid-history
 import shutil
 

@@ -49,7 +49,7 @@ def wait_until_saved(node):
 
 
 def events_since_start(node, name):
-    """The events with this name that the present process has logged."""
+    """The events with this name that the current process has logged."""
     events = node.events()
     start = max(index for index, event in enumerate(events) if event["event"] == "checked")
     return [event for event in events[start:] if event["event"] == name]

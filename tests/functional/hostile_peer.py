@@ -208,7 +208,7 @@ class HostilePeer:
         self._send_extended(self.remote_number, body)
 
     def receive(self, kind=None, seconds=30):
-        """Returns the next message as a dictionary. Skips messages of other types than `kind`."""
+        """Returns the next message as a dictionary. Skips messages of types other than `kind`."""
         until = time.monotonic() + seconds
         while True:
             try:

@@ -1,4 +1,4 @@
-"""An import saves each row once, also if it is killed while its transactions are pending, and if no record shows
+"""An import saves each row once, even if it is killed while its transactions are pending, and if no record shows
 which rows are saved.  It works with any contract, and with rows that need many bytes or much gas."""
 # Threat: interrupted-import
 import signal

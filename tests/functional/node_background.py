@@ -35,7 +35,7 @@ try:
     assert json.loads(jotchain("state", "students", "S001", "--home", homes[2]))["id"] == "S001"
 
     output = jotchain("join", link, "--detach", "--disk-reserve", str(1 << 30), *PORTS, "--home", homes[3])
-    assert "takes no blocks, because its disk is nearly full" in output, output
+    assert "is not accepting blocks, because its disk is nearly full" in output, output
     wait_for("the reason in the log", lambda: "nearly full" in (homes[3] / "node.log").read_text())
 
     # The node has left the terminal and writes to its log file.

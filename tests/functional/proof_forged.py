@@ -1,5 +1,5 @@
 """An attacker creates a network with false records and a proof of one.  `verify` refuses this proof for everyone who
-knows the real network, also when the attacker changes it.  It accepts the proof of the real network, and says with
+knows the real network, even when the attacker changes it.  It accepts the proof of the real network, and says with
 --node whether the records have changed since."""
 # Threat: forged-proof
 import json
@@ -37,7 +37,7 @@ pin = json.loads(attacker.cli("network", "pin", "--json"))["pin"]
 pin = f"{pin['height']}.{pin['id']}"
 forged_pinned = attacker.cli("proof", "students/S001", "--at", forged_height, "--pin", pin)
 attacker.kill()
-assert verify(forged, code=1).startswith(f"NOT VERIFIED: the proof is of the network {attacker.network}")
+assert verify(forged, code=1).startswith(f"NOT VERIFIED: the proof is for the network {attacker.network}")
 
 # The attacker signs the same proof again, now with the founder's network id, and then also with its block 0.
 signer = Signer.read(key)
@@ -53,7 +53,7 @@ assert "rule 2.13 bad_proof" in verify(signer.sign("proof+jwt", with_real_steps)
 forged_pinned = signer.sign("proof+jwt", {**claims_of(forged_pinned), "network": founder.network})
 assert verify(forged_pinned, "--pin", pin).startswith("VERIFIED")
 output = verify(forged_pinned, "--pin", pin, "--node", founder.api, code=1)
-assert output.startswith("NOT VERIFIED: the node") and "another value of students/S001" in output, output
+assert output.startswith("NOT VERIFIED: the node") and "a different value for students/S001" in output, output
 
 lines = verify(genuine, "--node", founder.api).splitlines()
 assert lines[0] == "VERIFIED" and f"after block {height} " in lines[1], lines

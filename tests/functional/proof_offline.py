@@ -52,7 +52,7 @@ for arguments, code, message in [
         (("student/S001",), 1, "Did you mean students?"), (("students/S001", "--at", "x"), 1, "must be the height"),
         (("students/S001", "--at", "99999"), 1, "Block 99999 is not final yet"),
         (("students/S001", "--pin", "1"), 2, "HEIGHT.ID"),
-        (("students/S001", "--pin", f"{height}.{'0' * 64}"), 1, "another id than the pin"),
+        (("students/S001", "--pin", f"{height}.{'0' * 64}"), 1, "a different id from the pin"),
         (("--transaction", "0" * 64), 1, "No block contains")]:
     output = node.cli("proof", *arguments, code=code)
     assert message in output, (arguments, output)
@@ -93,10 +93,10 @@ assert facts(proofs["pinned"], "--pin", pin)["start"] == pin
 # Without one of them, or with that of another network, no proof is verified.
 for token, options, reason in [
         (final.read_text(), (), "it is not known which network you trust"),
-        (final.read_text(), ("--network", "0" * 64), f"the proof is of the network {node.network}"),
+        (final.read_text(), ("--network", "0" * 64), f"the proof is for the network {node.network}"),
         (final.read_text(), ("--pin", pin), "the proof begins with block 0"),
         (proofs["pinned"], ("--network", node.network), f"the proof begins with block {known['pin']['height']}"),
-        (proofs["pinned"], ("--pin", pin[:-4] + "0000"), "the proof begins with another block")]:
+        (proofs["pinned"], ("--pin", pin[:-4] + "0000"), "the proof begins with a different block")]:
     output = verify(token, *options, code=1)
     assert output.startswith("NOT VERIFIED: " + reason), (options, output)
 other = FOLDER / "other.json"

@@ -66,7 +66,7 @@ class Folder(Inode):
 
 class Recording:
     def __init__(self, home):
-        """Takes the present files in `home` as synced."""
+        """Takes the current files in `home` as synced."""
         self.by_number = {}  # the kernel uses the numbers of removed files again
         self.entries = []
         self.root = self.scan(home)

@@ -1,4 +1,4 @@
-"""Two nodes with one wallet stop mining and voting when they meet, also after a restart, until the operator resumes
+"""Two nodes with one wallet stop mining and voting when they meet, even after a restart, until the operator resumes
 one.  A stranger cannot cause this with the tokens or the bytes of the node."""
 # Threat: second-copy, false-second-copy
 import contextlib
@@ -56,7 +56,7 @@ def connect_to_itself(listener):
     return bytes([EXTENDED, GOSSIP]) in kinds
 
 
-# A stranger replays a token from before a restart and the present one, forges one, and connects the node to itself.
+# A stranger replays a token from before a restart and the current one, forges one, and connects the node to itself.
 node.start()
 old_token = read_token()
 node.kill(signal.SIGTERM)

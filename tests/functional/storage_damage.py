@@ -1,4 +1,4 @@
-"""A node finds and repairs a damaged byte in each of its files, also while it runs.  It refuses no block and blames
+"""A node finds and repairs a damaged byte in each of its files, even while it runs.  It refuses no block and blames
 no peer.  It stops if the damage returns again and again."""
 # Threat: damaged-node-files
 import hashlib

@@ -1,5 +1,5 @@
 """`verify` verifies a file of blocks without a node.  It refuses blocks in the wrong order, missing blocks, changed
-bytes, and blocks of another network than expected."""
+bytes, and blocks of an unexpected network."""
 import hashlib
 import json
 import os
@@ -41,7 +41,7 @@ for known, code in (network, 0), ("0" * 64, 1):
         assert output.startswith("NOT VERIFIED: the blocks are of network" if code else "VERIFIED"), output
 block_2 = hashlib.sha256(blocks[2].split("\n")[0].encode()).hexdigest()
 assert jotchain("verify", file, "--pin", f"2.{block_2}").startswith("VERIFIED")
-assert "another block 1 than the one that you trust" in jotchain("verify", file, "--pin", f"1.{block_2}", code=1)
+assert "a different block 1 from the one that you trust" in jotchain("verify", file, "--pin", f"1.{block_2}", code=1)
 assert "They end below the block that you trust" in jotchain("verify", file, "--pin", f"3.{block_2}", code=1)
 refused("".join(reversed(blocks)), "bad_genesis")
 refused(blocks[0] + blocks[2], "unknown_parent")

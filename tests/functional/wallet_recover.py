@@ -39,7 +39,7 @@ assert "If it is lost, take the recovery sheet and run `jotchain wallet recover`
 assert "not a recovery code" in recover(first_code[:-1] + ("2" if first_code[-1] == "3" else "3"), code=1)
 assert "not a recovery code" in recover(first_code[5:], code=1)
 assert "for another wallet" in recover(other_code, code=1)
-assert "exists already" in recover(first_code, "--recovery-sheet", FOLDER / "wrong", code=2)
+assert "already exists" in recover(first_code, "--recovery-sheet", FOLDER / "wrong", code=2)
 
 recover(first_code.lower().replace("-", " ").replace("0", "o").replace("1", "l"), "--recovery-sheet", FOLDER / "sheet")
 second_code = find_recovery_code((FOLDER / "sheet").read_text())

@@ -57,7 +57,7 @@ check_that_key_votes(key, 3)
 # With --install, it does the same itself.
 file, key = new_key("third")
 output = founder.cli("wallet", "set-key", file, "--install")
-assert "does not run now. Start it again as before." in output, output
+assert "is not running. Start it again as before." in output, output
 assert founder.process.wait(60) == 0 and not file.exists()
 founder.start("--alone")
 assert "final after" in founder.cli("submit", "--final", student(4))

@@ -1,4 +1,4 @@
-"""Two offices behind NAT share names through a public node that may read nothing, also if they are never online at
+"""Two offices behind NAT share names through a public node that may read nothing, even if they are never online at
 the same time."""
 # Threat: lost-values
 import json

@@ -1,7 +1,7 @@
 """scripts/release signs the package with a temporary key.  The commands in docs/OPERATIONS.md accept the result, and
 notice a changed file and another key.  The licences name each library whose headers or code are in the program.
 
-$JOT_NEW_PACKAGE names a package that exists already.  Otherwise the test builds it."""
+$JOT_NEW_PACKAGE names a package that already exists.  Otherwise the test builds it."""
 import json
 import os
 import pathlib
@@ -57,7 +57,7 @@ def check_release(folder):
     assert "several keys" in release("example.org", good, code=2)
     assert "no e-mail address" in release("Anonymous", good, code=2)
     assert release("maintainer@example.org", good).splitlines()[-1] == str(good)
-    assert "exists already" in release("maintainer@example.org", good, code=2)
+    assert "already exists" in release("maintainer@example.org", good, code=2)
 
     deb, = good.glob("*.deb")
     assert deb.read_bytes() == package.read_bytes()

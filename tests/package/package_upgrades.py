@@ -4,7 +4,7 @@ They keep their blocks, saved state, wallets, private values and votes, and old 
 package_upgrades.py /usr/bin/jotchain
 
 The test builds the old package once, and keeps it in build/package/.  $JOT_OLD_PACKAGE and $JOT_NEW_PACKAGE name
-packages that exist already.  dpkg changes only overlays of /etc, /usr and /var in a private mount namespace.
+packages that already exist.  dpkg changes only overlays of /etc, /usr and /var in a private mount namespace.
 The test needs root, and the old commit in the history.  Otherwise it is skipped (exit code 77)."""
 import os
 import pathlib

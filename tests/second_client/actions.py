@@ -41,7 +41,7 @@ def check_arguments(action, **kinds):
 
 
 def find_wallet(context, wallet_id):
-    """The record of a wallet, also if it is revoked."""
+    """The record of a wallet, even if it is revoked."""
     require(is_thumbprint(wallet_id), "5.03", "/wallet")
     wallet = context.now.get("wallets", wallet_id)
     require(wallet is not None, "5.14")

@@ -8,7 +8,7 @@ LINK_TOKEN_MAX, LIFETIME_MAX = 4_096, 86_400
 def is_member(text, network, tls_key, now, keys):
     """Checks a link token, and returns whether its sender is a member.
 
-    `tls_key` is the SubjectPublicKeyInfo of the sender's certificate. `keys` has the present keys
+    `tls_key` is the SubjectPublicKeyInfo of the sender's certificate. `keys` has the current keys
     of the wallets that are not revoked, by `kid`.
     """
     token = open_token(text, ("link+jwt",), LINK_TOKEN_MAX)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares issued certificates with the present records, as `jotchain site` does.
+// Compares issued certificates with the current records, as `jotchain site` does.
 /** @import {Client} from "./client.js" */
 /** @import * as T from "./types.js" */
 
@@ -60,7 +60,7 @@ export async function findOutdated(client, records) {
 }
 
 /**
- * Returns whether the web site knows the last change of a record, such as a withdrawal.
+ * Returns whether the website knows the last change of a record, such as a withdrawal.
  * @param {T.CertificateSite | undefined} site @param {{height: number}} row
  */
 export const isPublished = (site, {height}) => height <= (site?.published?.height ?? 0);

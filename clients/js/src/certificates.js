@@ -72,7 +72,7 @@ async function readIssuer(client) {
   if (!ISSUER_ROLES.some((role) => roles.includes(role)))
     throw new InputError("Only an admin or a registrar can issue certificates.");
   const site = await readCertificateSite(client);
-  if (!site) throw new InputError("An admin must first set the address of the web site.");
+  if (!site) throw new InputError("An admin must first set the address of the website.");
   return {pins: site.pins, records: [{collection: "wallets", key: id, value: {jwk, roles}},
     {collection: "certificate_site", key: "site", value: {url: site.url, name: site.name}}]};
 }

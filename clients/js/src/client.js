@@ -34,7 +34,7 @@ export class Client {
     return this.#session?.signer ?? null;
   }
 
-  /** Replaces the present session. @param {T.Signer} signer @returns {Promise<T.Login>} */
+  /** Replaces the current session. @param {T.Signer} signer @returns {Promise<T.Login>} */
   signIn(signer) {
     this.#session?.end();
     this.#session = new Session(this, signer, (login) => {
@@ -44,7 +44,7 @@ export class Client {
     return this.#session.validLogin();
   }
 
-  /** Forgets the signer at once, also if the node does not answer. */
+  /** Forgets the signer at once, even if the node does not answer. */
   async signOut() {
     await this.#session?.logOut();
   }

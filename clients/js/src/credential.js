@@ -87,7 +87,7 @@ export async function readLedgerFacts(ledgerProof, {network, pins}) {
   verify(isText(name) && isText(department), "The proof does not show the name of the student.");
   const {key, value: site} = onlyRecordOf(proven, "certificate_site");
   verify(key === "site" && isSiteUrl(site.url) && isText(site.name),
-    "The address of the web site is not valid. An admin must correct it.");
+    "The address of the website is not valid. An admin must correct it.");
   return {height: proven.height, time: proven.time, site: {url: site.url, name: site.name},
     signer: readSigner(proven), student: {id, name, department}, grades: readGrades(proven, id)};
 }
@@ -140,7 +140,7 @@ export async function writeCredential(facts, ledgerProof) {
 
 /**
  * Returns what a credential says, or throws VerificationError.  It does not know whether the
- * certificate is listed or withdrawn: `checkCertificate` also asks the web site.
+ * certificate is listed or withdrawn: `checkCertificate` also asks the website.
  * @param {string} credential @param {T.CertificateTrust} trust
  * @returns {Promise<T.CertificateFacts>}
  */

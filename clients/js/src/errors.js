@@ -15,7 +15,7 @@ export class WrongPassphraseError extends JotchainError {}
 /** The node cannot be reached, or has stopped answering. */
 export class NetworkError extends JotchainError {}
 
-/** The server has another certificate than the pinned one.  It has received no request. */
+/** The server has a different certificate from the pinned one.  It has received no request. */
 export class CertificateError extends JotchainError {}
 
 /** Nobody is signed in, or the session has ended. */
@@ -27,7 +27,7 @@ export class LostError extends JotchainError {}
 /** A certificate needs a record that is not final yet.  The same call succeeds later. */
 export class NotFinalError extends JotchainError {}
 
-/** A function has another version than the one for which its arguments were entered. */
+/** A function has a different version from the one for which its arguments were entered. */
 export class FunctionChangedError extends JotchainError {}
 
 /** An argument does not match the schema of its function. */

@@ -23,7 +23,7 @@ export async function sleep(seconds, signal) {
 /** The pause is random, so that clients do not all return at once. @param {number} failures */
 export const backoffSeconds = (failures) => Math.min(2 ** failures / 4, 5) * (1 + Math.random());
 
-/** Runs tasks one after the other, also if some of them fail. */
+/** Runs tasks one after the other, even if some of them fail. */
 export class TaskQueue {
   /** @type {Promise<unknown>} */
   #last = Promise.resolve();

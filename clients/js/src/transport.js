@@ -8,7 +8,7 @@ import {backoffSeconds, sleep} from "./time.js";
 
 const ANSWER_CHARACTERS_MAX = 128 << 20;
 
-/** A URL removes the parts "." and "..", also if they are encoded. @param {string} part */
+/** A URL removes the parts "." and "..", even if they are encoded. @param {string} part */
 export const fitsInPath = (part) => !/^\.{0,2}$/.test(part);
 
 /** Returns the path of an endpoint.  A part can contain slashes. @param {string[]} parts */
@@ -47,7 +47,8 @@ async function readDocument(pieces) {
   let text = "";
   for await (const piece of pieces) {
     text += piece;
-    verify(text.length <= ANSWER_CHARACTERS_MAX, "The answer has more than 128 MiB. Ask for less.");
+    verify(text.length <= ANSWER_CHARACTERS_MAX,
+      "The answer is larger than 128 MiB. Ask for less.");
   }
   return parseAnswer(text);
 }

@@ -276,7 +276,7 @@ export interface SignedCertificate {
 /** Without `course`, it is about the name.  `now` is missing if it was erased or not delivered. */
 export interface Correction { course?: string; then: string; now?: string }
 export interface CertificateTrust { network: string; pins: BlockName[] }
-/** The file `site.json` of a web site, and access to its other files. */
+/** The file `site.json` of a website, and access to its other files. */
 export interface PublishedSite extends CertificateTrust {
   name: string; url: string;
   /** Returns undefined if the file does not exist, and throws if the site does not answer. */

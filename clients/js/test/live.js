@@ -176,7 +176,7 @@ const nextSeq = async () => (await client.member(alice.keyId)).next_seq;
   await fails(client.transport.request("/v1/status", {token}), jot.ApiError, {status: 401});
 }
 
-{  // The command signs for a client without a key, also after a renewal and after a reload.
+{  // The command signs for a client without a key, even after a renewal and after a reload.
   const command = spawn(program, ["login", "--browser", "--home", home],
     {env: {...process.env, BROWSER: "true"}});
   const answers = ["no\n", "yes\n"];

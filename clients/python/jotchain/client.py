@@ -33,7 +33,7 @@ class Client:
         return self._session.login
 
     def sign_out(self):
-        """Forgets the wallet at once, also if the node does not answer."""
+        """Forgets the wallet at once, even if the node does not answer."""
         session, self._session = self._session, None
         try:
             if session:

@@ -49,7 +49,7 @@ def _format_query(query):
 
 def _read_document(response):
     data = response.read(ANSWER_BYTES_MAX + 1)
-    verify(len(data) <= ANSWER_BYTES_MAX, "The answer has more than 128 MiB. Ask for less.")
+    verify(len(data) <= ANSWER_BYTES_MAX, "The answer is larger than 128 MiB. Ask for less.")
     if response.length:
         raise http.client.IncompleteRead(b"")
     return parse_answer(data)

@@ -27,8 +27,9 @@ void print_join_requests(const CommonOptions& common) {
     if (common.json) return print_json(answer);
     const auto& requests = list_of(answer, "join_requests");
     if (requests.empty())
-        return print("No request to join waits on this node. The owner of a wallet sends one with "
-                     "`jotchain wallet token --send`.");
+        return print(
+            "No requests to join are pending on this node. The owner of a wallet sends one with "
+            "`jotchain wallet token --send`.");
     for (const auto& request : requests)
         if (const auto applicant = api::read_applicant(text_of(request, "token")))
             print(applicant->code + "  " + base::quote_json(applicant->name));

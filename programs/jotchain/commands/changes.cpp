@@ -126,7 +126,7 @@ void add_changes(CommandLine& line) {
     command
         .add_flag("--acknowledge", options.acknowledge,
                   "record that you have seen the open changes, without approving them. If no other "
-                  "admin reacts for 90 days, the proposer of a change can apply it alone.")
+                  "admin is active for 90 days, the proposer of a change can apply it alone.")
         .excludes(change);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action(

@@ -43,11 +43,12 @@ test "only the owner can change an item" {
 
 void create_contract(const std::string& name) {
     if (!contract::is_name(name))
-        throw UsageError{name + " cannot be the name of a contract. Use small letters, digits and "
-                                "underscores, and begin with a letter."};
+        throw UsageError{name +
+                         " cannot be the name of a contract. Use lowercase letters, digits and "
+                         "underscores, and begin with a letter."};
     const std::string file = name + ".jot";
     if (std::filesystem::exists(file))
-        throw RefusedError{file + " exists already. Choose another name."};
+        throw RefusedError{file + " already exists. Choose another name."};
     std::string text = kTemplate;
     for (auto at = text.find('@'); at != std::string::npos; at = text.find('@', at))
         text.replace(at, 1, name);

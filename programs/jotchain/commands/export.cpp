@@ -105,8 +105,8 @@ void export_records(const TableExportOptions& options) {
     if (table.size() == 0)
         print_error(options.where.empty()
                         ? "note: The export has no rows, because no records were found."
-                        : "note: The export has no rows. Check the spelling and the capital "
-                          "letters in --where.");
+                        : "note: The export has no rows. Check the spelling and the "
+                          "capitalisation in --where.");
     const auto columns = table.choose_columns(split_list(options.columns));
     const auto text = is_json ? base::write_json(Json::object(
                                     {{"height", height}, {"rows", table.to_json(columns)}})) +

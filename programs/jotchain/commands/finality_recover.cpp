@@ -63,7 +63,7 @@ std::int64_t find_usual_timeout(const std::string& url, std::int64_t short_timeo
     return timeout;
 }
 
-/// The present situation of the network.
+/// The current situation of the network.
 struct Situation {
     std::int64_t height = 0;
     std::int64_t final = 0;

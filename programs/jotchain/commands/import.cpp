@@ -33,7 +33,7 @@ csv::Table read_table_file(const std::string& path) {
     if (!std::filesystem::is_regular_file(path))
         throw UsageError{path + " is not a file. Pass the name of a CSV file."};
     if (std::filesystem::file_size(path) > csv::kFileBytesMax)
-        throw UsageError{fmt::format("{} has more than {} MiB. Split it into several files.", path,
+        throw UsageError{fmt::format("{} is larger than {} MiB. Split it into several files.", path,
                                      csv::kFileBytesMax >> 20)};
     auto table = csv::read_table(read_text(path));
     if (!table) throw UsageError{path + ": " + table.error()};
@@ -142,8 +142,9 @@ void add_import(CommandLine& line) {
          .summary = "Submit an action for each row of a CSV file.",
          .details =
              "The first row names the columns. The command checks all rows, shows a preview and "
-             "asks once. It leaves out faulty rows, and then ends with exit code 1. After an "
-             "interruption or a correction of the file, run it again: it recognises what is saved.",
+             "asks once. It leaves out faulty rows, and then ends with exit status 1. After an "
+             "interruption or a correction of the file, run it again: it skips the rows that are "
+             "already saved.",
          .example = "jotchain import students.csv --action register_student"});
     auto& options = command.make_options<TableImportOptions>();
     command.add_text("file", options.file, "CSV file in UTF-8, UTF-16 or Windows-1252").required();

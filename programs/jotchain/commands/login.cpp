@@ -49,15 +49,16 @@ void run_login(const LoginOptions& options) {
 void add_login(CommandLine& line) {
     auto& command = line.add(
         {.name = "login",
-         .summary = "Log in to a node with the wallet, or sign in its web page.",
+         .summary = "Log in to a node with the wallet, or sign in to its web page.",
          .details = "The node issues an access token for 10 minutes. Commands that read private "
                     "values use it instead of asking for the passphrase. The token cannot sign "
                     "transactions.",
          .example = "jotchain login --browser"});
     auto& options = command.make_options<LoginOptions>();
-    const auto browser = command.add_flag("--browser", options.browser,
-                                          "sign in the web page, keep running, and sign its "
-                                          "transactions and certificates after a yes");
+    const auto browser =
+        command.add_flag("--browser", options.browser,
+                         "sign in to the web page, keep running, and sign its "
+                         "transactions and certificates after you confirm each one");
     command.add_flag("--no-open", options.no_open, "only print the link to the page")
         .needs(browser);
     command

@@ -111,9 +111,8 @@ void create_network(NetworkCreateOptions options) {
     print("Created the network " + network.name + ". Its id is " + id + ".");
     print(describe(witnesses, tolerance));
     if (admins == 2)
-        print(
-            "2 admins: both must approve important changes, so neither can be replaced against its "
-            "will. Use 3, then 2 suffice.");
+        print("2 admins: both must approve important changes, so neither can be replaced against "
+              "their will. Use 3 admins, so that any 2 can approve.");
     print("Start the node with: jotchain node --mine --home " + common.home);
 }
 

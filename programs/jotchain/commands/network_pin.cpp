@@ -27,7 +27,7 @@ void print_pin(const CommonOptions& common) {
     // To stderr, because it is not part of the text.
     print_error(
         "Publish this text once a year where it will last, for example in an official journal and "
-        "on your web site.");
+        "on your website.");
 }
 
 }  // namespace

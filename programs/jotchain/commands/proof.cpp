@@ -168,7 +168,7 @@ void add_proof(CommandLine& line) {
          .summary = "Create a signed proof of records, or of the result of a transaction.",
          .details =
              "Anyone who knows the id of the network can verify the proof with `jotchain verify`, "
-             "without a node, also when the network no longer exists. If a record does not exist, "
+             "without a node, even if the network no longer exists. If a record does not exist, "
              "the proof shows that. A new record must be final first.",
          .example =
              "jotchain proof students/S001 grades/C001/S001 --disclose grade -o diploma.proof"});
@@ -177,12 +177,12 @@ void add_proof(CommandLine& line) {
         "records", options.records,
         "records as COLLECTION/KEY, such as students/S001. One proof can contain up to "
         "256 records.");
-    const auto at =
-        command.add_text("--at HEIGHT", options.at,
-                         "show the records as they were after this block: its height, "
-                         "or `final` for the last final block (default: the same, but "
-                         "a record that is not final yet is an error). It reaches only back to the "
-                         "base file of the node, which `jotchain status` shows.");
+    const auto at = command.add_text(
+        "--at HEIGHT", options.at,
+        "show the records as they were after this block: its height, "
+        "or `final` for the last final block (default: like `final`, but "
+        "a record that is not final yet is an error). It can go back only as far as "
+        "the base file of the node, which `jotchain status` shows.");
     const auto disclose =
         command.add_list("--disclose MEMBER", options.disclose,
                          "show this private value to everyone who gets the proof: a member of all "

@@ -54,7 +54,7 @@ base::Json request_renewal(const std::string& url, const chain::CheckedProof& ol
                                                : text_of(member_of(payload, "start"), "block");
     if (const auto block = chain::parse_block_token(token); !block || block->id != old.block.id)
         throw RefusedError{fmt::format(
-            "The proof is about another block {} than that of the node. It belongs to another "
+            "The proof is about a different block {} from the node's. It belongs to another "
             "network, or to a chain that other blocks have replaced.",
             old.block.header.height.value)};
     const auto facts = chain::to_json(old.proof);

@@ -56,11 +56,11 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer,
     jose::Verifier verifier;
     const bool own = tx && ledger::VerifiedTx::verify(*tx, signer.key(), verifier).has_value();
     if (!own) throw RefusedError{"This transaction was signed with another key."};
-    if (tx->id.hex() != id) throw RefusedError{"The node has sent another transaction."};
+    if (tx->id.hex() != id) throw RefusedError{"The node returned a different transaction."};
     // The node of somebody else could call an applied transaction lost, to get it signed again.
     if (options.ids.empty() && !node::find_api_key(common.home, url))
         throw RefusedError{
-            "The node is not that of your data directory. It says that these actions were lost: " +
+            "This is not your data directory's node. It says that these actions were lost: " +
             base::write_json(tx->actions) +
             ". If you want them applied now, pass this id to `jotchain resubmit`."};
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));

@@ -71,14 +71,15 @@ void resume_node(const ResumeOptions& options) {
 void add_resume(CommandLine& line) {
     auto& command = line.add(
         {.name = "resume",
-         .summary = "Let a node mine and vote again after it has met a copy of itself.",
+         .summary = "Let a node mine and vote again after it has detected another node with the "
+                    "same wallet.",
          .details = "Two nodes with the same wallet could vote for different chains, which costs "
                     "the witness its role. So both stop mining and voting when they meet. Stop "
                     "one of them permanently, and run this command for the other.",
          .example = "jotchain resume"});
     auto& options = command.make_options<ResumeOptions>();
     command.add_flag("--force", options.force,
-                     "resume although the other node is still connected; this node stops again "
+                     "resume even though the other node is still connected; this node stops again "
                      "at their next connection");
     add_common_options(command, options.common);
     command.set_action([&options] { resume_node(options); });

@@ -47,7 +47,7 @@ void add_revoke(CommandLine& line) {
                   "wallet to revoke: its id, or its name if no other wallet has that name")
         .required();
     command.add_flag("--force", options.force,
-                     "revoke a witness although no block can become final without it");
+                     "revoke a witness even if no block can become final without it");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { revoke(options); });
 }

@@ -51,7 +51,7 @@ NewNetwork read_setup_request(NewNetwork network, const std::string& body) {
     const auto json = base::parse_json(body);
     if (!json || !base::has_members(*json, {"name", "token"}) || !json->find("name")->string() ||
         !json->find("token")->string())
-        throw UsageError{"The body must be a JSON object with the texts name and token."};
+        throw UsageError{"The body must be a JSON object with the strings name and token."};
     network.name = *json->find("name")->string();
     check_name(network.name);
     auto roles = find_bundled_reader_roles();

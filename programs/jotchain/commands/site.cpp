@@ -73,7 +73,7 @@ void publish_site(const SiteOptions& options) {
     const auto height = number_of(get(url, "/v1/collections"), "height");
     const auto site = find(url, "/v1/state/certificate_site/site");
     if (!site)
-        throw RefusedError{"The address of the web site is not set yet. An admin sets it with "
+        throw RefusedError{"The address of the website is not set yet. An admin sets it with "
                            "`jotchain submit set_certificate_site url=https://… name=ISSUER`."};
     SiteDirectory directory{options.directory, text_of(get(url, "/v1/network"), "id")};
     const auto wallet = options.no_record ? nullptr : open_wallet(options.common);
@@ -94,7 +94,7 @@ void publish_site(const SiteOptions& options) {
 void add_site(CommandLine& line) {
     auto& command = line.add(
         {.name = "site",
-         .summary = "Write the web site on which anyone can check certificates.",
+         .summary = "Write the website on which anyone can check certificates.",
          .details = "Any web server can host the files. Run the command again after certificates "
                     "were issued or withdrawn, and after corrections. It writes only what has "
                     "changed, and records the publication in the ledger.",

@@ -38,7 +38,7 @@ void add_tls_trust(CommandLine& line) {
         {.name = "tls trust",
          .summary = "Pin the certificate of a node, before the first use or after it has changed.",
          .details = "Get the fingerprint from the operator of the node, where `jotchain status` "
-                    "prints it. A certificate that an authority confirms needs no pin.",
+                    "prints it. A certificate issued by a trusted CA needs no pin.",
          .example = "jotchain tls trust https://192.0.2.7:8001 3F:A1:…"});
     auto& options = command.make_options<TlsTrustOptions>();
     command.add_text("url", options.url, "address of the node").required();

@@ -105,15 +105,16 @@ std::string explain_distrust(const chain::CheckedProof& proof, const TrustedBloc
                kHowToTrust;
     if (trusted.network) {
         if (proof.proof.network != *trusted.network)
-            return fmt::format("the proof is of the network {}, not of {}.",
+            return fmt::format("the proof is for the network {}, not {}.",
                                proof.proof.network.hex(), trusted.network->hex());
         if (chain::is_trusted(proof, {*trusted.network, trusted.pin})) return {};
     } else if (proof.start == *trusted.pin) {
         return {};
     }
     if (trusted.pin && height == trusted.pin->height)
-        return fmt::format("the proof begins with another block {} than the one that you trust.",
-                           height.value);
+        return fmt::format(
+            "the proof begins with a different block {} from the one that you trust.",
+            height.value);
     if (height.value == 0)
         return "the proof begins with block 0, whose id is the id of the network. Pass the id of "
                "your network with --network.";
@@ -290,7 +291,7 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
     if (!options.node.empty())
         if (const auto name = find_contradiction(options.node, *proof); !name.empty())
             reject(options,
-                   fmt::format("the node {} knows another value of {} in block {}. Find out "
+                   fmt::format("the node {} has a different value for {} in block {}. Find out "
                                "where the id or file that you trust comes from.",
                                options.node, name, proof->block.header.height.value));
     if (!options.common.json) {
@@ -306,8 +307,8 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
     if (options.common.json) print_json(result);
 }
 
-/// Says why valid blocks may be of another network than that of the user.  Returns an empty text if
-/// they are of this network.
+/// Says why valid blocks may be of a different network from that of the user.  Returns an empty
+/// text if they are of this network.
 std::string explain_foreign_blocks(const chain::ValidBlock& tip, const TrustedBlocks& trusted) {
     const auto network = tip.network.hex();
     if (trusted.network && tip.network != *trusted.network)
@@ -315,7 +316,7 @@ std::string explain_foreign_blocks(const chain::ValidBlock& tip, const TrustedBl
     const bool reaches_pin =
         trusted.pin && trusted.pin->height.value >= 0 && trusted.pin->height <= tip.height();
     if (reaches_pin && tip.id_at(trusted.pin->height) != trusted.pin->id)
-        return fmt::format("the file contains another block {} than the one that you trust.",
+        return fmt::format("the file contains a different block {} from the one that you trust.",
                            trusted.pin->height.value);
     if (trusted.network || reaches_pin) return {};
     return fmt::format("the {} blocks are valid, but it is not known whether their network, {}, is "

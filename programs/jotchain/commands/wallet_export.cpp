@@ -42,7 +42,7 @@ void export_wallet(const WalletExportOptions& options) {
             "The key of " + path +
             " is in an HSM and cannot be exported. Make a backup with the tools of the HSM."};
     if (options.file == "-" || std::filesystem::exists(options.file))
-        throw UsageError{"A private key is written only to a new file. Choose another name than " +
+        throw UsageError{"A private key is written only to a new file. Choose a name other than " +
                          options.file + '.'};
     const auto opened = decrypt_file(path, text, given_passphrase(common));
     const auto passphrase =

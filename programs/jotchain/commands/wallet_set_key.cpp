@@ -125,7 +125,7 @@ class KeySwitch {
     }
     void print_installed() const {
         print("Moved the new key to " + wallet_ +
-              ". The node of this data directory does not run now. Start it again as before.");
+              ". The node of this data directory is not running. Start it again as before.");
         if (keeps_old_) print_end();
     }
 

@@ -28,8 +28,8 @@ void send_join_request(const WalletTokenOptions& options, const std::string& nam
     if (options.common.json)
         return print_json(base::Json::object(
             {{"code", applicant.code}, {"name", name}, {"wallet", base::text(applicant.key)}}));
-    print("Your request to join waits on the node at " + url + ". Its code is " + applicant.code +
-          '.');
+    print("Your request to join is pending on the node at " + url + ". Its code is " +
+          applicant.code + '.');
     print("Tell the code to an admin who knows you. The admin runs `jotchain admit CODE` with the "
           "same node.");
 }

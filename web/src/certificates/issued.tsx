@@ -22,7 +22,7 @@ import {Paper, type Verified} from "./paper";
 import {SITE, readSite} from "./site";
 import {type Certificate, StatePill, addStatus, isOutdated, numberOf} from "./status";
 
-/** `isOnSite` says whether the web site knows the last change.  `fault` says why it is invalid. */
+/** `isOnSite` says whether the website knows the last change.  `fault` says why it is invalid. */
 type Opened = Row<Certificate> & {isOnSite: boolean; verified?: Verified; fault?: string};
 
 /** A certificate that does not verify still has a page, so that it can be withdrawn. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The web site on which anyone checks certificates.
+// The website on which anyone checks certificates.
 import {isSiteUrl} from "jotchain/credential";
 import type {CertificateSite} from "jotchain/types";
 import {useState} from "preact/hooks";

@@ -11,7 +11,7 @@ import {formatList, labelOf} from "../texts/format";
 import {SOURCES, type Scope} from "./notices";
 import {SITE, readSite} from "./site";
 
-/** A record with what lists show about it.  `holder` is the present name, or else the ID. */
+/** A record with what lists show about it.  `holder` is the current name, or else the ID. */
 export type Certificate =
   CertificateRecord & {holder: string; subject: string; corrections: Correction[]; isRejected: boolean};
 

@@ -23,20 +23,20 @@ const en = {
     offline: verdict("Withdrawal not checked",
       ({issuer}) => `The register of ${issuer} contained this name and these grades.`,
       "This page is offline or a saved copy, so it cannot know whether the certificate was " +
-      "withdrawn or corrected since. Check it again on the university’s web site."),
+      "withdrawn or corrected since. Check it again on the university’s website."),
     withdrawn: verdict("Withdrawn",
       ({issuer, day}) => `${issuer} withdrew this certificate on ${day}.`,
       "Do not accept it. Ask the holder for a new one."),
     unlisted: verdict("Not on the list",
       ({issuer}) => `${issuer} has not published this certificate.`,
-      "Do not accept it. If it is new, check again after the next update of this web site."),
+      "Do not accept it. If it is new, check again after the next update of this website."),
     forged: verdict("Not genuine", ({issuer}) => `${issuer} did not sign this certificate.`,
       "Do not accept it. If you want to tell the university, take the phone number from its " +
-      "web site, not from the paper."),
+      "website, not from the paper."),
     foreign: verdict("From another university",
       ({issuer}) =>
         `This certificate is not from ${issuer}. This page cannot tell if it is genuine.`,
-      "Check it on the web site of its issuer. Do not take the address from the certificate."),
+      "Check it on the website of its issuer. Do not take the address from the certificate."),
     unreadable: verdict("Not a certificate", () => "This file or link is something else.",
       "Ask the holder for the file that ends in .jwt, or scan the code on the paper."),
     paper: verdict("Scan the code on it", () => "This page cannot check a PDF or a photo.",
@@ -61,7 +61,7 @@ const en = {
     forged: "Its signature or its content does not match the register.",
   },
   compare: (address: string) => `A forger can copy this page. Make sure that its address, ` +
-    `${address}, is the one that the university names on its own web site.`,
+    `${address}, is the one that the university names on its own website.`,
   compareCopy: "A forger can change a saved page. Use only a copy that you saved yourself.",
   scan: "Scan the code on the paper", another: "Check another one",
   drop: "Use the camera of your phone, or drop the certificate’s file here. The file stays on " +

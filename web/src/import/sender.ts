@@ -37,7 +37,7 @@ type Settings = {
 
 const hasCode = (error: unknown, code: string) => error instanceof ApiError && error.code === code;
 
-/** Repeats `attempt` until it has a result, also while the node does not answer. */
+/** Repeats `attempt` until it has a result, even while the node does not answer. */
 export async function poll<T>(signal: AbortSignal, attempt: () => Promise<T | undefined>) {
   for (const end = Date.now() + WAIT_MS_MAX; Date.now() < end; await sleep(POLL_SECONDS, signal)) {
     signal.throwIfAborted();

@@ -28,7 +28,7 @@ export const useOpenChanges = () => useQuery(["changes", "wallets", "functions",
 const Details = ({title, text}: {title: string; text: string}) =>
   <details><summary>{title}</summary><pre>{showInvisible(text)}</pre></details>;
 
-/** The present state says nothing about a change that has ended. */
+/** The current state says nothing about a change that has ended. */
 function Lines({lines, isOpen}: {lines: Line[]; isOpen: boolean}) {
   const shown = lines.filter(({what}) => isOpen || what !== t.members.allRoles);
   const hasNow = isOpen && lines.some(({now}) => now);

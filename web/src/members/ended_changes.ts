@@ -30,7 +30,7 @@ async function listEnds(wallet: string) {
     .filter((id) => !value?.changes.includes(id)).map((id) => ({id, height})));
 }
 
-/** Returns the changes of the present admins that have ended last. */
+/** Returns the changes of the current admins that have ended last. */
 export async function listEndedChanges() {
   const ends = (await Promise.all(admins.value.map(({id}) => listEnds(id)))).flat();
   const newest = ends.sort((a, b) => b.height - a.height).slice(0, LISTED_MAX);

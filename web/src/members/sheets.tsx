@@ -50,7 +50,7 @@ export const RestoreSheet = ({member}: MemberProps) => <ConfirmSheet member={mem
   title={t.members.titles.restore(nameMember(member.id))} text={t.members.effects.restore}
   label={t.members.restore} actions={[restoreWallet(member.id)]}/>;
 
-/** A revoked wallet is restored in the same transaction, so its old key is never valid again. */
+/** A revoked wallet is reinstated in the same transaction, so its old key is never valid again. */
 export const NewKeySheet = ({member, token}: MemberProps & {token: string}) => <ConfirmSheet
   member={member} needsApproval isDangerous title={t.members.titles.setKey(nameMember(member.id))}
   text={`${t.members.effects.setKey} ${member.revoked ? t.members.alsoRestored : ""}`}

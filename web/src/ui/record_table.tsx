@@ -132,7 +132,7 @@ function Filter({collection, member, rows, value, onChange}: FilterProps) {
 export type RecordTableProps<V> = {
   collection: string;
   columns?: Column<V>[];
-  /** Shows the rows of a page in another form than a table. */
+  /** Shows the rows of a page in a form other than a table. */
   children?: (rows: Row<V>[]) => Children;
   searchLabel?: string;
   where?: ListOptions["where"];
