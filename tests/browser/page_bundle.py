@@ -6,6 +6,7 @@ import subprocess
 from devtools import Browser
 from explorer import Explorer
 from harness import TESTS, create_network
+from office import Page
 import npm
 
 FIRST_PAGE_BYTES_MAX = 60_000
@@ -23,10 +24,22 @@ for path, package in json.loads((WEB / "package-lock.json").read_text())["packag
         holder = re.search(r"Copyright \(c\) (.*)", (WEB / path / "LICENSE").read_text())[1]
         assert holder in notices and path.removeprefix("node_modules/") in notices, f"packaging/copyright lacks {path}"
 
-page = Explorer(Browser(), create_network()[0].start("--alone", "--api-rate", 0))
+browser, node = Browser(), create_network()[0].start("--alone", "--api-rate", 0)
+page = Explorer(browser, node)
 page.visit("#home")
 sizes = page.run("performance.getEntries().filter(({entryType, name}) => entryType === 'navigation' || "
                  "name.includes('/app/')).map((file) => file.encodedBodySize)")
 total = (npm.TREE.parent / "web/app.pack").stat().st_size + (WEB / "index.html").stat().st_size
 print(f"The first page loads {sum(sizes):,} bytes in {len(sizes)} files. All pages and languages have {total:,}.")
 assert len(sizes) >= 3 and all(sizes) and sum(sizes) < FIRST_PAGE_BYTES_MAX, sizes
+
+# A page whose script does not arrive says so, and works after a reload.
+page = Page(browser, node)
+page.call("Network.enable")
+page.call("Network.setBlockedURLs", urls=["*/app/*"])
+page.go("#guide")
+page.see("This page could not be loaded.")
+page.call("Network.setBlockedURLs", urls=[])
+page.click("Reload")
+page.see_no("This page could not be loaded.")
+page.wait("the guide", "!!document.querySelector('main h1')")

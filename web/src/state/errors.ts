@@ -3,9 +3,17 @@ import {ApiError, FunctionChangedError, NetworkError, SignedOutError} from "jotc
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 
+/**
+ * Returns true if `import()` has failed, because the node did not answer or was upgraded.  Browsers
+ * remember that failure until the page is reloaded.  Only its text identifies it.
+ */
+export const isMissingScript = (error: unknown) =>
+  error instanceof TypeError && /imported module|module script/.test(error.message);
+
 /** Returns one or two sentences for the user.  The refusal of a contract keeps its words. */
 export function describeError(error: unknown): string {
   if (error instanceof NetworkError) return t.errors.noAnswer;
+  if (isMissingScript(error)) return t.errors.missingScript;
   if (error instanceof SignedOutError) return t.errors.signedOut;
   if (error instanceof FunctionChangedError) return t.forms.replaced;
   if (error instanceof ApiError) {

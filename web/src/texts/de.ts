@@ -36,6 +36,7 @@ const texts: typeof english = {
     no: "Nein",
     loading: "Wird geladen",
     retry: "Erneut versuchen",
+    reload: "Neu laden",
     signIn: "Anmelden",
     qrCode: "QR-Code",
     nothingChanged: "Es wurde nichts geändert.",
@@ -63,6 +64,8 @@ const texts: typeof english = {
 
   errors: {
     noAnswer: "Der Knoten antwortet nicht.",
+    missingScript: "Diese Seite konnte nicht geladen werden. Laden Sie sie neu, wenn der Knoten " +
+      "wieder antwortet.",
     busy: "Der Knoten ist ausgelastet. Versuchen Sie es gleich noch einmal.",
     signedOut: "Sie sind nicht angemeldet.",
     token_expired: "Das war zu lange unterwegs. Speichern Sie es noch einmal.",

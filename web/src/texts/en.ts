@@ -24,6 +24,7 @@ const texts = {
     no: "No",
     loading: "Loading",
     retry: "Try again",
+    reload: "Reload",
     signIn: "Sign in",
     qrCode: "QR code",
     nothingChanged: "Nothing was changed.",
@@ -51,6 +52,7 @@ const texts = {
 
   errors: {
     noAnswer: "The node does not answer.",
+    missingScript: "This page could not be loaded. Reload it when the node answers again.",
     busy: "The node is busy. Try again in a moment.",
     signedOut: "You are not signed in.",
     token_expired: "This change expired before it could be saved. Save it again.",

@@ -2,7 +2,7 @@
 // Small components that all pages use.
 import type {ComponentChildren as Children} from "preact";
 import {useEffect, useState} from "preact/hooks";
-import {describeError} from "../state/errors";
+import {describeError, isMissingScript} from "../state/errors";
 import {notify} from "../state/events";
 import type {Query} from "../state/query";
 import {t} from "../texts";
@@ -92,7 +92,9 @@ export function Loading() {
 export function Loaded<T>({query, children}: {query: Query<T>; children: (data: T) => Children}) {
   if (query.data !== undefined) return <>{children(query.data)}</>;
   if (!query.error) return <Loading/>;
-  const retry = <Button onClick={() => notify()}>{t.common.retry}</Button>;
+  const retry = isMissingScript(query.error)
+    ? <Button onClick={() => location.reload()}>{t.common.reload}</Button>
+    : <Button onClick={() => notify()}>{t.common.retry}</Button>;
   return <Note kind="bad" title={describeError(query.error)} buttons={retry}/>;
 }
 
