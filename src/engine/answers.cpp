@@ -34,7 +34,7 @@ std::string token_at(const chain::ValidBlock& tip, base::Height height, Work& wo
     return tip.summary_at(height).token.jws.token;
 }
 
-/// Returns an empty text if the archive does not have the block, or cannot read it.
+/// Returns an empty string if the archive does not have the block, or cannot read it.
 std::string archived_text(const base::BlockId& id, const chain::Chain& chain, Work& work) {
     try {
         const auto height = height_in_best_chain(id, chain, work);

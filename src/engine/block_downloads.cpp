@@ -98,7 +98,7 @@ base::RuleResult<void> BlockDownloads::add_line(wire::PeerId peer, Request& requ
         auto token = chain::parse_block_token(line);
         if (!token) return token.error();
         if (request.blocks.empty() || token->id != request.blocks.front().id)
-            return Refusal{Fault::bad_message, "another block than requested"};
+            return Refusal{Fault::bad_message, "a block that was not requested"};
         partial = Arrival{{std::move(*token), {}}, peer, bytes};
     }
     const auto& wanted = request.blocks.front();

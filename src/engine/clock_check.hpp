@@ -57,7 +57,7 @@ class ClockCheck {
     std::int64_t logged_error_ = 0;        // that `take_change` reported last
 };
 
-/// Describes the error and its consequences for users.  Returns an empty text if `error` is 0.
+/// Describes the error and its consequences for users.  Returns an empty string if `error` is 0.
 std::string describe_clock_error(std::int64_t error);
 
 }  // namespace engine

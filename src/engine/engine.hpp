@@ -60,7 +60,7 @@ class Engine {
     /// The memory for headers and blocks of peers that are not in the chain yet.
     [[nodiscard]] std::int64_t download_bytes() const { return sync_.bytes() + relay_.bytes(); }
     [[nodiscard]] const chain::Chain& chain() const { return chain_; }
-    /// Set if the node was restored from a backup, also after the recovery has ended.
+    /// Set if the node was restored from a backup, even after the recovery has ended.
     [[nodiscard]] const std::optional<VoteRecovery>& vote_recovery() const {
         return voting_.recovery();
     }

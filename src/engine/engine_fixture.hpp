@@ -98,7 +98,7 @@ class TestNode final : public Host {
         const auto found = *std::exchange(draft, std::nullopt);
         handle(BlockMined{net_.make_block(found.header, found.entries, miner_)});
     }
-    /// Returns the content of a file of this node, or an empty text.
+    /// Returns the content of a file of this node, or an empty string.
     [[nodiscard]] std::string file(const std::string& name) const {
         const auto* text = files_.read(folder_, name);
         return text == nullptr ? "" : *text;

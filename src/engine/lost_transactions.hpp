@@ -54,7 +54,7 @@ class LostTransactions {
     void block_reverted(const base::EntryId& id, base::Height height);
     void add(LostTransaction lost);
     /// Adds transactions that the pool has removed.  `before` is the tip after which they were
-    /// valid, `tip` the present one.  Returns a line for the log for each.
+    /// valid, `tip` the current one.  Returns a line for the log for each.
     std::vector<std::string> add_removed(std::vector<RemovedTransaction> removed,
                                          const chain::ValidBlock& before,
                                          const chain::ValidBlock& tip,

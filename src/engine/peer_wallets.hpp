@@ -12,7 +12,7 @@
 namespace engine {
 
 /// Which peers are members.  A member has sent a link token that is valid now, and was signed with
-/// the present key of a wallet that is not revoked.  All other peers are strangers.
+/// the current key of a wallet that is not revoked.  All other peers are strangers.
 ///
 /// An unknown key and a wrong time are no faults: the registration may be in a block that this node
 /// lacks, and clocks differ.  So the token is kept, and `update` looks at it again.

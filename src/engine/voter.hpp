@@ -27,7 +27,7 @@ struct Witness {
 /// node has two of them.
 ///
 /// A witness that contradicts itself loses its role.  So the voter never signs a vote that an
-/// earlier one forbids, also after a crash.  If the memory of the last vote was lost, the witness
+/// earlier one forbids, even after a crash.  If the memory of the last vote was lost, the witness
 /// does not vote until a block that is younger than this start is final.  By then its old votes are
 /// below the final block, except for one on a branch that this node cannot see (docs/FINALITY.md).
 class Voter {
