@@ -1,6 +1,7 @@
 """Nodes are killed with SIGKILL at random moments, and between writing and syncing a block.  Each one restarts,
 catches up and has the same state as the others.  A node that was suspended for 30 seconds catches up, too."""
 import contextlib
+import itertools
 import json
 import pathlib
 import random
@@ -38,10 +39,11 @@ def submit(index):
     """Submits transactions until the test is finished.  While the node is down, they fail."""
     node = nodes[index]
     wallet = jotchain.Wallet.open(node.home / "wallet.jwe", ENV["JOTCHAIN_PASSPHRASE"])
+    attempts = itertools.count(100_000 * index)  # a request that fails may still have registered its student
     while not finished.wait(0.5):
         client = client_of(node, retry_seconds=0)  # the port of the API changes at each start
         with contextlib.suppress(jotchain.JotchainError):
-            client.submit(json.loads(student(1000 * index + submitted[index])), wallet=wallet)
+            client.submit(json.loads(student(next(attempts))), wallet=wallet)
             submitted[index] += 1
 
 
