@@ -23,7 +23,7 @@ def send(wallet, **claims):
     return call(node, PATH, body=wallet.wallet_token(**{"aud": node.network, **claims}))[1]
 
 
-assert "No request to join" in node.cli("admit")
+assert "No requests to join" in node.cli("admit")
 newcomer = Node("newcomer")
 newcomer.cli("wallet", "new", "--name", "Zoë")
 sent = json.loads(newcomer.cli("wallet", "token", "--send", "--node", node.api, "--json"))
