@@ -18,6 +18,7 @@ jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(prototype_tested ${root}/scripts/prototype_tested.py ${root} ${CMAKE_BINARY_DIR})
 jot_check(prototype_tested_catches ${root}/scripts/prototype_tested.py --self-test)
 jot_check(missing_implementation ${python} ${root}/tests/modules/missing_implementation.py ${root} ${CMAKE_BINARY_DIR})
+jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
 jot_check(add_port ${python} ${root}/tests/modules/add_port.py ${root} ${CMAKE_BINARY_DIR})
 
 # Tests that concern several modules.

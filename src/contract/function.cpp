@@ -13,14 +13,13 @@ using base::Refusal;
 
 namespace {
 
-constexpr std::array<std::string_view, 10> kProtocolCollections{
-    "changes",      "epochs", "finality", "functions", "keys",
-    "open_changes", "params", "roles",    "seqs",      "wallets"};
-constexpr std::array<std::string_view, 15> kReservedActions{
-    "approve_change",  "evidence",       "propose_change",  "register_function",
-    "register_wallet", "restore_wallet", "retire_function", "revoke_wallet",
-    "rotate_epoch",    "set_key",        "set_params",      "set_roles",
-    "share_key",       "vote",           "withdraw_change"};
+constexpr auto kProtocolCollections =
+    std::to_array<std::string_view>({"changes", "epochs", "finality", "functions", "keys",
+                                     "open_changes", "params", "roles", "seqs", "wallets"});
+constexpr auto kReservedActions = std::to_array<std::string_view>(
+    {"approve_change", "evidence", "propose_change", "register_function", "register_wallet",
+     "restore_wallet", "retire_function", "revoke_wallet", "rotate_epoch", "set_key", "set_params",
+     "set_roles", "share_key", "vote", "withdraw_change"});
 constexpr std::size_t kNamesMax = 16;  // in `collections`, and in `roles`
 
 /// Parses a sorted list of different names.

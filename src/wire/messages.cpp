@@ -88,6 +88,10 @@ Bencode::Dict members(const SnapshotPart& m) {
     return {{"t", "snapshot"}, {"bytes", m.bytes}, {"more", m.more ? 1 : 0}};
 }
 
+/// Otherwise, a message that lacks `members` would be converted to its variant, and the overload
+/// for the variant would call itself endlessly.
+Bencode::Dict members(const auto& message) = delete;
+
 Bencode item_list(const std::vector<PrivateItem>& items) {
     Bencode::List list;
     for (const auto& item : items)

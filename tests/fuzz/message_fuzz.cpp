@@ -80,7 +80,8 @@ PrivateMessage make_private_message(InputReader& reader) {
     for (auto& item : items)
         item = {reader.id<base::ValueId>(), reader.id<base::EntryId>(), reader.id<ReaderId>(),
                 base::base64url(reader.bytes(reader.number(99)))};
-    switch (reader.number(4)) {
+    static_assert(std::variant_size_v<PrivateMessage> == 5, "generate the new message below");
+    switch (reader.number(std::variant_size_v<PrivateMessage> - 1)) {
         case 0: return PrivateStatus{{reader.non_negative()}, reader.lines()};
         case 1: return PutPrivate{items};
         case 2: return PrivateStored{reader.ids<base::ValueId>(0, kIdsMax)};
@@ -94,7 +95,8 @@ PrivateMessage make_private_message(InputReader& reader) {
 HistoryMessage make_history_message(InputReader& reader) {
     const base::Height first{reader.non_negative() / 2};
     const base::Height end{first.value + 1 + reader.non_negative() / 2};
-    switch (reader.number(3)) {
+    static_assert(std::variant_size_v<HistoryMessage> == 4, "generate the new message below");
+    switch (reader.number(std::variant_size_v<HistoryMessage> - 1)) {
         case 0: return GetOldIds{first, end};
         case 1:
             return OldIds{
@@ -105,7 +107,8 @@ HistoryMessage make_history_message(InputReader& reader) {
 }
 
 Message make_message(InputReader& reader) {
-    switch (reader.number(15)) {
+    static_assert(std::variant_size_v<Message> == 16, "generate the new message below");
+    switch (reader.number(std::variant_size_v<Message> - 1)) {
         case 0: {
             Hello hello;
             hello.network = reader.id<base::NetworkId>();
@@ -163,6 +166,7 @@ struct IsValid {
                    return file_name(file.name) && file.first <= file.last && file.first.value >= 0;
                });
     }
+    bool operator()(const auto& m) const = delete;  // prevents the conversion to a variant
     bool operator()(const Inv& m) const { return m.ids.size() <= 4'096 && distinct(m.ids); }
     bool operator()(const Get& m) const { return m.ids.size() <= 4'096 && distinct(m.ids); }
     bool operator()(const Entries& m) const { return m.tokens.size() <= 4'096 && lines(m.tokens); }

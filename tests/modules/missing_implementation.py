@@ -1,7 +1,7 @@
 #!/usr/bin/python3
-"""Checks that a function of the contract language without an implementation does not compile.
+"""Checks that a new built-in function or message does not compile while its implementation is missing.
 
-missing_implementation.py SOURCE BUILD   compiles with a copy of a header that declares one more function
+missing_implementation.py SOURCE BUILD   compiles with copies of headers that declare one more
 
 The test add_port.py checks the same for ports.
 """
@@ -13,18 +13,21 @@ import sys
 import tempfile
 
 ROOT, BUILD = map(pathlib.Path, sys.argv[1:])
-HEADER, SOURCE = "lang/builtins.hpp", "lang/expression_code.cpp"
-ENUM, ADDED = "enum class BuiltinId {\n", "    forgotten,\n"
+# Source, header, a text in the header, its replacement, and a part of the error message.
+CASES = [("lang/expression_code.cpp", "lang/builtins.hpp", "enum class BuiltinId {\n",
+          "enum class BuiltinId {\n    forgotten,\n", "not handled in switch"),
+         ("wire/messages.cpp", "wire/messages.hpp", "using HistoryMessage = std::variant<",
+          "struct Forgotten {};\nusing HistoryMessage = std::variant<Forgotten, ", "use of deleted function")]
 
 
-def compile_with(header_text):
+def compile_with(source, header_name, header_text):
     """Returns the compiler's exit code and messages."""
     row = next(row for row in json.loads((BUILD / "compile_commands.json").read_text())
-               if row["file"] == str(ROOT / "src" / SOURCE))
+               if row["file"] == str(ROOT / "src" / source))
     words = shlex.split(row["command"])
     del words[words.index("-o"):words.index("-o") + 2]
     with tempfile.TemporaryDirectory() as folder:
-        header = pathlib.Path(folder) / HEADER
+        header = pathlib.Path(folder) / header_name
         header.parent.mkdir()
         header.write_text(header_text)
         first_option = next(i for i, word in enumerate(words) if word.startswith("-"))
@@ -34,9 +37,10 @@ def compile_with(header_text):
     return done.returncode, done.stderr
 
 
-text = (ROOT / "src" / HEADER).read_text()
-assert text.count(ENUM) == 1, f"{HEADER} does not contain {ENUM!r}; adapt this test"
-code, messages = compile_with(text)
-assert code == 0, messages
-code, messages = compile_with(text.replace(ENUM, ENUM + ADDED))
-assert code != 0 and "not handled in switch" in messages, (code, messages)
+for source, header, old, new, error in CASES:
+    text = (ROOT / "src" / header).read_text()
+    assert text.count(old) == 1, f"{header} does not contain {old!r}; update this test"
+    code, messages = compile_with(source, header, text)
+    assert code == 0, messages
+    code, messages = compile_with(source, header, text.replace(old, new))
+    assert code != 0 and error in messages, (code, messages)
