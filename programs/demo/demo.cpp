@@ -406,7 +406,8 @@ class Demo {
     void compare_peers() {
         step(9, "The records of each peer, read from its own node");
         const auto root = check_same_state();
-        for (const auto& peer : peers_) line("   " + peer.name + " │ " + peer.records());
+        for (const auto& peer : peers_)
+            for (const auto& record : peer.record_lines()) line("   " + peer.name + " │ " + record);
         check_segment();
         const auto seconds = std::chrono::duration<double>(Clock::now() - begin_).count();
         line(fmt::format(

@@ -14,6 +14,8 @@ namespace programs {
 
 using base::Json;
 
+constexpr const char* kDemoCollections[]{"students", "courses", "proposals", "nfts"};
+
 DemoPeer::DemoPeer(int n, const std::string& folder)
     : number{n},
       name{"peer " + std::to_string(n)},
@@ -99,12 +101,24 @@ PrivateValues DemoPeer::read_student(const std::string& key, std::int64_t height
 std::string DemoPeer::records() const {
     const auto state = read_state(true);
     std::string text;
-    for (const char* collection : {"students", "courses", "proposals", "nfts"}) {
+    for (const char* collection : kDemoCollections) {
         text += text.empty() ? "{" : ", ";
         text += collection;
         text += ": " + base::write_json(member_of(state, collection));
     }
     return text + "}";
+}
+
+std::vector<std::string> DemoPeer::record_lines() const {
+    const auto state = read_state(true);
+    std::vector<std::string> lines;
+    for (const std::string collection : kDemoCollections)
+        for (auto [key, record] : *member_of(state, collection).members()) {
+            for (const char* member : {"id", "added_by", "changed_by", "registered_by"})
+                record.erase(member);
+            lines.push_back(collection + '/' + key + ' ' + base::write_json(record));
+        }
+    return lines;
 }
 
 std::string DemoPeer::info_hash_of(const std::string& file) const {

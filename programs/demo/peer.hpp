@@ -41,6 +41,8 @@ class DemoPeer {
     [[nodiscard]] PrivateValues read_student(const std::string& key, std::int64_t height) const;
     /// The records of the four collections that the demo uses, as the operator sees them.
     [[nodiscard]] std::string records() const;
+    /// The same with one line for each record, and without the wallets that have changed it.
+    [[nodiscard]] std::vector<std::string> record_lines() const;
     /// Returns the info-hash of the file of blocks with this name, or an empty string if the node
     /// does not share such a file.
     [[nodiscard]] std::string info_hash_of(const std::string& file) const;
