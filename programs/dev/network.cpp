@@ -174,10 +174,8 @@ std::vector<std::string> DevNetwork::take_warnings(std::chrono::milliseconds qui
         warnings.push_back(last_warning_);
     }
     if (!node_->ended()) return warnings;
-    throw std::runtime_error{last_warning_.empty()
-                                 ? "The node has ended without an error message. Another program "
-                                   "may have stopped it. Run `jotchain dev` again."
-                                 : "The node has ended. Its last warning: " + last_warning_};
+    throw std::runtime_error{"The node has ended: " + node_->describe_end() + '.' +
+                             (last_warning_.empty() ? "" : " Its last warning: " + last_warning_)};
 }
 
 }  // namespace programs

@@ -9,6 +9,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <cstring>
 #include <fstream>
 #include <stdexcept>
 #include <system_error>
@@ -117,10 +118,12 @@ std::optional<base::Json> Process::read_line(std::chrono::milliseconds timeout) 
 base::Json Process::wait_for(const std::string& event, std::chrono::seconds timeout,
                              const std::function<void(const base::Json&)>& on_line) {
     const auto until = Clock::now() + timeout;
-    std::string last = "it printed nothing";
+    std::string last;
     while (Clock::now() < until) {
         auto line = read_line(std::chrono::milliseconds{200});
-        if (!line && impl_->ended) throw std::runtime_error{"The node has ended: " + last};
+        if (!line && impl_->ended)
+            throw std::runtime_error{"The node has ended: " +
+                                     (last.empty() ? describe_end() : last)};
         if (!line) continue;
         if (on_line) on_line(*line);
         const auto* text = line->find("text");
@@ -130,7 +133,8 @@ base::Json Process::wait_for(const std::string& event, std::chrono::seconds time
             return std::move(*line);
     }
     throw std::runtime_error{"The node has not reported the event `" + event + "` after " +
-                             std::to_string(timeout.count()) + " s. Its last message: " + last};
+                             std::to_string(timeout.count()) + " s." +
+                             (last.empty() ? "" : " Its last message: " + last)};
 }
 
 void Process::drain_output() {
@@ -143,6 +147,17 @@ void Process::drain_output() {
 void Process::copy_output_to(const std::string& path) { impl_->copy.open(path); }
 void Process::release() { impl_->released = true; }
 bool Process::ended() const { return impl_->ended; }
+
+std::string Process::describe_end() const {
+    siginfo_t end{};
+    // With WNOWAIT, the process keeps its id until the destructor has waited for it.
+    if (::waitid(P_PID, static_cast<id_t>(pid()), &end, WEXITED | WNOWAIT) != 0)
+        return "unknown status";
+    const auto number = std::to_string(end.si_status);
+    return end.si_code == CLD_EXITED ? "exit status " + number
+                                     : "signal " + number + ", " + ::strsignal(end.si_status);
+}
+
 int Process::pid() const { return impl_->child.pid; }
 
 std::vector<std::string> run(const std::vector<std::string>& arguments) {

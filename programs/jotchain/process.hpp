@@ -38,6 +38,8 @@ class Process {
     void release();
     /// True if the process has ended and its whole output was read.
     [[nodiscard]] bool ended() const;
+    /// Returns a text such as "exit status 3" or "signal 9, Killed".  Requires: `ended`.
+    [[nodiscard]] std::string describe_end() const;
     [[nodiscard]] int pid() const;
 
   private:

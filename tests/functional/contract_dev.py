@@ -225,7 +225,7 @@ node.kill(signal.SIGTERM)
 dev = Dev("notes.jot", "--keep").ready()
 dev.event("registered")
 os.kill(dev.nodes[0], signal.SIGKILL)
-assert dev.process.wait(30) == 3 and "The node has ended" in dev.output(), dev.output()
+assert dev.process.wait(30) == 3 and "The node has ended: signal 9, Killed." in dev.output(), dev.output()
 assert list(TEMPORARY.iterdir()) == [dev.home]
 
 # The message is the same if the node dies while `dev` waits for its answer.
@@ -236,4 +236,4 @@ with open(FOLDER / "notes.jot", "a") as contract:
     contract.write("\n")
 dev.event("tests_passed")
 os.kill(dev.nodes[0], signal.SIGKILL)
-assert dev.process.wait(30) == 3 and "The node has ended" in dev.output(), dev.output()
+assert dev.process.wait(30) == 3 and "The node has ended: signal 9, Killed." in dev.output(), dev.output()
