@@ -46,6 +46,19 @@ class Admins : public testing::Test {
     Fault fault(const std::string& who, Json action) {
         return net.entry_fault(transaction(who, {std::move(action)}));
     }
+    /// Returns why a block is invalid in which alice approves the change, and `who` then acts.
+    std::optional<Fault> fault_after_approval(const std::string& change, const std::string& who,
+                                              Json action) {
+        const auto& tip = net.chain->tip();
+        const base::Time now{tip->header().iat.seconds + 1};
+        const auto seq = last_seq(tip->state, id(who)).seq + (who == "alice" ? 2 : 1);
+        const auto done = execute(
+            tip, now,
+            {transaction("alice", {about("approve_change", change)}),
+             net.tx(who, {net.network(), seq, now, {now.seconds + kDay}, {std::move(action)}})},
+            OnFault::stop, net.cache);
+        return done ? std::nullopt : std::optional{done.fault()};
+    }
     /// Mines the action `after` seconds after the last block.  Returns the id of its transaction,
     /// which is the id of a change.
     std::string apply(const std::string& who, Json action, std::int64_t after = 1) {
@@ -100,6 +113,22 @@ TEST_F(Admins, one_admin_alone_can_register_and_revoke_a_clerk) {
 
 TEST_F(Admins, a_wallet_replaces_its_own_key_without_approval) {
     apply("alice", net.set_key("alice", "carol"));
+}
+
+// Threat: late-authority
+TEST_F(Admins, an_admin_who_was_removed_earlier_in_the_block_does_not_count_as_the_only_one) {
+    apply("alice", about("approve_change", apply("founder", propose({net.set_roles("bob", {})}))));
+    const auto removal = apply("founder", propose({net.set_roles("alice", {"miner"})}));
+    EXPECT_EQ(fault_after_approval(removal, "alice", net.set_key("founder", "carol")),
+              Fault::needs_approval);
+    EXPECT_EQ(fault_after_approval(removal, "founder", raise_interval()), std::nullopt);
+}
+
+// Threat: late-authority
+TEST_F(Admins, a_key_that_was_replaced_earlier_in_the_block_cannot_take_the_wallet_back) {
+    const auto recovery = apply("founder", propose({net.set_key("bob", "carol")}));
+    EXPECT_EQ(fault_after_approval(recovery, "bob", net.set_key("bob", "dave")),
+              Fault::needs_approval);
 }
 
 TEST_F(Admins, a_change_runs_when_more_than_half_of_the_admins_have_approved) {

@@ -33,7 +33,8 @@ def is_important(context, action):
         return (found is not None and "revoked" not in found
                 and any(role in OPERATORS for role in found["roles"]))
     if name == "set_key":
-        return action.get("wallet") != context.sender
+        first, current = (state.get("wallets", context.sender)["jwk"] for state in (context.before, context.now))
+        return action.get("wallet") != context.sender or current != first
     return name in IMPORTANT
 
 
@@ -43,7 +44,7 @@ def admins(context):
 
 def check_approval(context, action):
     """Rule 5.19."""
-    require(context.height < FIRST_HEIGHT or len(admins(context)) == 1
+    require(context.height < FIRST_HEIGHT or admins(context) == [context.sender]
             or not is_important(context, action), "5.19")
 
 
