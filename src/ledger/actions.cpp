@@ -17,6 +17,7 @@ namespace ledger {
 namespace {
 
 using base::Json;
+using base::WalletId;
 
 // When an action needs approval.  approvals.hpp gives the reasons.
 
@@ -35,7 +36,7 @@ std::vector<std::string> strings_in(const Json* list) {
 }
 
 /// Returns true if the argument `wallet` names a wallet with a role that keeps the network running.
-bool concerns_operator(const Json& action, const TxContext&, const contract::RecordView& state) {
+bool concerns_operator(const Json& action, const WalletId&, const contract::RecordView& state) {
     const auto wallet =
         find_active_wallet(state, action.find("wallet") ? *action.find("wallet") : Json{});
     return wallet && std::ranges::any_of(wallet->roles, [](const std::string& role) {
@@ -43,28 +44,24 @@ bool concerns_operator(const Json& action, const TxContext&, const contract::Rec
            });
 }
 
-bool registers_powerful_wallet(const Json& action, const TxContext&, const contract::RecordView&) {
+bool registers_powerful_wallet(const Json& action, const WalletId&, const contract::RecordView&) {
     return std::ranges::any_of(strings_in(action.find("roles")), is_powerful);
 }
 
-bool changes_powerful_roles(const Json& action, const TxContext&, const contract::RecordView&) {
+bool changes_powerful_roles(const Json& action, const WalletId&, const contract::RecordView&) {
     return std::ranges::any_of(strings_in(action.find("give")), is_powerful) ||
            std::ranges::any_of(strings_in(action.find("take")), [](const std::string& role) {
                return is_powerful(role) && !role.starts_with("reads_");
            });
 }
 
-/// A replaced key can still sign until the end of the block.  Its thief must not use that to take
-/// the wallet back.
-bool is_not_own_key(const Json& action, const TxContext& context,
-                    const contract::RecordView& state) {
+bool concerns_other_wallet(const Json& action, const WalletId& sender,
+                           const contract::RecordView&) {
     const auto* wallet = action.find("wallet");
-    if (wallet == nullptr || *wallet != Json{base::text(context.sender)}) return true;
-    return find_wallet(state, context.sender)->key.id() !=
-           find_wallet(context.before, context.sender)->key.id();
+    return wallet == nullptr || *wallet != Json{base::text(sender)};
 }
 
-bool always(const Json&, const TxContext&, const contract::RecordView&) { return true; }
+bool always(const Json&, const WalletId&, const contract::RecordView&) { return true; }
 
 constexpr ProtocolAction::NeedsApproval* kNotInChanges = nullptr;
 
@@ -79,7 +76,7 @@ constexpr std::array kActions{
     ProtocolAction{"restore_wallet", 4'000, Permission::admin, restore_wallet, always},
     ProtocolAction{"retire_function", 1'000, Permission::admin, retire_function, always},
     ProtocolAction{"revoke_wallet", 4'000, Permission::admin, revoke_wallet, concerns_operator},
-    ProtocolAction{"set_key", 20'000, Permission::admin_or_owner, set_key, is_not_own_key},
+    ProtocolAction{"set_key", 20'000, Permission::admin_or_owner, set_key, concerns_other_wallet},
     ProtocolAction{"set_params", 4'000, Permission::admin, set_params, always},
     ProtocolAction{"set_roles", 4'000, Permission::admin, set_roles, changes_powerful_roles},
     ProtocolAction{"withdraw_change", 4'000, Permission::admin, withdraw_change, kNotInChanges},

@@ -24,7 +24,7 @@ struct ProtocolAction {
                                          Overlay& changes, ValidationCache& cache);
     /// Returns true if one of several admins may not use the action alone.  The arguments have not
     /// been validated yet.
-    using NeedsApproval = bool(const base::Json& arguments, const TxContext& context,
+    using NeedsApproval = bool(const base::Json& arguments, const base::WalletId& sender,
                                const contract::RecordView& state);
     std::string_view name;
     std::int64_t gas;

@@ -30,13 +30,29 @@ struct CheckedAction {
     std::shared_ptr<const contract::Function> function;
 };
 
+/// Returns false if an earlier transaction of this block has taken away the key or the role that
+/// lets the sender use this action.  Otherwise a removed admin, or the thief of a replaced key,
+/// could undo that in the same block.
+bool may_still_use(const ProtocolAction& protocol, const Json& action, const Wallet& sender,
+                   const Overlay& changes) {
+    if (protocol.permission == Permission::any_wallet) return true;
+    const auto current = find_wallet(changes, sender.id);
+    return current && !current->revoked && current->key.id() == sender.key.id() &&
+           may_use(protocol, action, *current);
+}
+
 /// Rules 5.01 and 5.02, and for functions also 5.03.
 base::RuleResult<CheckedAction> check_action(const Json& action, const Wallet& sender,
-                                             const TxContext& context, ValidationCache& cache) {
+                                             const TxContext& context, const Overlay& changes,
+                                             ValidationCache& cache) {
     const std::string& name = *action.find("action")->string();
     if (const auto* protocol = find_protocol_action(name)) {
         if (!may_use(*protocol, action, sender))
             return Refusal{Fault::missing_role, name + ": admin"};
+        if (!may_still_use(*protocol, action, sender, changes))
+            return Refusal{Fault::missing_role,
+                           name + ": an earlier transaction has revoked the wallet, replaced its "
+                                  "key or taken its role"};
         return CheckedAction{protocol, nullptr};
     }
     auto function = find_function(context.before, name, cache);
@@ -194,7 +210,7 @@ base::RuleResult<Receipt> apply_unsigned_tx(const Transaction& tx, const TxConte
     Receipt receipt{tx.id, Status::applied, kTxGas + kTokenByteGas * bytes, 0, 0, {}, {}, {}};
     std::vector<CheckedAction> actions;
     for (const Json& action : tx.actions) {
-        auto checked = check_action(action, *sender, context, cache);
+        auto checked = check_action(action, *sender, context, changes, cache);
         if (!checked) return checked.error();
         if (checked->protocol != nullptr) receipt.gas += gas_of(*checked->protocol, action);
         actions.push_back(std::move(*checked));

@@ -141,10 +141,9 @@ bool needs_approval(const Json& action, const TxContext& context,
                     const contract::RecordView& state) {
     const auto* row = find_protocol_action(*action.find("action")->string());
     if (row == nullptr || row->needs_approval == nullptr) return false;
-    // A wallet can act as an admin until the end of the block in which it loses the role.  So it
-    // is not enough that only one admin is left.
-    return context.height >= kFirstApprovalHeight && row->needs_approval(action, context, state) &&
-           wallets_with_role(state, "admin") != std::vector{context.sender};
+    return context.height >= kFirstApprovalHeight &&
+           row->needs_approval(action, context.sender, state) &&
+           wallets_with_role(state, "admin").size() > 1;
 }
 
 base::RuleResult<void> propose_change(const Json& arguments, const TxContext& context,

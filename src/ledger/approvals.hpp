@@ -36,8 +36,8 @@ std::optional<Change> find_open_change(const contract::RecordView& state, const 
 /// Returns the changes of the current admins that have not ended at this time.
 std::vector<Change> find_open_changes(const contract::RecordView& state, base::Time time);
 
-/// Returns true if the sender may not use the action alone.  The only admin of a network needs no
-/// approval, and neither do the transactions in blocks 1 and 2.
+/// Returns true if one admin alone may not use the action, because the network has several.  The
+/// transactions in blocks 1 and 2 need no approval.
 bool needs_approval(const base::Json& action, const TxContext& context,
                     const contract::RecordView& state);
 

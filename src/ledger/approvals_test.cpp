@@ -120,7 +120,7 @@ TEST_F(Admins, an_admin_who_was_removed_earlier_in_the_block_does_not_count_as_t
     apply("alice", about("approve_change", apply("founder", propose({net.set_roles("bob", {})}))));
     const auto removal = apply("founder", propose({net.set_roles("alice", {"miner"})}));
     EXPECT_EQ(fault_after_approval(removal, "alice", net.set_key("founder", "carol")),
-              Fault::needs_approval);
+              Fault::missing_role);
     EXPECT_EQ(fault_after_approval(removal, "founder", raise_interval()), std::nullopt);
 }
 
@@ -128,7 +128,16 @@ TEST_F(Admins, an_admin_who_was_removed_earlier_in_the_block_does_not_count_as_t
 TEST_F(Admins, a_key_that_was_replaced_earlier_in_the_block_cannot_take_the_wallet_back) {
     const auto recovery = apply("founder", propose({net.set_key("bob", "carol")}));
     EXPECT_EQ(fault_after_approval(recovery, "bob", net.set_key("bob", "dave")),
-              Fault::needs_approval);
+              Fault::missing_role);
+    EXPECT_EQ(fault_after_approval(recovery, "bob", propose({raise_interval()})),
+              Fault::missing_role);
+}
+
+// Threat: late-authority
+TEST_F(Admins, an_admin_who_was_revoked_earlier_in_the_block_cannot_register_a_wallet) {
+    const auto revocation = apply("founder", propose({on_wallet("revoke_wallet", "bob")}));
+    const auto admission = register_wallet_action(net.wallet_token("carol", true), {"registrar"});
+    EXPECT_EQ(fault_after_approval(revocation, "bob", admission), Fault::missing_role);
 }
 
 TEST_F(Admins, a_change_runs_when_more_than_half_of_the_admins_have_approved) {

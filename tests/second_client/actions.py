@@ -246,6 +246,9 @@ def has_permission(context, sender, action):
     """Rule 5.02 for an action of the protocol. `sender` is the id of a wallet."""
     if action["action"] == "evidence":
         return True
+    before, now = context.before.get("wallets", sender), context.now.get("wallets", sender)
+    if "revoked" in now or now["jwk"] != before["jwk"]:
+        return False
     if action["action"] == "set_key" and action.get("wallet") == sender:
         return True
-    return has_role(context.before, sender, "admin")
+    return has_role(context.before, sender, "admin") and has_role(context.now, sender, "admin")

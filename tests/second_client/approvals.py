@@ -33,8 +33,7 @@ def is_important(context, action):
         return (found is not None and "revoked" not in found
                 and any(role in OPERATORS for role in found["roles"]))
     if name == "set_key":
-        first, current = (state.get("wallets", context.sender)["jwk"] for state in (context.before, context.now))
-        return action.get("wallet") != context.sender or current != first
+        return action.get("wallet") != context.sender
     return name in IMPORTANT
 
 
@@ -44,7 +43,7 @@ def admins(context):
 
 def check_approval(context, action):
     """Rule 5.19."""
-    require(context.height < FIRST_HEIGHT or admins(context) == [context.sender]
+    require(context.height < FIRST_HEIGHT or len(admins(context)) == 1
             or not is_important(context, action), "5.19")
 
 

@@ -169,7 +169,7 @@ void add_approvals(VectorFiles& out) {
 }
 
 /// Only the approvals of present admins count, and more than half of them must have approved.
-/// A role or a key can be used until the end of the block that takes it away.
+/// A role or a key cannot be used for the protocol after the transaction that takes it away.
 void add_late_authority(VectorFiles& out) {
     auto net = three_admins();
     const auto refuse_after = [&](const char* name, const Json& proposed, const Json& late) {
@@ -178,14 +178,16 @@ void add_late_authority(VectorFiles& out) {
         auto signing = proposing;
         const auto approval = signing.tx("bob", {approve(change)});
         const auto block = proposing.block({approval, signing.tx("bob", {late})});
-        add_refused_block(out, name, "5.19", proposing, block, {proposing.height() + 1, 1});
+        add_refused_block(out, name, "5.02", proposing, block, {proposing.height() + 1, 1});
     };
     refuse_after("set_key with a key that the block has replaced", set_key(net, "bob", "dave"),
                  set_key(net, "bob", "erin"));
+    refuse_after("an admin whom the block has revoked", wallet_action("revoke_wallet", "bob"),
+                 net.admit("dave", {}));
     const auto removal = mine_action(net, "founder", propose({set_roles("alice", {}, {"admin"})}));
     mine_action(net, "bob", approve(removal));
-    refuse_after("an admin whom the block has removed is not the only one",
-                 set_roles("bob", {}, {"admin"}), raise_interval());
+    refuse_after("an admin whom the block has removed", set_roles("bob", {}, {"admin"}),
+                 raise_interval());
 }
 
 void add_changing_admins(VectorFiles& out) {
