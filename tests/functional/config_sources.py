@@ -78,7 +78,7 @@ mistakes = {"api_prot = 1": "Unknown setting: api_prot. Did you mean api_port?",
             "threads = 0": "threads: 0 is not a whole number from 1 to 1024.",
             "port = '6881'": "port must be a whole number without quotes.",
             "peer = 'a.example:1'": 'peer must be a list of strings, such as ["HOST:PORT"].',
-            "tracker = ['a', 1]": "tracker must be a list of texts",
+            "tracker = ['a', 1]": "tracker must be a list of strings",
             "log_level = 'loud'": "log_level: loud is not one of error, warning",
             "mine = 1.5": "mine must be one of true, false.",
             "[api]": "api is a section"}
