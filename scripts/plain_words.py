@@ -50,8 +50,9 @@ FOLDERS = ("src", "programs", "tests", "bench", "docs", "scripts", "web", "packa
            "clients")
 SUFFIXES = {"", ".c", ".cjs", ".cmake", ".cpp", ".css", ".def", ".hpp", ".html", ".in", ".inc", ".jot", ".js",
             ".json", ".md", ".oasm", ".py", ".service", ".ts", ".tsx", ".txt"}
-DATA = ("tests/fuzz/corpus/", "tests/vectors/chains/")
-EXEMPT = {"CHANGELOG.md", "docs/GLOSSARY.md", "scripts/plain_words.py"}
+DATA = ("tests/fuzz/corpus/", "tests/vectors/chains/", "tests/released/48123db/", "tests/released/eab3a6f/")
+EXEMPT = {"CHANGELOG.md", "docs/GLOSSARY.md", "scripts/plain_words.py", "programs/jotchain/old_names.cpp",
+          "scripts/migrate_tool/old_chain.py", "tests/released/old_names.py"}
 
 NAME = re.compile(r"(?<![\w-])(" + "|".join(map(re.escape, NAMES)) + r")(?![\w-])")
 PHRASE = re.compile(r"\b(?:" + "|".join(PHRASES) + r")\b", re.I)

@@ -83,7 +83,7 @@ add_executable(jotchain_seeding_peer functional/seeding_peer.cpp)
 target_link_libraries(jotchain_seeding_peer PRIVATE swarm wire)
 add_executable(jotchain_history_writer functional/history_writer.cpp)
 target_link_libraries(jotchain_history_writer PRIVATE chain_store store testnet source_tree)
-foreach(label functional foreign browser network)
+foreach(label functional foreign browser network released)
     file(GLOB scripts CONFIGURE_DEPENDS ${label}/*_*.py)
     foreach(script ${scripts})
         get_filename_component(name ${script} NAME_WE)
@@ -102,18 +102,21 @@ set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
 # Installs the .deb on a bare Debian 12.  The first run downloads that system.
 add_test(NAME package_installs COMMAND ${python} ${root}/tests/package/package_installs.py)
 set_tests_properties(package_installs PROPERTIES COST 800 LABELS package TIMEOUT 1800 SKIP_RETURN_CODE 77)
-# The first run of package_upgrades also builds the package of an earlier commit.
+# The first run of package_mixed or package_upgrades also builds the package of the last release.
+add_test(NAME package_mixed COMMAND ${python} ${root}/tests/package/package_mixed.py $<TARGET_FILE:jotchain>)
 add_test(NAME package_upgrades COMMAND ${python} ${root}/tests/package/package_upgrades.py /usr/bin/jotchain)
 add_test(NAME package_released COMMAND ${python} ${root}/tests/package/package_released.py)
-set_tests_properties(package_upgrades package_released PROPERTIES LABELS package TIMEOUT 3600 SKIP_RETURN_CODE 77)
-# All three run scripts/package, which has one build directory.
-set_tests_properties(package_installs package_upgrades package_released PROPERTIES RESOURCE_LOCK package_build)
+set_tests_properties(package_mixed package_upgrades package_released
+    PROPERTIES LABELS package TIMEOUT 3600 SKIP_RETURN_CODE 77)
+# They all run scripts/package, which has one build directory.
+set_tests_properties(package_installs package_mixed package_upgrades package_released
+    PROPERTIES RESOURCE_LOCK package_build)
 
 # Long tests start first, so that the run does not end with a few tests that only wait.
 set_tests_properties(docs_verify demo_story demo_json second_client_files readme_commands secrets_never_leak node_killed
     second_copy swarm_reconnects witness_new_key office_certificates site_checks office_changes office_members
     replicate_records proof_eras metrics_alerts members_change finality_recover status_problems contract_dev
-    simulated_networks_first sim_attacks package_upgrades package_released PROPERTIES COST 1000)
+    simulated_networks_first sim_attacks package_mixed package_upgrades package_released PROPERTIES COST 1000)
 set_tests_properties(simulated_networks_second second_client_random sim_scenarios add_port pentest_brief
     PROPERTIES COST 100)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one

@@ -1,0 +1,49 @@
+"""A node of the last release and a new one share a network, whichever of them has created it.  Each mines and votes,
+both votes are needed for finality, and private values travel both ways.  The commands of each version use the node of
+the other.
+
+package_mixed.py PROGRAM
+
+The test takes the old program from its package, and installs nothing.  $JOT_OLD_PROGRAM names one that exists."""
+import os
+import sys
+
+from packages import ROOT, build_old_package, run
+
+sys.path.insert(0, str(ROOT / "tests/functional"))
+import harness
+
+harness.check_answer = lambda *_: None  # each version has its own OpenAPI document
+NEW, OLD = harness.JOTCHAIN, os.environ.get("JOT_OLD_PROGRAM")
+if not OLD:
+    run("dpkg-deb", "--extract", build_old_package(), harness.FOLDER / "package")
+    OLD = str(harness.FOLDER / "package/usr/bin/jotchain")
+
+
+def using(program, node):
+    """Makes the next calls of the harness run this program."""
+    harness.JOTCHAIN = program
+    return node
+
+
+for label, first, second in ("old", OLD, NEW), ("new", NEW, OLD):
+    nodes = founder, member = harness.Node(f"{label}_founder"), harness.Node(f"{label}_member")
+    registration = using(second, member).new_wallet("miner,witness,registrar,reads_students")
+    using(first, founder).cli("wallet", "new")
+    founder.cli("network", "create", "--name", label, "--single-admin", "--difficulty", 256, "--interval", 1,
+                *registration)
+    founder.start()
+    using(second, member).start(link=founder.magnet)
+    harness.wait_for_peers(*nodes)
+    users = (second, founder), (first, member)
+    for number, user in enumerate(users):
+        assert "final after" in using(*user).cli("submit", "--final", harness.student(number, f"Name {number}"))
+    harness.wait_until_idle(nodes)
+    for user in users:
+        for name in "Name 0", "Name 1":
+            harness.wait_for(name, lambda name=name, user=user: name in using(*user).cli("state", "students"))
+    for node in nodes:
+        assert len(node.get("/v1/state/finality/now")["voters"]) == 2
+        assert not [event for event in node.events() if event["event"] == "disconnected"], node.events()
+    for node in nodes:
+        node.kill()
