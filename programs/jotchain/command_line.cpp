@@ -10,6 +10,7 @@
 #include "base/id.hpp"
 #include "base/nearest.hpp"
 #include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/old_names.hpp"
 #include "programs/jotchain/text_layout.hpp"
 
 namespace programs {
@@ -351,9 +352,10 @@ const Command& CommandLine::get(const std::string& name) const {
 }
 
 const Command* CommandLine::parse(int argc, const char* const* argv) {
-    std::vector<std::string> words;
-    for (int i = argc - 1; i > 0; --i)
-        words.push_back(mark_id(argv[i]));  // CLI11 reads from the end
+    std::vector<std::string> words{argv + 1, argv + argc};
+    replace_old_names(words);
+    std::ranges::transform(words, words.begin(), mark_id);
+    std::ranges::reverse(words);  // CLI11 reads from the end
     try {
         app_->parse(std::move(words));
     } catch (const CLI::ParseError& error) {
