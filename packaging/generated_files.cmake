@@ -1,4 +1,5 @@
-# Installs the files that the built program prints, and the compressed changelog.
+# Installs the files that the built program prints, the compressed changelog, and the tool for migrations.
+include(${CMAKE_CURRENT_LIST_DIR}/migration.cmake)
 
 # jot_install_output(PATH COMMAND…): installs the output of a command as PATH.  The Debian policy requires that some
 # files are compressed, without a time in the gzip header.  So a PATH that ends with .gz is compressed.

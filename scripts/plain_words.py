@@ -52,7 +52,7 @@ SUFFIXES = {"", ".c", ".cjs", ".cmake", ".cpp", ".css", ".def", ".hpp", ".html",
             ".json", ".md", ".oasm", ".py", ".service", ".ts", ".tsx", ".txt"}
 DATA = ("tests/fuzz/corpus/", "tests/vectors/chains/", "tests/released/48123db/", "tests/released/eab3a6f/")
 EXEMPT = {"CHANGELOG.md", "docs/GLOSSARY.md", "scripts/plain_words.py", "programs/jotchain/old_names.cpp",
-          "scripts/migrate_tool/old_chain.py", "tests/released/old_names.py"}
+          "scripts/migrate_tool/old_chain.py", "tests/released/format0_migrated.py", "tests/released/old_names.py"}
 
 NAME = re.compile(r"(?<![\w-])(" + "|".join(map(re.escape, NAMES)) + r")(?![\w-])")
 PHRASE = re.compile(r"\b(?:" + "|".join(PHRASES) + r")\b", re.I)

@@ -5,6 +5,7 @@
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "store/data_format.hpp"
+#include "store/format_0.hpp"
 #include "wallet/openssl_memory.hpp"
 #include "workbench/calls.hpp"
 
@@ -59,6 +60,16 @@ int fail(const std::exception& error, int exit_code) {
     return exit_code;
 }
 
+/// Refuses a data directory of format 0 before the command can touch it.
+void check_home(const Command& command) {
+    for (const auto& option : command.option_infos()) {
+        if (option.name != "--home") continue;
+        const auto given = command.given_values(option);
+        const auto& home = given.empty() ? option.preset.front() : given.front();
+        if (!home.empty()) store::refuse_format_0(home);
+    }
+}
+
 /// Returns the exit code, which errors.hpp explains.
 int run_command_line(int argc, char** argv) {
     if (argc == 1) {
@@ -72,7 +83,10 @@ int run_command_line(int argc, char** argv) {
             "networks, runs a node, and submits and verifies transactions.",
             JOT_VERSION};
         add_commands(line);
-        if (const auto* command = line.parse(argc, argv)) command->run();
+        const auto* command = line.parse(argc, argv);
+        if (command == nullptr) return 0;
+        if (command != &line.get("verify")) check_home(*command);  // it seldom needs the directory
+        command->run();
         return 0;
     } catch (const ExitCode& code) {
         return code.value;

@@ -7,6 +7,7 @@
 #include "chain/genesis.hpp"
 #include "chain/verify.hpp"
 #include "node/node.hpp"
+#include "store/format_0.hpp"
 
 namespace node {
 
@@ -14,6 +15,10 @@ using base::Json;
 
 GenesisBlocks read_genesis_file(const std::string& name, const std::string& text, base::Time now,
                                 Logger& log) {
+    if (store::begins_with_format_0_block(text))
+        throw StartupError{"This network has format 0, which this program cannot run. Ask its "
+                           "admins to migrate it, and join the new network. See \"Networks of "
+                           "format 0\" in UPGRADING.md."};
     ledger::ValidationCache cache;
     const auto verified = chain::verify_file(text, now, cache);
     if (!verified && verified.fault() == base::Fault::time_in_future)

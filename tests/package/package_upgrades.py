@@ -1,4 +1,4 @@
-"""dpkg upgrades the package of an earlier commit while two of its nodes run.  The nodes restart one after the other.
+"""dpkg upgrades the package of the last release while two of its nodes run.  The nodes restart one after the other.
 They keep their blocks, saved state, wallets, private values and votes, and old and new nodes work together.
 
 package_upgrades.py /usr/bin/jotchain
@@ -11,40 +11,10 @@ import pathlib
 import signal
 import subprocess
 import sys
-import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-OLD_COMMIT = "eef2728f489c3d34b3909fd3f538d5aec3d348c1"
+from packages import ROOT, build_old_package, build_package, run, skip
+
 OWN_MOUNTS = ["unshare", "--mount", "--propagation", "private"]
-
-
-def skip(why):
-    print("skipped:", why)
-    sys.exit(77)
-
-
-def run(*command, **options):
-    result = subprocess.run([*map(str, command)], capture_output=True, text=True, **options)
-    assert result.returncode == 0, f"{command}: exit {result.returncode}\n{result.stdout}{result.stderr}"
-    return result.stdout
-
-
-def build_package(sources):
-    return sources / run(sources / "scripts/package").splitlines()[-1]
-
-
-def build_old_package():
-    kept = ROOT / f"build/package/{OLD_COMMIT}.deb"
-    if kept.exists():
-        return kept
-    if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", OLD_COMMIT], stderr=subprocess.DEVNULL).returncode:
-        skip(f"the history does not contain the commit {OLD_COMMIT}")
-    kept.parent.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=kept.parent) as folder:
-        run("git", "-C", ROOT, "archive", "--output", f"{folder}/sources.tar", OLD_COMMIT)
-        run("tar", "-xf", "sources.tar", cwd=folder)
-        build_package(pathlib.Path(folder)).rename(kept)
-    return kept
 
 
 def mount_overlays():
@@ -102,6 +72,11 @@ def check_upgrade(old, new):
     assert pathlib.Path(harness.JOTCHAIN).read_bytes() != old_program
     for document in (ROOT / "docs").rglob("*.md"):
         assert ("/usr/share/doc/jotchain" / document.relative_to(ROOT / "docs")).exists(), document
+    old_files = FOLDER / "format_0"
+    old_files.mkdir()
+    run("tar", "-xf", ROOT / "tests/released/48123db/files.tar.xz", "-C", old_files)
+    run("jotchain-migrate", "create", old_files / "ordinary", old_files / "new", env=harness.ENV | {
+        "JOTCHAIN_PASSPHRASE": "short"})
     for number, node in enumerate(nodes, 2):
         assert os.readlink(f"/proc/{node.process.pid}/exe").endswith("(deleted)"), "the old program still runs"
         restart(node)
@@ -121,8 +96,7 @@ def check_upgrade(old, new):
 if os.geteuid() != 0 or subprocess.run([*OWN_MOUNTS, "true"]).returncode:
     skip("root and a mount namespace are needed")
 if "--in-namespace" not in sys.argv:
-    packages = (os.environ.get("JOT_OLD_PACKAGE") or build_old_package(),
-                os.environ.get("JOT_NEW_PACKAGE") or build_package(ROOT))
+    packages = build_old_package(), os.environ.get("JOT_NEW_PACKAGE") or build_package(ROOT)
     os.execvp("unshare", [*OWN_MOUNTS, sys.executable, __file__, sys.argv[1], "--in-namespace", *map(str, packages)])
 mount_overlays()
 check_upgrade(*sys.argv[3:])

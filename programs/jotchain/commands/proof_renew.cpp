@@ -5,6 +5,7 @@
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/proofs.hpp"
 #include "programs/jotchain/wallet_files.hpp"
+#include "store/format_0.hpp"
 
 namespace programs {
 
@@ -19,6 +20,8 @@ struct ProofRenewOptions {
 
 SignedProof read_proof(const std::string& file) {
     auto text = read_text(file);
+    if (const auto why = store::explain_format_0_file(file, text); !why.empty())
+        throw RefusedError{why};
     if (text.ends_with('\n')) text.pop_back();
     const auto refuse = [&file](const base::Refusal& why) {
         return RefusedError{file + " is not a valid proof. " + RefusedError{why}.what()};

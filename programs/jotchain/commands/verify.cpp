@@ -17,6 +17,7 @@
 #include "programs/jotchain/private_values.hpp"
 #include "programs/jotchain/proofs.hpp"
 #include "programs/jotchain/records.hpp"
+#include "store/format_0.hpp"
 #include "wire/magnet.hpp"
 
 namespace programs {
@@ -87,6 +88,7 @@ TrustedBlocks read_trusted_blocks(const VerifyOptions& options) {
     if (!options.network.empty()) trusted.network = parse_network_id(options.network);
     if (!options.pin.empty()) trusted.pin = parse_pin(options.pin);
     if (trusted.network || trusted.pin) return trusted;
+    store::refuse_format_0(options.common.home);
     std::ifstream genesis{options.common.home + "/registration_blocks.txt"};
     std::string token;
     if (std::getline(genesis, token)) trusted.network = base::NetworkId{base::sha256(token)};
@@ -376,6 +378,8 @@ void verify_blocks(const VerifyOptions& options, std::string_view text) {
 
 void verify(const VerifyOptions& options) {
     const auto text = read_text(options.file);
+    if (const auto why = store::explain_format_0_file(options.file, text); !why.empty())
+        reject(options, why);
     std::string_view line{text};
     if (line.ends_with('\n')) line.remove_suffix(1);
     if (chain::is_proof(strip_disclosures(line))) return verify_proof(options, line);
