@@ -85,7 +85,7 @@ void check_database(const std::string& database_url, const CheckTrust& trust,
                     const CommonOptions& common) {
     const auto start = find_trusted_start(trust, common.home);
     const auto url = node_url(common);
-    postgres::Connection database{database_url};
+    postgres::Connection database{database_url, postgres::Connection::Access::read};
     postgres::Snapshot snapshot{database};
     const auto height = snapshot.cursor().height;
     if (height.value < 0) reject_database(common, "The database contains no block yet.");

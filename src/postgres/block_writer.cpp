@@ -23,11 +23,8 @@ std::string stored_block_id(Connection& database, base::Height height) {
 BlockWriter::BlockWriter(Connection& database, std::int64_t commit_blocks)
     : database_{database}, commit_blocks_{commit_blocks} {
     // `records` grows faster than its statistics, and the planner would scan it for each commit.
-    try {
-        database_.execute("SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off");
-    } catch (const DatabaseError& error) {
-        if (error.state().empty()) throw;  // other databases may lack these settings
-    }
+    database_.execute_if_supported(
+        "SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off");
     create_part(database_, SchemaPart::tables);
     height_ = read_cursor(database_).height;
     read_keys();

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "postgres/connection.hpp"
 
+#include <fmt/core.h>
 #include <libpq-fe.h>
 #include <poll.h>
 
-#include <array>
 #include <charconv>
 #include <optional>
 
@@ -34,17 +34,43 @@ DatabaseError error_of(const PGresult* result) {
                          state ? state : ""};
 }
 
-PGconn* open_connection(const std::string& url) {
-    // The URL overrides the settings before it.  Keepalives find a server that has disappeared.
-    const std::array keywords{"fallback_application_name",
-                              "connect_timeout",
-                              "keepalives_idle",
-                              "keepalives_interval",
-                              "dbname",
-                              "client_encoding",
-                              static_cast<const char*>(nullptr)};
-    const std::array values{"jotchain", "10", "30", "10", url.c_str(), "UTF8"};
+// Both ends give up a connection whose packets are lost for 30 s.  Keepalives find such a loss only
+// on an idle connection, and the user timeout only while sent data is not acknowledged.
+constexpr const char* kKeepaliveIdleSeconds = "10";
+constexpr const char* kKeepaliveIntervalSeconds = "5";
+constexpr const char* kKeepaliveCount = "4";
+constexpr const char* kUserTimeoutMs = "30000";
+
+PGconn* open_connection(const std::string& url, Connection::Access access) {
+    const std::pair<const char*, const char*> settings[]{
+        {"fallback_application_name", "jotchain"},
+        {"connect_timeout", "10"},
+        {"keepalives_idle", kKeepaliveIdleSeconds},
+        {"keepalives_interval", kKeepaliveIntervalSeconds},
+        {"keepalives_count", kKeepaliveCount},
+        {"tcp_user_timeout", kUserTimeoutMs},
+        {"target_session_attrs", access == Connection::Access::write ? "read-write" : nullptr},
+        {"dbname", url.c_str()},  // the URL overrides the settings before it
+        {"client_encoding", "UTF8"},
+        {nullptr, nullptr}};
+    std::vector<const char*> keywords;
+    std::vector<const char*> values;
+    for (const auto& [keyword, value] : settings) {
+        keywords.push_back(keyword);
+        values.push_back(value);
+    }
     return PQconnectdbParams(keywords.data(), values.data(), 1);
+}
+
+/// Without these settings, the session of a lost connection keeps its locks for two hours.  A value
+/// from the URL, or one that was set for the user or the database, stays.
+std::string server_timeouts_sql() {
+    return fmt::format(
+        R"(SELECT set_config(name, value, false) FROM pg_settings JOIN (VALUES
+               ('tcp_keepalives_idle', '{}'), ('tcp_keepalives_interval', '{}'),
+               ('tcp_keepalives_count', '{}'), ('tcp_user_timeout', '{}')) AS ours (name, value)
+           USING (name) WHERE source NOT IN ('client', 'user', 'database', 'database user'))",
+        kKeepaliveIdleSeconds, kKeepaliveIntervalSeconds, kKeepaliveCount, kUserTimeoutMs);
 }
 
 void visit_rows(const PGresult* result, std::size_t columns, const Connection::RowVisitor& visit) {
@@ -87,10 +113,12 @@ std::int64_t parse_integer(std::string_view text) {
     return number;
 }
 
-Connection::Connection(const std::string& url, std::stop_token stop)
-    : connection_{open_connection(url), PQfinish}, stop_{std::move(stop)} {
+Connection::Connection(const std::string& url, Access access, std::stop_token stop)
+    : connection_{open_connection(url, access), PQfinish}, stop_{std::move(stop)} {
     auto* connection = connection_.get();
-    if (PQstatus(connection) != CONNECTION_OK || PQsetnonblocking(connection, 1) != 0) fail();
+    if (PQstatus(connection) != CONNECTION_OK)  // the message has a line for each host
+        throw DatabaseError{"PostgreSQL: " + as_one_line(PQerrorMessage(connection))};
+    if (PQsetnonblocking(connection, 1) != 0) fail();
     PQsetNoticeProcessor(
         connection, [](void*, const char*) {}, nullptr);
     const char* encoding = PQparameterStatus(connection, "server_encoding");
@@ -99,6 +127,15 @@ Connection::Connection(const std::string& url, std::stop_token stop)
                        "Create one with `createdb --encoding UTF8 --template template0`."};
     // Other users could otherwise define operators that run with our rights, or hide rows from us.
     execute("SET search_path = pg_catalog, pg_temp; SET row_security = off");
+    execute_if_supported(server_timeouts_sql());
+}
+
+void Connection::execute_if_supported(const std::string& sql) {
+    try {
+        execute(sql);
+    } catch (const DatabaseError& error) {
+        if (error.state().empty()) throw;
+    }
 }
 
 void Connection::execute(const std::string& sql) { run(sql, {}, 0, nullptr); }

@@ -55,11 +55,15 @@ using Rows = std::vector<std::vector<std::string>>;
 /// `sql` may consist of several statements.  They form one transaction, unless one is open.
 class Connection {
   public:
+    /// Of several hosts in the URL, `write` chooses the first one that is not read-only.
+    enum class Access { read, write };
     /// A request to `stop` ends any wait for the server, except that of this constructor.
     /// Requires: the URL is valid.
-    explicit Connection(const std::string& url, std::stop_token stop = {});
+    Connection(const std::string& url, Access access, std::stop_token stop = {});
 
     void execute(const std::string& sql);
+    /// Ignores a refusal by the server.  For settings that other databases may lack.
+    void execute_if_supported(const std::string& sql);
     /// The n-th statement `COPY … FROM STDIN` gets the n-th text as its rows.
     void copy(const std::string& sql, std::span<const std::string_view> texts);
     /// Each row has this number of columns.  For results that fit into the memory.

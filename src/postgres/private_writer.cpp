@@ -50,7 +50,9 @@ bool has_pending_vacuum(Connection& database) {
 PrivateWriter::PrivateWriter(Connection& database) : database_{database} {
     create_part(database_, SchemaPart::private_values);
     if (!become_only_writer(database_))
-        throw DatabaseError{"Another `jotchain replicate --private` writes to this database."};
+        throw DatabaseError{
+            "Another `jotchain replicate --private` writes to this database. If it has lost its "
+            "connection, the server ends its session within a minute."};
     needs_vacuum_ = has_pending_vacuum(database_);
 }
 

@@ -24,7 +24,7 @@ std::string describe_seconds(std::int64_t seconds) {
 
 Session::Session(const Options& options, Log log, const std::stop_token& stop)
     : log_{std::move(log)},
-      database_{options.url, stop},
+      database_{options.url, Connection::Access::write, stop},
       blocks_{database_, options.commit_blocks} {
     if (options.has_private_values) private_values_.emplace(database_);
     backfill_.emplace(blocks_.height(), Clock::now());

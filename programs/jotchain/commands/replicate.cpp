@@ -47,7 +47,7 @@ node::ViewObserver start_replicator(const postgres::Options& options, const node
 
 /// Makes the command fail at once if the address, the password or the rights are wrong.
 void prepare_database(const std::string& url) {
-    postgres::Connection database{url};
+    postgres::Connection database{url, postgres::Connection::Access::write};
     postgres::create_part(database, postgres::SchemaPart::tables);
     postgres::read_cursor(database);
 }
@@ -74,7 +74,7 @@ void run_replicating_node(ReplicateOptions options) {
 
 void rewind_database(const ReplicateOptions& options) {
     const auto height = *options.rewind;
-    postgres::Connection database{options.database.url};
+    postgres::Connection database{options.database.url, postgres::Connection::Access::write};
     const auto removed = postgres::rewind(database, {height}).value - height;
     if (options.node.common.json)
         return print_json(base::Json::object({{"height", height}, {"removed", removed}}));
