@@ -22,6 +22,7 @@ HsmPin::HsmPin(const Pkcs11Uri& uri, const fs::path& folder)
 }
 
 void HsmPin::log_in(Pkcs11Session& session) {
+    if (has_unchecked_login_) check_failed_login(session);
     if (needs_terminal() && !kept_)
         ask(session);
     else
@@ -33,7 +34,19 @@ void HsmPin::log_in(Pkcs11Session& session) {
         session.log_in(pin);
     } catch (const PinError& error) {
         record_refusal(error.what());
+    } catch (const Error&) {
+        has_unchecked_login_ = true;
+        check_failed_login(session);
+        throw;
     }
+}
+
+void HsmPin::check_failed_login(const Pkcs11Session& session) {
+    const bool is_refused = session.has_counted_wrong_pin();
+    has_unchecked_login_ = false;
+    if (is_refused)
+        record_refusal("The login has failed, and the token \"" + token_ +
+                       "\" has counted a wrong PIN.");
 }
 
 void HsmPin::check_attempt(const Pkcs11Session& session) const {

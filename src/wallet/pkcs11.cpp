@@ -39,6 +39,9 @@ std::string_view explain(CK_RV result) {
         case CKR_KEY_SIZE_RANGE:
         case CKR_KEY_FUNCTION_NOT_PERMITTED:
             return "The HSM does not allow RS256 signatures with such a key. Check its policy.";
+        case CKR_FUNCTION_FAILED:  // AWS CloudHSM reports throttling with these two
+        case CKR_OPERATION_ACTIVE:
+            return "The HSM is busy or has failed. If this lasts, check its load and its log.";
         case CKR_DEVICE_MEMORY: return "The token is full. Delete keys that you do not need.";
         case CKR_TOKEN_WRITE_PROTECTED:
             return "The token is read-only. Create the key with the tools of the HSM, and use "
@@ -211,6 +214,19 @@ struct Pkcs11Session::Impl {
         number.resize(std::min<std::size_t>(attribute.ulValueLen, number.size()));
         return number.erase(0, number.find_first_not_of('\0'));
     }
+
+    bool needs_pin_for_each_signature() {
+        CK_BBOOL is_set = CK_FALSE;
+        auto attribute = number_attribute(CKA_ALWAYS_AUTHENTICATE, is_set);
+        return library->C_GetAttributeValue(session, find_key(), &attribute, 1) == CKR_OK &&
+               is_set != CK_FALSE;
+    }
+
+    [[nodiscard]] bool has_token_flag(CK_FLAGS any_of) const {
+        CK_TOKEN_INFO token{};
+        check_call(library->C_GetTokenInfo(slot, &token), "C_GetTokenInfo");
+        return (token.flags & any_of) != 0;
+    }
 };
 
 Pkcs11Session::Pkcs11Session(const Pkcs11Uri& uri, Access access)
@@ -222,10 +238,11 @@ Pkcs11Session::Pkcs11Session(const Pkcs11Uri& uri, Access access)
 
 Pkcs11Session::~Pkcs11Session() { impl_->library->C_CloseSession(impl_->session); }
 
-bool Pkcs11Session::is_final_try() const {
-    CK_TOKEN_INFO token{};
-    check_call(impl_->library->C_GetTokenInfo(impl_->slot, &token), "C_GetTokenInfo");
-    return (token.flags & CKF_USER_PIN_FINAL_TRY) != 0;
+bool Pkcs11Session::is_final_try() const { return impl_->has_token_flag(CKF_USER_PIN_FINAL_TRY); }
+
+bool Pkcs11Session::has_counted_wrong_pin() const {
+    return impl_->has_token_flag(CKF_USER_PIN_COUNT_LOW | CKF_USER_PIN_FINAL_TRY |
+                                 CKF_USER_PIN_LOCKED);
 }
 
 void Pkcs11Session::log_in(std::string_view pin) {
@@ -236,8 +253,8 @@ void Pkcs11Session::log_in(std::string_view pin) {
     if (result == CKR_PIN_LOCKED)
         throw PinError{"The token " + impl_->token_name +
                        " is locked. Its security officer can set a new PIN."};
-    // These results could also mean a wrong PIN, so the attempt must not be repeated.
-    if (result == CKR_FUNCTION_FAILED || result >= CKR_VENDOR_DEFINED)
+    // Such a result could also mean a wrong PIN, so the attempt must not be repeated.
+    if (result >= CKR_VENDOR_DEFINED)
         throw PinError{fmt::format("The token {} has refused the login with the code {:#x}.",
                                    impl_->token_name, result)};
     if (result != CKR_USER_ALREADY_LOGGED_IN) check_call(result, "C_Login");
@@ -253,15 +270,11 @@ void Pkcs11Session::generate_key(int bits) {
     auto size = static_cast<CK_ULONG>(bits);
     const auto label = impl_->uri.find("object").value_or("jotchain");
     const auto id = impl_->uri.find("id").value_or(random_bytes(16));
-    std::array public_key{text_attribute(CKA_LABEL, label),
-                          text_attribute(CKA_ID, id),
-                          number_attribute(CKA_TOKEN, yes),
-                          number_attribute(CKA_PRIVATE, no),
-                          number_attribute(CKA_VERIFY, yes),
-                          number_attribute(CKA_ENCRYPT, no),
-                          number_attribute(CKA_WRAP, no),
-                          number_attribute(CKA_MODULUS_BITS, size),
-                          text_attribute(CKA_PUBLIC_EXPONENT, kExponent)};
+    std::array public_key{
+        text_attribute(CKA_LABEL, label),         text_attribute(CKA_ID, id),
+        number_attribute(CKA_TOKEN, yes),         number_attribute(CKA_VERIFY, yes),
+        number_attribute(CKA_ENCRYPT, no),        number_attribute(CKA_WRAP, no),
+        number_attribute(CKA_MODULUS_BITS, size), text_attribute(CKA_PUBLIC_EXPONENT, kExponent)};
     std::array private_key{
         text_attribute(CKA_LABEL, label),     text_attribute(CKA_ID, id),
         number_attribute(CKA_TOKEN, yes),     number_attribute(CKA_PRIVATE, yes),
@@ -292,9 +305,14 @@ std::string Pkcs11Session::sign(std::string_view text) {
                "C_SignInit");
     std::string signature(kNumberBytesMax, '\0');
     CK_ULONG size = signature.size();
-    check_call(impl_->library->C_Sign(impl_->session, as_input(text), text.size(),
-                                      reinterpret_cast<CK_BYTE*>(signature.data()), &size),
-               "C_Sign");
+    const auto result = impl_->library->C_Sign(impl_->session, as_input(text), text.size(),
+                                               reinterpret_cast<CK_BYTE*>(signature.data()), &size);
+    if (result != CKR_OK && impl_->needs_pin_for_each_signature())
+        throw Error{"The key in the token " + impl_->token_name +
+                    " needs the PIN for each signature (CKA_ALWAYS_AUTHENTICATE), which jotchain "
+                    "does not support. Use a key without this attribute. `jotchain wallet new "
+                    "--hsm URI` creates one."};
+    check_call(result, "C_Sign");
     signature.resize(std::min<std::size_t>(size, signature.size()));
     return signature;
 }

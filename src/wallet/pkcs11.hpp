@@ -28,7 +28,9 @@ class Pkcs11Session {
 
     /// Returns true if one more wrong PIN would lock the token.
     [[nodiscard]] bool is_final_try() const;
-    /// Throws PinError if the token refuses the PIN.
+    /// Returns true if the token reports a wrong PIN since the last correct one.
+    [[nodiscard]] bool has_counted_wrong_pin() const;
+    /// Throws PinError if the token refuses the PIN, and Error if the login fails in another way.
     void log_in(std::string_view pin);
 
     // These functions concern the key of the URI.  They require `log_in`.
