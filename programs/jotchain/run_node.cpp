@@ -141,7 +141,8 @@ void add_node_options(Command& command, NodeOptions& options) {
         .add_text("--listen ADDRESS", node.listen,
                   "local address for connections of peers; 0.0.0.0 allows other machines, and "
                   ":: allows them with IPv6 too")
-        .if_wrong("With a loopback address, no other machine can connect to the node. With a "
+        .if_wrong("With a loopback address, no other machine can connect to the node, and the "
+                  "traffic of --tracker, --dht, --lsd and --upnp stays on this machine. With a "
                   "public address, anyone who has the magnet link can read the ledger from it.");
     command
         .add_number("--port PORT", node.swarm_port, {-1, kPortMax},
@@ -156,9 +157,12 @@ void add_node_options(Command& command, NodeOptions& options) {
         .if_wrong("Nodes that join with the link cannot reach this node.");
     command.add_list("--peer HOST:PORT", node.peers, "also connect to this peer")
         .if_empty("The node uses the peers that it has saved or found in the magnet link.");
-    command.add_list("--tracker URL", node.trackers, "also find peers with this BitTorrent tracker")
+    command
+        .add_list("--tracker URL", node.trackers,
+                  "also find peers with this BitTorrent tracker; can be repeated, and the node "
+                  "announces itself to all")
         .if_wrong("The tracker learns the network's info-hash, with which its operator can "
-                  "download the ledger.");
+                  "download the ledger. The log reports a tracker that fails.");
     command
         .add_flag("--lsd", options.lsd,
                   "always or never search for peers in the local network (BEP 14), which "

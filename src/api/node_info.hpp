@@ -61,6 +61,9 @@ struct StorageInfo {
     bool is_disk_low = false;           // the node does not mine, vote or accept transactions
     bool is_disk_full = false;          // a write has failed, and the node waits to repeat it
     std::int64_t resume_bytes = 0;      // the free space with which it resumes
+    /// The time for which the thread that saves has made no progress if that is too long, otherwise
+    /// 0.
+    std::int64_t saver_stalled_seconds = 0;
     /// Set while the node executes the blocks on its disk again.
     std::optional<std::int64_t> rebuilt_percent;
     std::vector<std::string> damaged_files;  // that the node has not repaired yet
@@ -107,6 +110,7 @@ struct NodeInfo {
     std::string v1_magnet;
     bool magnet_is_local = false;  // the link works only on this machine
     bool listens_locally = false;  // other machines cannot connect to the swarm
+    bool tracker_fails = false;
     std::int64_t swarm_port = 0;
     std::int64_t api_port = 0;
     TlsInfo tls;

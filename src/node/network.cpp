@@ -22,6 +22,8 @@ Network::Network(const Options& options, const base::TorrentId& genesis, std::st
       known_peers_{dir} {
     links_.magnet.id = genesis;
     links_.magnet.trackers = options.trackers;
+    if (const auto text = describe_loopback_conflict(options); !text.empty())
+        log.write("listens_locally", text, base::Json::object(), Level::warning);
 }
 
 void Network::download_genesis(const wire::Magnet& link, Heartbeat& heartbeat) {
@@ -37,6 +39,7 @@ void Network::download_genesis(const wire::Magnet& link, Heartbeat& heartbeat) {
         report.update();
         if (steady_clock::now() >= next_line) {
             files_.log_progress();
+            tracker_log_.update(torrents_.tracker_results());
             next_line += std::chrono::seconds{1};
         }
         const auto* event = next ? std::get_if<wire::SwarmEvent>(&*next) : nullptr;
@@ -105,6 +108,8 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     info.listens_locally = wire::is_loopback(addresses_of(options_.listen).front() + ":1");
     info.swarm_port = torrents_.port();
     describe_swarm(info, stats);
+    tracker_log_.update(torrents_.tracker_results());
+    info.tracker_fails = tracker_log_.has_failures();
     info.downloads = files_.downloads();
     info.torrent_files = files_.torrent_files();
 }

@@ -9,6 +9,7 @@
 #include "node/heartbeat.hpp"
 #include "node/invite_links.hpp"
 #include "node/known_peers.hpp"
+#include "node/peer_search.hpp"
 #include "node/torrent_files.hpp"
 
 namespace node {
@@ -57,6 +58,7 @@ class Network {
     TorrentFiles files_;
     KnownPeers known_peers_;
     InviteLinks links_;
+    TrackerLog tracker_log_{log_};
     std::map<wire::PeerId, std::string> addresses_;  // of the connected peers
     std::vector<wire::SwarmEvent> early_events_;
 };

@@ -96,6 +96,9 @@ Pack settings(const SwarmOptions& options, int port) {
     s.set_int(Pack::unchoke_slots_limit, -1);
     s.set_int(Pack::max_peerlist_size, 1'000);
     s.set_int(Pack::listen_queue_size, 2'048);
+    // Otherwise only the first tracker that answers learns of this node.
+    s.set_bool(Pack::announce_to_all_trackers, true);
+    s.set_bool(Pack::announce_to_all_tiers, true);
     s.set_int(Pack::stop_tracker_timeout, 1);
     s.set_int(Pack::connection_speed, 200);
     s.set_int(Pack::upload_rate_limit, bytes_per_second(options.upload_limit));

@@ -61,6 +61,12 @@ struct DialAttempt {
     std::string outcome;  // such as "Connection refused"
 };
 
+/// The result of the last announce of the genesis torrent to a tracker.
+struct TrackerResult {
+    std::string url;
+    std::string error;  // empty if it has worked; the tracker can choose this text
+};
+
 struct SwarmStats {
     std::vector<PeerStats> peers;
     std::vector<TorrentStats> torrents;
@@ -121,6 +127,8 @@ class TorrentSwarm final : public wire::Swarm {
     /// Returns the result for each address that was passed to `connect`.  This explains why the
     /// genesis file has not arrived.  After it is complete, the results are no longer kept.
     [[nodiscard]] std::vector<DialAttempt> attempts() const;
+    /// Leaves out the trackers that have no result yet.  Blocks like `stats` if there are trackers.
+    [[nodiscard]] std::vector<TrackerResult> tracker_results() const;
     [[nodiscard]] int port() const;
     /// Blocks for some milliseconds, until the thread of libtorrent has answered.
     [[nodiscard]] SwarmStats stats() const;

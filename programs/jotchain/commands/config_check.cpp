@@ -9,6 +9,7 @@
 #include <iterator>
 
 #include "base/nearest.hpp"
+#include "node/peer_search.hpp"
 #include "programs/jotchain/config_file.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -118,8 +119,9 @@ void check_configuration(NodeOptions& options) {
         print_configuration_json(options.configuration, problems);
     } else {
         print_configuration(options, !problems.empty());
-        if (const auto note = describe_unread_service_file(options); !note.empty())
-            print_error("note: " + note);
+        for (const auto& note : {describe_unread_service_file(options),
+                                 node::describe_loopback_conflict(options.node)})
+            if (!note.empty()) print_error("note: " + note);
         for (const auto& problem : problems) print_error("problem: " + problem);
     }
     if (!problems.empty()) throw ExitCode{1};
