@@ -24,9 +24,15 @@ Response check_fails(const std::string& reason) {
     return problem(503, "Service Unavailable", reason);
 }
 
+/// Returns an empty text if no thread hangs.
 std::string describe_stall(const NodeInfo& info) {
-    return "The loop of the node has not finished a step for " +
-           duration_text(info.stalled_seconds) + '.';
+    if (info.stalled_seconds > 0)
+        return "The loop of the node has not finished a step for " +
+               duration_text(info.stalled_seconds) + '.';
+    if (info.storage.saver_stalled_seconds > 0)
+        return "The thread that saves the state has made no progress for " +
+               duration_text(info.storage.saver_stalled_seconds) + '.';
+    return {};
 }
 
 std::string describe_pauses(const engine::Pauses& pauses) {
@@ -60,7 +66,7 @@ bool is_behind_peers(const engine::View& view, const NodeInfo& info) {
 
 /// Returns an empty text if the node is ready.
 std::string why_not_ready(const engine::View& view, const NodeInfo& info) {
-    if (info.stalled_seconds > 0) return describe_stall(info);
+    if (auto stall = describe_stall(info); !stall.empty()) return stall;
     if (info.storage.is_disk_full) return "The disk is full.";
     if (view.pauses.any()) return describe_pauses(view.pauses);
     if (!ledger::supports_protocol(view.tip->rules.version))
@@ -78,7 +84,7 @@ std::string why_not_ready(const engine::View& view, const NodeInfo& info) {
 }  // namespace
 
 Response health_response(const NodeInfo& info) {
-    if (info.stalled_seconds > 0) return check_fails(describe_stall(info));
+    if (const auto stall = describe_stall(info); !stall.empty()) return check_fails(stall);
     if (info.storage.rebuilt_percent)
         return check_passes("The node rebuilds its state, and has done about " +
                             std::to_string(*info.storage.rebuilt_percent) + " %.");

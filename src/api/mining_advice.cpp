@@ -41,6 +41,8 @@ MinerState state_of_own_miner(const engine::View& view, const NodeInfo& info) {
                     std::to_string(chain::next_difficulty(chain::header_parent(*view.tip),
                                                           view.tip->params())),
                 true};
+    if (view.pauses.has(engine::Pause::saving_behind))
+        return {"is this node, which waits until its disk has saved the final blocks"};
     if (view.ready_peers == 0 && !info.alone && !view.is_only_miner)
         return {"is this node, which waits for a peer"};
     return {"is this node, which has paused its miner"};

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "api/time_text.hpp"
+
 namespace api {
 
 using base::Json;
@@ -62,6 +64,12 @@ Json storage_document(const StorageInfo& storage) {
 std::vector<std::string> storage_advice(const NodeInfo& info) {
     const auto& storage = info.storage;
     std::vector<std::string> sentences;
+    if (storage.saver_stalled_seconds > 0)
+        sentences.push_back(
+            "This node hangs: the thread that saves its state has made no progress for " +
+            duration_text(storage.saver_stalled_seconds) +
+            ". The node takes no more blocks once too many are unsaved. Check that its disk "
+            "answers. If it still hangs, restart it. Its blocks are safe in blocks.log.");
     if (auto text = disk_advice(info)) sentences.push_back(std::move(*text));
     if (storage.base_needs_bytes > 0)
         sentences.push_back("Free " + mib_rounded_up(storage.base_needs_bytes) +

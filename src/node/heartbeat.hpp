@@ -16,9 +16,10 @@ class Heartbeat {
   public:
     explicit Heartbeat(ServiceManager& manager) : manager_{manager} {}
 
-    void beat() {
+    /// While the saver hangs, the watchdog is not fed, so that systemd restarts the node.
+    void beat(bool is_saver_stalled = false) {
         last_ = Clock::now();
-        manager_.keep_alive();
+        if (!is_saver_stalled) manager_.keep_alive();
     }
     /// The time since the last beat.  Any thread may call this.
     [[nodiscard]] std::chrono::seconds silence() const {

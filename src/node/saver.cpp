@@ -7,6 +7,8 @@
 #include <iterator>
 #include <utility>
 
+#include "store/disk_progress.hpp"
+
 namespace node {
 
 Saver::Saver(StoreTasks tasks, std::function<void()> on_change)
@@ -46,6 +48,7 @@ api::StorageInfo Saver::info() const {
 
 void Saver::run(const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), "saver");
+    store::disk_progress = &progress_;
     try {
         for (; !stop.stop_requested(); wait_for_requests(stop)) publish(tasks_.run_round());
         tasks_.record_clean_exit();
@@ -69,6 +72,7 @@ void Saver::wait_for_requests(const std::stop_token& stop) {
 }
 
 void Saver::publish(StoreResults results) {
+    ++progress_;
     auto now = tasks_.info();
     std::unique_lock lock{mutex_};
     const bool has_changed =

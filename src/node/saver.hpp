@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <atomic>
 #include <condition_variable>
 #include <exception>
 #include <functional>
@@ -23,6 +24,9 @@ class Saver {
     /// Returns the results since the last call.  Throws the exception that has ended the thread.
     StoreResults take_results();
     [[nodiscard]] api::StorageInfo info() const;
+    /// Rises with each operation on the disk and with each round.  An idle thread makes one round
+    /// per second.
+    [[nodiscard]] std::uint64_t progress() const { return progress_; }
 
   private:
     struct Requests {
@@ -43,6 +47,7 @@ class Saver {
     StoreResults results_;
     api::StorageInfo info_;
     std::exception_ptr failure_;
+    std::atomic<std::uint64_t> progress_{0};
     std::jthread thread_;
 };
 

@@ -50,7 +50,19 @@ void Storage::set_final(const chain::ValidBlockPtr& final) {
     saver_.save(final);
 }
 
+void Storage::watch_saver() {
+    const bool was_stalled = is_saver_stalled();
+    saver_watch_.look(saver_.progress(), StallWatch::Clock::now());
+    if (is_saver_stalled() == was_stalled) return;
+    if (was_stalled) return log_.write("saver_resumed", "The node saves its state again.");
+    log_.write("saver_stalled",
+               "The thread that saves the state hangs. Check that the disk of " + home_ +
+                   " answers.",
+               Json::object(), Level::error);
+}
+
 StoreResults Storage::take_results() {
+    watch_saver();
     const auto saved = saver_.info().saved;
     while (!unsaved_.empty() && unsaved_.begin()->first <= saved)
         unsaved_bytes_ -= unsaved_.extract(unsaved_.begin()).mapped();
@@ -86,6 +98,7 @@ bool Storage::log_repairs() {
 api::StorageInfo Storage::info() const {
     auto info = saver_.info();
     info.repairs = rewritten_files_;
+    info.saver_stalled_seconds = saver_watch_.stalled_seconds();
     for (auto& damage : store_.damage()) info.damaged_files.push_back(std::move(damage.path));
     return info;
 }

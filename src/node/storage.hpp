@@ -6,6 +6,7 @@
 
 #include "engine/event.hpp"
 #include "node/saver.hpp"
+#include "node/stall_watch.hpp"
 
 namespace node {
 
@@ -24,11 +25,13 @@ class Storage {
     void append(const engine::StoreBlock& block);
     /// Lets the thread save this block if it is new.  Requires: the block is in `blocks.log`.
     void set_final(const chain::ValidBlockPtr& final);
-    /// Throws ledger::DamagedFile if the state must be rebuilt.
+    /// Also looks whether the thread hangs, so call it at least once a second.  Throws
+    /// ledger::DamagedFile if the state must be rebuilt.
     StoreResults take_results();
     /// Returns true if the final blocks that are not saved yet need too much memory.
     [[nodiscard]] bool is_behind() const;
     [[nodiscard]] bool is_disk_low() const { return saver_.info().is_disk_low; }
+    [[nodiscard]] bool is_saver_stalled() const { return saver_watch_.stalled_seconds() > 0; }
     /// Logs what the store has repaired by itself.  Returns true if a file was damaged.
     bool log_repairs();
     [[nodiscard]] api::StorageInfo info() const;
@@ -37,6 +40,8 @@ class Storage {
     Saver& saver() { return saver_; }
 
   private:
+    void watch_saver();
+
     std::string home_;
     chain_store::ChainStore& store_;
     const Logger& log_;
@@ -47,6 +52,7 @@ class Storage {
     std::map<base::Height, std::int64_t> unsaved_;
     std::int64_t unsaved_bytes_ = 0;
     std::int64_t rewritten_files_ = 0;  // after damage
+    StallWatch saver_watch_;
     Saver saver_;
 };
 

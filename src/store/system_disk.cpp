@@ -12,6 +12,7 @@
 #include <filesystem>
 
 #include "base/assert.hpp"
+#include "store/disk_progress.hpp"
 
 namespace store {
 
@@ -39,6 +40,7 @@ class SystemFile final : public disk::File {
     SystemFile(int fd, const std::string& path) : fd_{fd} {
         if (fd_ < 0) throw_disk_error(path);
         path_ = path;
+        count_disk_progress();
     }
     SystemFile(const SystemFile&) = delete;
     SystemFile& operator=(const SystemFile&) = delete;
@@ -47,6 +49,7 @@ class SystemFile final : public disk::File {
     [[nodiscard]] std::uint64_t size() const override {
         struct stat info {};
         if (::fstat(fd_, &info) != 0) throw_disk_error(path_);
+        count_disk_progress();  // each read and each append begins here
         return static_cast<std::uint64_t>(info.st_size);
     }
 
@@ -94,6 +97,7 @@ class SystemFile final : public disk::File {
     void sync() override {
         while (::fdatasync(fd_) != 0)
             if (errno != EINTR) exit_after_disk_error(path_);
+        count_disk_progress();
     }
 
   private:
@@ -130,6 +134,7 @@ bool SystemDisk::link(const std::string& from, const std::string& to) {
 void SystemDisk::remove(const std::string& path) {
     JOT_ASSERT(!path.empty());
     std::filesystem::remove_all(full(path));
+    count_disk_progress();
 }
 
 bool SystemDisk::exists(const std::string& path) const {
@@ -161,6 +166,7 @@ void SystemDisk::sync_folder(const std::string& folder) {
     while (::fsync(fd) != 0)
         if (errno != EINTR) exit_after_disk_error(name);
     ::close(fd);
+    count_disk_progress();
 }
 
 std::uint64_t SystemDisk::free_bytes() const { return std::filesystem::space(root_).available; }
