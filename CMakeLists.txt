@@ -45,6 +45,7 @@ pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(toml REQUIRED IMPORTED_TARGET tomlplusplus)
 pkg_check_modules(prometheus REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 pkg_check_modules(libpq REQUIRED IMPORTED_TARGET libpq)
+pkg_check_modules(libcurl REQUIRED IMPORTED_TARGET libcurl>=7.84)
 pkg_check_modules(p11kit REQUIRED p11-kit-1)  # only for its PKCS#11 header
 add_library(jot_allocator INTERFACE)  # see docs/decisions/0010-jemalloc.md
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")

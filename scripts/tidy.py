@@ -25,7 +25,7 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "jemalloc/": "node/store_ta
            "openssl/": "base jose wallet node/http_tls swarm/tls",
            "CLI/": "programs/jotchain/command_line", "p11-kit/": "wallet/pkcs11",
            "toml++/": "programs/jotchain/config_file", "prometheus/": "node/metrics_text",
-           "libpq-fe.h": "postgres/connection"}
+           "libpq-fe.h": "postgres/connection", "curl/": "node/http_client"}
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"

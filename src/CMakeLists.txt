@@ -31,7 +31,7 @@ jot_module(wallet             USES base jose                         LINKS OpenS
 jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               disk chain_store
                          TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads PkgConfig::prometheus
-                                                 jot_allocator jot_node_inputs)
+                                                 PkgConfig::libcurl jot_allocator jot_node_inputs)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)

@@ -9,6 +9,20 @@
 
 namespace programs {
 
+namespace {
+
+std::string download_torrent(const std::string& url) {
+    // The file decides which network is joined, so an unknown certificate is not enough.
+    auto reply =
+        node::http_request("GET", url, {}, node::kHttpTimeoutSeconds, node::FirstUse::refuse);
+    if (reply.status != 200)
+        throw RefusedError{url + " answered with HTTP status " + std::to_string(reply.status) +
+                           " instead of a .torrent file. Check the address."};
+    return std::move(reply.body);
+}
+
+}  // namespace
+
 wire::Magnet read_join_link(const std::string& link, std::vector<std::string>& trackers) {
     if (link.empty())
         throw UsageError{"The link is empty. If another command should have printed it, check that "
@@ -23,11 +37,7 @@ wire::Magnet read_join_link(const std::string& link, std::vector<std::string>& t
         return *magnet;
     }
     const bool remote = link.starts_with("http://") || link.starts_with("https://");
-    // The file decides which network is joined, so an unknown certificate is not enough.
-    const std::string text = remote ? node::http_request("GET", link, {}, node::kHttpTimeoutSeconds,
-                                                         node::FirstUse::refuse)
-                                          .body
-                                    : read_text(link);
+    const std::string text = remote ? download_torrent(link) : read_text(link);
     const auto torrent = base::read_torrent(text);
     if (!torrent || !torrent->v2)
         throw RefusedError{

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
+// The HTTP client, on top of libcurl.
+//
+// libcurl neither validates certificates nor follows redirects here.  It cannot accept "an
+// authority or a pin", and each address that a redirect names must pass the same checks as the
+// first one.
 #include "node/http_client.hpp"
 
-#include <netdb.h>
-#include <sys/socket.h>
-#include <sys/time.h>
-#include <unistd.h>
+#include <curl/curl.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <cctype>
-#include <cerrno>
 #include <charconv>
 #include <cstddef>
-#include <cstdint>
-#include <optional>
+#include <exception>
+#include <memory>
 
 #include "node/addresses.hpp"
 #include "node/certificate_pin.hpp"
@@ -22,171 +24,267 @@ namespace node {
 
 namespace {
 
-constexpr std::size_t kReplyBytesMax = 64 << 20;
+constexpr std::size_t kReplyBytesMax = 64 << 20;  // with the headers
+constexpr int kRedirectsMax = 5;
+/// A server that sends slowly can make a request last this many times its timeout.
+constexpr long kTimeoutsPerRequest = 15;
 
-struct Socket {
-    int fd = -1;
-    Socket() = default;
-    Socket(const Socket&) = delete;
-    Socket& operator=(const Socket&) = delete;
-    ~Socket() {
-        if (fd >= 0) ::close(fd);
-    }
-};
-
-struct Address {
-    bool tls = false;
-    std::string host_port;  // as in the Host header
-    std::string host;       // without brackets
-    std::string port;
-    std::string path;
-
-    [[nodiscard]] std::string origin() const { return (tls ? "https://" : "http://") + host_port; }
-};
+template <class Type, void (*release)(Type*)>
+using CurlPtr = std::unique_ptr<Type, std::integral_constant<decltype(release), release>>;
 
 /// Other characters could end a line of the request and begin another header.
 bool is_visible_ascii(std::string_view text) {
     return std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
 }
 
-Address parse_url(const std::string& url) {
-    Address to;
-    to.tls = url.starts_with("https://");
-    if (!to.tls && !url.starts_with("http://"))
-        throw ConnectionError{"This address does not begin with http:// or https://: " + url};
-    const auto rest = url.substr(url.find("//") + 2);
-    const auto slash = std::min(rest.find('/'), rest.size());
-    to.host_port = rest.substr(0, slash);
-    to.path = slash < rest.size() ? rest.substr(slash) : "/";
-    const auto colon = to.host_port.rfind(':');
-    const bool ported = colon != std::string::npos && !to.host_port.ends_with(']');
-    to.host = to.host_port.substr(0, ported ? colon : std::string::npos);
-    if (to.host.starts_with('[') && to.host.ends_with(']'))
-        to.host = to.host.substr(1, to.host.size() - 2);
-    to.port = ported ? to.host_port.substr(colon + 1) : (to.tls ? "443" : "80");
-    // Each server has one spelling, because another one would have another pin.
-    for (char& c : to.host) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    std::uint16_t port = 0;
-    std::from_chars(to.port.data(), to.port.data() + to.port.size(), port);
-    if (to.host.empty() || to.port != std::to_string(port) || !is_visible_ascii(to.host) ||
-        to.path.find_first_of("\r\n") != std::string::npos)
-        throw ConnectionError{"This address does not have the form https://HOST:PORT/PATH: " + url};
-    if (!to.tls && !is_loopback_host(to.host))
-        throw ConnectionError{
-            "Others could read and change a request to " + to.origin() +
-            ", so http:// is allowed only for localhost and loopback addresses. Use https://" +
-            to.host_port + '.'};
-    return to;
-}
-
-void connect(Socket& socket, const Address& to, int timeout_seconds) {
-    addrinfo hints{};
-    hints.ai_socktype = SOCK_STREAM;
-    addrinfo* found = nullptr;
-    if (::getaddrinfo(to.host.c_str(), to.port.c_str(), &hints, &found) == 0) {
-        for (const addrinfo* at = found; at != nullptr && socket.fd < 0; at = at->ai_next) {
-            socket.fd = ::socket(at->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-            const timeval limit{timeout_seconds, 0};
-            ::setsockopt(socket.fd, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
-            ::setsockopt(socket.fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
-            if (::connect(socket.fd, at->ai_addr, at->ai_addrlen) == 0) continue;
-            ::close(socket.fd);
-            socket.fd = -1;
-        }
-        ::freeaddrinfo(found);
+/// A URL to which requests may be sent.  libcurl connects to the host that was checked here.
+class HttpUrl {
+  public:
+    explicit HttpUrl(const std::string& text) {
+        if (!text.starts_with("https://") && !text.starts_with("http://"))
+            throw ConnectionError{"This address does not begin with http:// or https://: " + text};
+        const ConnectionError malformed{
+            "This address does not have the form https://HOST:PORT/PATH: " + text};
+        if (text.contains('\0') ||
+            curl_url_set(parts_.get(), CURLUPART_URL, text.c_str(), CURLU_PATH_AS_IS) != CURLUE_OK)
+            throw malformed;
+        if (!is_tls() && !is_loopback_host(host()))
+            throw ConnectionError{fmt::format(
+                "Others could read and change a request to {}, so http:// is allowed only for "
+                "localhost and loopback addresses. Use https://.",
+                origin())};
+        if (!is_visible_ascii(host()) || !part(CURLUPART_USER).empty() ||
+            !part(CURLUPART_PASSWORD).empty())
+            throw malformed;
     }
-    if (socket.fd < 0)
-        throw ConnectionError{"No node answers at " + to.origin() + ". Is it running?"};
+
+    [[nodiscard]] CURLU* handle() const { return parts_.get(); }
+    [[nodiscard]] bool is_tls() const { return part(CURLUPART_SCHEME) == "https"; }
+    [[nodiscard]] std::string origin() const {
+        return part(CURLUPART_SCHEME) + "://" + host_port();
+    }
+    /// Each server has one spelling, because another one would have another pin.
+    [[nodiscard]] std::string host_port() const {
+        return (host().contains(':') ? '[' + host() + ']' : host()) + ':' + part(CURLUPART_PORT);
+    }
+    /// In lower case, without brackets and without a dot at the end.
+    [[nodiscard]] std::string host() const {
+        auto host = part(CURLUPART_HOST);
+        for (char& c : host) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+        if (host.ends_with('.') && is_tls()) host.pop_back();
+        return host.starts_with('[') ? host.substr(1, host.size() - 2) : host;
+    }
+
+  private:
+    [[nodiscard]] std::string part(CURLUPart which) const {
+        char* value = nullptr;
+        if (curl_url_get(parts_.get(), which, &value, CURLU_DEFAULT_PORT) != CURLUE_OK) return {};
+        const CurlPtr<void, curl_free> owner{value};
+        return value;
+    }
+
+    CurlPtr<CURLU, curl_url_cleanup> parts_{curl_url()};
+};
+
+CURL* create_curl_handle() {
+    static const bool is_usable =
+        curl_global_sslset(CURLSSLBACKEND_OPENSSL, nullptr, nullptr) == CURLSSLSET_OK &&
+        curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK;
+    CURL* handle = is_usable ? curl_easy_init() : nullptr;
+    if (handle == nullptr) throw ConnectionError{"libcurl with OpenSSL is not available."};
+    return handle;
 }
 
-/// `name` must be lowercase.  Returns an empty string if there is no such header.
-std::string header_value(std::string_view head, std::string_view name) {
-    const auto lower = [](char c) {
-        return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+/// One request on its own connection.  libcurl would repeat a request, even a POST, if a connection
+/// that it uses again breaks.
+class HttpTransfer {
+  public:
+    HttpTransfer(const HttpUrl& url, int timeout_seconds, FirstUse first_use)
+        : url_{url}, timeout_seconds_{timeout_seconds}, first_use_{first_use} {
+        set(CURLOPT_CURLU, url.handle());
+        set(CURLOPT_PATH_AS_IS, 1L);
+        set(CURLOPT_PROXY, "");  // ignores http_proxy and its relatives
+        set(CURLOPT_NOSIGNAL, 1L);
+        set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
+        set(CURLOPT_CONNECTTIMEOUT, timeout_seconds_);
+        set(CURLOPT_LOW_SPEED_LIMIT, 1L);
+        set(CURLOPT_LOW_SPEED_TIME, timeout_seconds_);
+        set(CURLOPT_TIMEOUT, timeout_seconds_ * kTimeoutsPerRequest);
+        set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
+        set(CURLOPT_SSL_VERIFYPEER, 0L);  // see `check_server`
+        set(CURLOPT_SSL_VERIFYHOST, 0L);
+        set(CURLOPT_CAINFO, static_cast<const char*>(nullptr));
+        set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+        set(CURLOPT_PREREQFUNCTION, &check_server);
+        set(CURLOPT_HEADERFUNCTION, &receive<false>);
+        set(CURLOPT_WRITEFUNCTION, &receive<true>);
+        for (const auto option : {CURLOPT_PREREQDATA, CURLOPT_HEADERDATA, CURLOPT_WRITEDATA})
+            set(option, this);
+    }
+
+    HttpReply perform(const std::string& method, const HttpBody& body) {
+        set(CURLOPT_CUSTOMREQUEST, method.c_str());
+        if (method == "HEAD") set(CURLOPT_NOBODY, 1L);
+        if (method != "GET" && method != "HEAD") {
+            set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(body.bytes.size()));
+            set(CURLOPT_POSTFIELDS, body.bytes.empty() ? "" : body.bytes.data());
+        }
+        // libcurl leaves out a header without a value.
+        add_header("Expect", "");
+        add_header("Connection", "close");
+        add_header("Content-Type", std::string{body.type});
+        add_header("Authorization",
+                   body.bearer.empty() ? "" : "Bearer " + std::string{body.bearer});
+        set(CURLOPT_HTTPHEADER, headers_.get());
+        const auto result = curl_easy_perform(curl_.get());
+        if (error_) std::rethrow_exception(error_);
+        if (result != CURLE_OK) throw ConnectionError{describe_failure(result)};
+        reply_.status = static_cast<int>(info<long>(CURLINFO_RESPONSE_CODE));
+        reply_.type = header("Content-Type");
+        const auto retry = header("Retry-After");
+        std::from_chars(retry.data(), retry.data() + retry.size(), reply_.retry_after_seconds);
+        return std::move(reply_);
+    }
+
+    /// Returns the absolute URL that a redirect names, or an empty string.
+    [[nodiscard]] std::string location() const {
+        const auto* url = info<char*>(CURLINFO_REDIRECT_URL);
+        return url == nullptr ? "" : url;
+    }
+
+  private:
+    template <class Value>
+    void set(CURLoption option, Value value) {
+        if (const auto result = curl_easy_setopt(curl_.get(), option, value); result != CURLE_OK)
+            throw ConnectionError{describe_failure(result)};
+    }
+
+    template <class Value>
+    [[nodiscard]] Value info(CURLINFO what) const {
+        Value value{};
+        curl_easy_getinfo(curl_.get(), what, &value);
+        return value;
+    }
+
+    void add_header(const std::string& name, const std::string& value) {
+        auto* list = curl_slist_append(headers_.get(), (name + ": " + value).c_str());
+        if (list == nullptr) throw std::bad_alloc{};
+        if (!headers_) headers_.reset(list);
+    }
+
+    [[nodiscard]] std::string header(const char* name) const {
+        curl_header* found = nullptr;
+        const auto result = curl_easy_header(curl_.get(), name, 0, CURLH_HEADER, -1, &found);
+        return result == CURLHE_OK ? found->value : "";
+    }
+
+    /// Exceptions must not pass through libcurl.  Returns false after one.
+    bool call(const auto& function) {
+        try {
+            function();
+        } catch (...) {
+            error_ = std::current_exception();
+        }
+        return !error_;
+    }
+
+    /// libcurl calls this after the handshake, and before it sends the request.
+    static int check_server(void* transfer, char*, char*, int, int) {
+        auto& self = *static_cast<HttpTransfer*>(transfer);
+        const bool is_accepted = self.call([&self] {
+            if (!self.url_.is_tls()) return;
+            const auto* session = self.info<curl_tlssessioninfo*>(CURLINFO_TLS_SSL_PTR);
+            CertificatePin{self.url_.host_port()}.check(
+                inspect_server(session->internals, self.url_.host()), self.first_use_);
+        });
+        return is_accepted ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
+    }
+
+    template <bool is_body>
+    static std::size_t receive(char* bytes, std::size_t, std::size_t size, void* transfer) {
+        auto& self = *static_cast<HttpTransfer*>(transfer);
+        const bool fits = self.call([&] {
+            if ((self.received_bytes_ += size) > kReplyBytesMax)
+                throw ConnectionError{"The response of " + self.url_.origin() +
+                                      " is larger than 64 MiB."};
+            if (is_body) self.reply_.body.append(bytes, size);
+        });
+        return fits ? size : 0;
+    }
+
+    [[nodiscard]] std::string describe_failure(CURLcode result) const {
+        const auto origin = url_.origin();
+        switch (result) {
+            case CURLE_COULDNT_RESOLVE_HOST:
+            case CURLE_COULDNT_CONNECT: return "No node answers at " + origin + ". Is it running?";
+            case CURLE_OPERATION_TIMEDOUT:
+                return fmt::format("{} did not respond within {} s, or sent too slowly.", origin,
+                                   timeout_seconds_);
+            case CURLE_SSL_CONNECT_ERROR:
+                return "The TLS handshake with " + url_.host() +
+                       " failed. The server does not support TLS 1.2 or 1.3, or has too many "
+                       "connections. A node that listens only on loopback has an address that "
+                       "begins with http://.";
+            case CURLE_GOT_NOTHING:
+            case CURLE_PARTIAL_FILE:
+            case CURLE_SEND_ERROR:
+            case CURLE_RECV_ERROR:
+                return origin + " closed the connection before the response was complete.";
+            case CURLE_UNSUPPORTED_PROTOCOL:
+            case CURLE_WEIRD_SERVER_REPLY: return "The response of " + origin + " is not HTTP.";
+            default: return "The request to " + origin + " failed: " + curl_easy_strerror(result);
+        }
+    }
+
+    const HttpUrl& url_;
+    long timeout_seconds_;
+    FirstUse first_use_;
+    CurlPtr<curl_slist, curl_slist_free_all> headers_;
+    CurlPtr<CURL, curl_easy_cleanup> curl_{create_curl_handle()};
+    HttpReply reply_;
+    std::size_t received_bytes_ = 0;
+    std::exception_ptr error_;
+};
+
+/// Throws ConnectionError if the redirect must not be followed.
+HttpUrl accept_redirect(const HttpUrl& from, const std::string& location, int status,
+                        std::string_view method, const HttpBody& body) {
+    if (!is_visible_ascii(location))
+        throw ConnectionError{from.origin() + " redirects to an address that is not valid."};
+    const auto refuse = [&](const char* why) {
+        return ConnectionError{fmt::format("{} redirects to {}, but {}. If you trust that address, "
+                                           "use it instead.",
+                                           from.origin(), location, why)};
     };
-    while (!head.empty()) {
-        const auto end = std::min(head.find("\r\n"), head.size());
-        const auto line = head.substr(0, end);
-        head.remove_prefix(std::min(end + 2, head.size()));
-        if (line.size() > name.size() && line[name.size()] == ':' &&
-            std::ranges::equal(line.substr(0, name.size()), name, {}, lower)) {
-            auto value = line.substr(name.size() + 1);
-            while (value.starts_with(' ')) value.remove_prefix(1);
-            return std::string{value};
-        }
-    }
-    return {};
+    if (from.is_tls() && !location.starts_with("https://")) throw refuse("that is not HTTPS");
+    HttpUrl to{location};
+    const bool only_reads = method == "GET" || method == "HEAD";
+    if (to.origin() != from.origin() && (!only_reads || !body.bearer.empty()))
+        throw refuse("credentials and submissions are not sent to another origin");
+    if (!only_reads && status != 307 && status != 308)
+        throw refuse("this kind of redirect does not keep the body of a request");
+    return to;
 }
 
 }  // namespace
 
-std::string pin_name(const std::string& url) {
-    auto to = parse_url(url);
-    if (to.host.ends_with('.')) to.host.pop_back();
-    return (to.host.contains(':') ? '[' + to.host + ']' : to.host) + ':' + to.port;
-}
+std::string pin_name(const std::string& url) { return HttpUrl{url}.host_port(); }
 
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body,
                        int timeout_seconds, FirstUse first_use) {
-    const auto address = parse_url(url);
+    HttpUrl target{url};
     if (!is_visible_ascii(body.bearer))
         throw ConnectionError{"The access token contains characters that HTTP does not allow."};
-    Socket socket;
-    connect(socket, address, timeout_seconds);
-    std::optional<TlsClient> tls;
-    if (address.tls)
-        tls.emplace(socket.fd, address.host, [&](const ServerCertificate& certificate) {
-            CertificatePin{pin_name(url)}.check(certificate, first_use);
-        });
-    std::string out{method};
-    out += ' ' + address.path + " HTTP/1.1\r\nHost: " + address.host_port +
-           "\r\nConnection: close\r\nContent-Length: " + std::to_string(body.bytes.size()) + "\r\n";
-    if (!body.type.empty()) out.append("Content-Type: ").append(body.type).append("\r\n");
-    if (!body.bearer.empty())
-        out.append("Authorization: Bearer ").append(body.bearer).append("\r\n");
-    out.append("\r\n").append(body.bytes);
-    for (std::string_view rest = out; !rest.empty();) {
-        const auto sent =
-            tls ? tls->send(rest) : ::send(socket.fd, rest.data(), rest.size(), MSG_NOSIGNAL);
-        if (sent <= 0) break;  // the response may be there already
-        rest.remove_prefix(static_cast<std::size_t>(sent));
+    for (int redirects = 0; redirects <= kRedirectsMax; ++redirects) {
+        HttpTransfer transfer{target, timeout_seconds, first_use};
+        auto reply = transfer.perform(std::string{method}, body);
+        const auto location = transfer.location();
+        if (location.empty()) return reply;
+        target = accept_redirect(target, location, reply.status, method, body);
+        first_use = FirstUse::refuse;  // only a server that the user has named gets a pin
     }
-    const auto closed_early = [&address] {
-        return ConnectionError{address.origin() +
-                               " closed the connection before the response was complete."};
-    };
-    std::string in;
-    std::string piece(65'536, '\0');
-    std::size_t expected = 0;  // bytes of the whole response, if it has a Content-Length
-    while (expected == 0 || in.size() < expected) {
-        const auto got =
-            tls ? tls->receive(piece) : ::recv(socket.fd, piece.data(), piece.size(), 0);
-        if (got < 0 && errno == EAGAIN)
-            throw ConnectionError{address.origin() + " did not respond within " +
-                                  std::to_string(timeout_seconds) + " s."};
-        if (got < 0 || (got == 0 && expected > 0)) throw closed_early();
-        if (got == 0) break;
-        in.append(piece, 0, static_cast<std::size_t>(got));
-        if (in.size() > kReplyBytesMax)
-            throw ConnectionError{"The response of " + address.origin() +
-                                  " is larger than 64 MiB."};
-        const auto end = in.find("\r\n\r\n");
-        if (end == std::string::npos) continue;
-        std::size_t length = 0;
-        const auto stated = header_value(std::string_view{in}.substr(0, end), "content-length");
-        std::from_chars(stated.data(), stated.data() + stated.size(), length);
-        if (!stated.empty()) expected = end + 4 + length;
-    }
-    const auto end = in.find("\r\n\r\n");
-    HttpReply reply;
-    if (end == std::string::npos || !in.starts_with("HTTP/1.") || in.size() < 12 ||
-        std::from_chars(in.data() + 9, in.data() + 12, reply.status).ec != std::errc{})
-        throw closed_early();
-    reply.type = header_value(std::string_view{in}.substr(0, end), "content-type");
-    const auto retry = header_value(std::string_view{in}.substr(0, end), "retry-after");
-    std::from_chars(retry.data(), retry.data() + retry.size(), reply.retry_after_seconds);
-    reply.body = in.substr(end + 4);
-    return reply;
+    throw ConnectionError{
+        fmt::format("{} redirects more than {} times.", HttpUrl{url}.origin(), kRedirectsMax)};
 }
 
 }  // namespace node

@@ -33,7 +33,11 @@ inline constexpr int kHttpTimeoutSeconds = 40;
 
 /// Sends a request to `https://HOST:PORT/PATH` and returns the response, which has at most 64 MiB.
 /// `http://` is allowed only for `localhost` and loopback addresses.  Sends nothing unless
-/// CertificatePin accepts the server.  Throws ConnectionError.
+/// CertificatePin accepts the server.  Uses no proxy.  The server may be silent for
+/// `timeout_seconds`, and may take 15 times as long for the whole response.
+///
+/// Follows up to five redirects, but not from HTTPS to HTTP.  Only a GET or HEAD without a
+/// credential follows one to another origin.  Throws ConnectionError.
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body = {},
                        int timeout_seconds = kHttpTimeoutSeconds,
                        FirstUse first_use = FirstUse::pin);

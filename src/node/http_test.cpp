@@ -214,6 +214,18 @@ TEST(Http, does_not_count_the_time_of_the_handler_against_the_client) {
     EXPECT_TRUE(answer.get().ends_with("late"));
 }
 
+TEST(Http, gives_up_on_a_server_that_does_not_respond) {
+    std::optional<Respond> waiting;
+    HttpServer server{{},
+                      [&](const api::Request&, Respond respond) { waiting = std::move(respond); }};
+    try {
+        (void)http_request("GET", "http://127.0.0.1:" + std::to_string(server.port()) + "/", {}, 1);
+        FAIL() << "something answered";
+    } catch (const ConnectionError& error) {
+        EXPECT_TRUE(std::string{error.what()}.contains("did not respond within 1 s"));
+    }
+}
+
 TEST(Http, says_that_no_node_answers_at_the_address) {
     int port = 0;
     {

@@ -67,14 +67,11 @@ void require_readable(const std::string& path, const std::string& what) {
     throw CertificateError{"the " + what + " cannot be read (" + reason + ')'};
 }
 
-OpenSslPtr<SSL_CTX, SSL_CTX_free> make_client_context() {
-    OpenSslPtr<SSL_CTX, SSL_CTX_free> context{
-        check_openssl(SSL_CTX_new(TLS_client_method()), "SSL_CTX_new")};
-    SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
-    SSL_CTX_set_default_verify_paths(context.get());
-    // OpenSSL still verifies the certificate, but TlsClient::Check decides on the result.
-    SSL_CTX_set_verify(context.get(), SSL_VERIFY_NONE, nullptr);
-    return context;
+OpenSslPtr<X509_STORE, X509_STORE_free> load_authorities() {
+    OpenSslPtr<X509_STORE, X509_STORE_free> store{
+        check_openssl(X509_STORE_new(), "X509_STORE_new")};
+    X509_STORE_set_default_paths(store.get());
+    return store;
 }
 
 }  // namespace
@@ -210,49 +207,30 @@ void TlsSession::close() {
     ERR_clear_error();
 }
 
-struct TlsClient::Impl {
-    OpenSslPtr<SSL, SSL_free> ssl;
-};
-
-TlsClient::TlsClient(int socket, const std::string& host, const Check& check)
-    : impl_{std::make_unique<Impl>()} {
+ServerCertificate inspect_server(void* connection, const std::string& host) {
     // A command may send many requests, and reading the authorities takes longer than each of them.
-    static const auto context = make_client_context();
-    impl_->ssl.reset(SSL_new(context.get()));
-    SSL* ssl = impl_->ssl.get();
-    if (ssl == nullptr || SSL_set_fd(ssl, socket) != 1)
-        throw ConnectionError{"TLS is not available."};
+    static const auto authorities = load_authorities();
+    const auto* ssl = static_cast<const SSL*>(connection);
+    X509* x509 = ssl == nullptr ? nullptr : SSL_get0_peer_certificate(ssl);
+    if (x509 == nullptr) throw ConnectionError{host + " has shown no certificate."};
+    const OpenSslPtr<X509_STORE_CTX, X509_STORE_CTX_free> owner{
+        check_openssl(X509_STORE_CTX_new(), "X509_STORE_CTX_new")};
+    X509_STORE_CTX* context = owner.get();
+    check_openssl(
+        X509_STORE_CTX_init(context, authorities.get(), x509, SSL_get_peer_cert_chain(ssl)),
+        "X509_STORE_CTX_init");
+    check_openssl(X509_STORE_CTX_set_default(context, "ssl_server"), "ssl_server");
+    X509_VERIFY_PARAM* rules = X509_STORE_CTX_get0_param(context);
+    X509_VERIFY_PARAM_set_auth_level(rules, SSL_get_security_level(ssl));
     // The certificate must contain this IP address, or else this host name.
-    if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) != 1 &&
-        (SSL_set1_host(ssl, host.c_str()) != 1 || SSL_set_tlsext_host_name(ssl, host.c_str()) != 1))
+    if (X509_VERIFY_PARAM_set1_ip_asc(rules, host.c_str()) != 1 &&
+        (host.empty() || X509_VERIFY_PARAM_set1_host(rules, host.c_str(), 0) != 1))
         throw ConnectionError{"This is not a host name: " + host};
-    X509* x509 = SSL_connect(ssl) == 1 ? SSL_get0_peer_certificate(ssl) : nullptr;
-    const bool is_self_signed = x509 != nullptr && X509_self_signed(x509, 1) == 1;
+    const bool is_confirmed = X509_verify_cert(context) == 1;
+    const bool is_self_signed = X509_self_signed(x509, 1) == 1;
     ERR_clear_error();
-    if (x509 == nullptr)
-        throw ConnectionError{
-            "The TLS handshake with " + host +
-            " failed. The server does not support TLS 1.2 or 1.3, or has too many connections. A "
-            "node that listens only on loopback has an address that begins with http://."};
-    const auto why = SSL_get_verify_result(ssl);
-    check({fingerprint_of(x509), is_self_signed,
-           why == X509_V_OK ? "" : X509_verify_cert_error_string(why)});
-}
-
-TlsClient::~TlsClient() = default;
-
-std::ptrdiff_t TlsClient::send(std::string_view bytes) {
-    std::size_t sent = 0;
-    const bool good = SSL_write_ex(impl_->ssl.get(), bytes.data(), bytes.size(), &sent) == 1;
-    return good ? static_cast<std::ptrdiff_t>(sent) : -1;
-}
-
-std::ptrdiff_t TlsClient::receive(std::string& buffer) {
-    std::size_t got = 0;
-    SSL* ssl = impl_->ssl.get();
-    if (SSL_read_ex(ssl, buffer.data(), buffer.size(), &got) == 1)
-        return static_cast<std::ptrdiff_t>(got);
-    return SSL_get_error(ssl, 0) == SSL_ERROR_ZERO_RETURN ? 0 : -1;
+    return {fingerprint_of(x509), is_self_signed,
+            is_confirmed ? "" : X509_verify_cert_error_string(X509_STORE_CTX_get_error(context))};
 }
 
 }  // namespace node

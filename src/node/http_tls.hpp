@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
-#include <functional>
 #include <memory>
 #include <span>
 #include <stdexcept>
@@ -86,29 +85,8 @@ struct ServerCertificate {
     std::string problem;
 };
 
-/// The client side of a TLS connection.  The caller owns the socket, which must be connected and
-/// blocking.
-class TlsClient {
-  public:
-    /// Throws if the certificate is not acceptable.
-    using Check = std::function<void(const ServerCertificate&)>;
-
-    /// Performs the handshake with `host`, a name or an IP address, and calls `check`.  Accepts TLS
-    /// 1.2 too, for proxies and other web servers.  Throws ConnectionError.
-    TlsClient(int socket, const std::string& host, const Check& check);
-    ~TlsClient();
-    TlsClient(const TlsClient&) = delete;
-    TlsClient& operator=(const TlsClient&) = delete;
-
-    /// Returns the number of bytes sent, or 0 or less if the connection was lost.
-    std::ptrdiff_t send(std::string_view bytes);
-    /// Returns the number of bytes received into `buffer`, 0 at the end of the response, or less
-    /// than 0 after a timeout or if the connection was lost.
-    std::ptrdiff_t receive(std::string& buffer);
-
-  private:
-    struct Impl;
-    std::unique_ptr<Impl> impl_;
-};
+/// `connection` is the `SSL*` of a client after its handshake with `host`, a name or an IP address.
+/// Throws ConnectionError if the server has shown no certificate.
+ServerCertificate inspect_server(void* connection, const std::string& host);
 
 }  // namespace node
