@@ -50,14 +50,17 @@ Response forbidden(std::string why) { return problem(403, "Forbidden", std::move
 }  // namespace
 
 std::optional<Response> refuse_foreign_page(const Request& request,
-                                            const std::vector<std::string>& names) {
+                                            const std::vector<std::string>& names,
+                                            const std::vector<std::string>& origins) {
     if (!is_allowed_host(request.host, names))
         return forbidden("This node does not answer requests for the host name " +
                          std::string{name_of(request.host)} +
                          ". Use its IP address, or start the node with --api-name and this name.");
-    if (!request.origin.empty() && !is_own_origin(request.origin, request.host))
+    if (!request.origin.empty() && !is_own_origin(request.origin, request.host) &&
+        std::ranges::count(origins, request.origin) == 0)
         return forbidden("This request came from a page of " + request.origin +
-                         ". Only the node's own page may use its API in a browser.");
+                         ". Only the node's own page may use its API in a browser. Behind a proxy, "
+                         "start the node with --api-origin and the address of the proxy.");
     const bool opens_page =
         request.method == "GET" && request.path == "/" && request.fetch_mode == "navigate";
     if (request.fetch_site == "cross-site" && !opens_page)

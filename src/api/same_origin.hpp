@@ -17,8 +17,12 @@ namespace api {
 
 /// Returns 403 with the reason if the request came from a page that the node did not serve, or is
 /// for a host that is neither a numeric address, `localhost` nor one of `names`.
+///
+/// `origins` are the values of --api-origin.  A page from there is the node's own, even if a proxy
+/// has replaced `Host`.
 std::optional<Response> refuse_foreign_page(const Request& request,
-                                            const std::vector<std::string>& names);
+                                            const std::vector<std::string>& names,
+                                            const std::vector<std::string>& origins = {});
 
 /// Returns 415 unless the request has this `Content-Type`.  A page of another site can send forms
 /// and plain text without asking, but none of the types of this API.

@@ -94,7 +94,7 @@ struct HttpApi::Impl {
 
     void handle(api::Request request, const Respond& respond) {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
-        if (auto refusal = api::refuse_foreign_page(request, options.names))
+        if (auto refusal = api::refuse_foreign_page(request, options.names, options.origins))
             return respond(std::move(*refusal));
         if (const auto bearer = api::find_bearer(request);
             bearer && MetricsTokens::has_prefix(*bearer))
