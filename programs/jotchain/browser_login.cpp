@@ -158,7 +158,7 @@ bool wait_for_yes(AnswerReader& reader, PageConnection& connection) {
 
 /// Returns the `id` of the transaction and the `warning` of the node.
 Json submit_for_page(const Json::Array& actions, jose::Signer& signer, const std::string& origin) {
-    const auto accepted = submit_token(origin, sign_transaction(signer, origin, actions));
+    const auto accepted = submit_transaction(signer, origin, actions);
     print("accepted " + text_of(accepted, "id"));
     auto result = Json::object({{"id", text_of(accepted, "id")}});
     if (const Json* warning = accepted.find("warning")) result.set("warning", *warning);

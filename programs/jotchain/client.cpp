@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "api/functions.hpp"
+#include "base/hash.hpp"
 #include "node/http_client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -33,13 +34,28 @@ const Value& checked(const Value* value, std::string_view member) {
     return *value;
 }
 
-/// `url` may end with a slash, as an address that was copied from a browser does.
+/// Returns an empty string if the response has no such text.
+std::string text_in_reply(const node::HttpReply& reply, std::string_view member) {
+    const auto json = base::parse_json(reply.body).value_or(Json{});
+    const Json* value = json.find(member);
+    return value != nullptr && value->string() != nullptr ? *value->string() : "";
+}
+
+}  // namespace
+
 std::string full_url(std::string_view url, const std::string& path) {
     if (url.ends_with('/')) url.remove_suffix(1);
     return std::string{url} + path;
 }
 
-}  // namespace
+bool has_code(const node::HttpReply& reply, std::string_view code) {
+    return reply.status >= 400 && text_in_reply(reply, "code") == code;
+}
+
+bool is_absent(const node::HttpReply& reply) {
+    return reply.status == 404 && text_in_reply(reply, "type").starts_with("/v1/errors/") &&
+           !text_in_reply(reply, "detail").starts_with("No such endpoint");
+}
 
 Json read_reply(const node::HttpReply& reply) {
     auto json = base::parse_json(reply.body);
@@ -101,21 +117,68 @@ Json get(const std::string& url, const std::string& path) {
 
 std::optional<Json> find(const std::string& url, const std::string& path) {
     const auto reply = get_with_retries(full_url(url, path));
-    if (reply.status == 404) return std::nullopt;
+    if (is_absent(reply)) return std::nullopt;
     return read_reply(reply);
 }
 
 Json post(const std::string& url, const std::string& path, std::string_view body) {
-    const bool is_token = path == "/v1/tokens" || path == "/v1/join-requests";
+    const bool is_token = path == "/v1/join-requests";
     const char* type = is_token ? "application/jwt" : "application/json";
     return read_reply(node::http_request("POST", full_url(url, path), {type, body}));
 }
 
-Json submit_token(const std::string& url, std::string_view token) {
-    auto accepted = post(url, "/v1/tokens", token);
+void throw_unconfirmed(const std::string& id, const std::string& why) {
+    throw RefusedError{why + " Transaction " + id + " may have applied, or may still apply. Run " +
+                       "`jotchain tx " + id + "` before you submit its actions again."};
+}
+
+Json acceptance_of(const Json& transaction) {
+    auto answer = Json::object(
+        {{"id", text_of(transaction, "id")}, {"status", text_of(transaction, "status")}});
+    if (transaction.find("private")) answer.set("private", text_of(transaction, "private"));
+    return answer;
+}
+
+node::HttpReply post_transaction(const std::string& url, std::string_view token) {
+    const auto id = base::hex(base::sha256(token.substr(0, token.find('~'))));
+    node::HttpReply reply;
+    std::string why;
+    try {
+        reply = node::http_request("POST", full_url(url, "/v1/tokens"), {"application/jwt", token});
+        why = "The submission got HTTP status " + std::to_string(reply.status) + '.';
+    } catch (const node::ConnectionError& error) {
+        why = error.what();
+    }
+    const bool is_error = reply.status >= 400;
+    if (!is_error && text_in_reply(reply, "id") == id) return reply;
+    const bool is_refused =
+        is_error && (reply.status == 503 || (reply.status < 500 && reply.status != 408));
+    // A proxy may have sent the request twice, and a node that stops answers 503 at any point.
+    const bool may_have_arrived = has_code(reply, "seq_used") ||
+                                  (reply.status == 503 && text_in_reply(reply, "rule").empty());
+    if (is_refused && !may_have_arrived) return reply;
+    try {
+        const auto found = get_with_retries(full_url(url, "/v1/transactions/" + id));
+        const bool is_unknown = is_absent(found) || has_code(found, "not_indexed") ||
+                                text_in_reply(found, "status") == "lost";
+        if (!is_unknown)
+            return {202, "application/json", base::write_json(acceptance_of(read_reply(found)))};
+        if (is_refused) return reply;
+    } catch (const std::runtime_error&) {
+        // The first failure says more about the cause.
+    }
+    throw_unconfirmed(id, why);
+}
+
+Json read_acceptance(const node::HttpReply& reply) {
+    auto accepted = read_reply(reply);
     if (accepted.find("warning") != nullptr)
         print_error("warning: " + text_of(accepted, "warning"));
     return accepted;
+}
+
+Json submit_token(const std::string& url, std::string_view token) {
+    return read_acceptance(post_transaction(url, token));
 }
 
 const Json& member_of(const Json& answer, std::string_view member) {

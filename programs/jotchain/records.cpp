@@ -204,31 +204,41 @@ void RecordReader::read(const RecordSelection& selection,
     for (const auto& filter : selection.where) check_member(filter.first);
     const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
     if (!sort.empty()) check_member(sort);
-    auto remaining = selection.limit.value_or(INT64_MAX);
+    const auto limit = selection.limit.value_or(INT64_MAX);
+    std::set<std::string> seen;
+    auto by_key = selection;
+    by_key.sort.clear();
     for (const auto& keys : write_key_queries(selection.keys))
-        if (remaining > 0)
-            remaining -= read_pages(write_selection(selection) + keys, remaining, visit);
+        if (!read_pages(write_selection(selection) + keys, limit, seen, visit) && !sort.empty())
+            read_pages(write_selection(by_key) + keys, limit, seen, visit);  // keys never move
 }
 
-std::int64_t RecordReader::read_pages(const std::string& query, std::int64_t limit,
-                                      const std::function<void(ListedRecord)>& visit) {
-    std::int64_t count = 0;
-    std::set<std::string> keys;  // a record that changes can move to a later page
+bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
+                              std::set<std::string>& keys,
+                              const std::function<void(ListedRecord)>& visit) {
+    if (std::ssize(keys) >= limit) return true;
+    std::set<std::int64_t> heights;
+    std::int64_t total = 0;
+    const auto size =
+        std::to_string(keys.empty() ? std::min(limit, kRecordsPerRequest) : kRecordsPerRequest);
     for_each_page([&](const std::string& after) {
-        const auto size = std::to_string(std::min(limit - count, kRecordsPerRequest));
         const auto rest = percent_encode(collection_.name) + "?limit=" + size + query + after;
         auto page = request("/v1/private/" + rest, "/v1/records/" + rest);
+        if (page.answer.find("total")) {
+            heights.insert(number_of(page.answer, "height"));
+            total = number_of(page.answer, "total");
+        }
         for (const Json& record : list_of(page.answer, "records")) {
             if (!keys.insert(text_of(record, "key")).second) continue;
             const Json& stored = member_of(record, "value");
             visit({text_of(record, "key"), stored,
                    page.values.reveal(collection_.mark_erased(stored)),
                    number_of(record, "height")});
-            if (++count == limit) return Json{};
+            if (std::ssize(keys) == limit) return Json{};
         }
         return std::move(page.answer);
     });
-    return count;
+    return heights.size() <= 1 && std::ssize(keys) >= total;
 }
 
 std::int64_t RecordReader::read_history(const std::string& key,

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -71,8 +72,9 @@ class RecordReader {
     /// The first call signs in and asks the node.  If it returns false, `note` says why.
     bool can_read_private();
 
-    /// Calls `visit` for each record, page by page.  Throws UsageError if the selection names an
-    /// unknown member, and RefusedError if it names a private one that the user cannot read.
+    /// Calls `visit` once for each record, page by page.  A record that a change has moved to an
+    /// earlier page comes last.  Throws UsageError if the selection names an unknown member, and
+    /// RefusedError if it names a private one that the user cannot read.
     void read(const RecordSelection& selection, const std::function<void(ListedRecord)>& visit);
     /// Calls `visit` for each version as `/v1/history` describes it, newest first.  Its `value` is
     /// like that of ListedRecord, or has the digests after `skip_private_values`.
@@ -87,9 +89,10 @@ class RecordReader {
     struct Page;
     /// Requests `private_path` if the reader can, and otherwise `public_path`.
     Page request(const std::string& private_path, const std::string& public_path);
-    /// Returns how many records it has visited.
-    std::int64_t read_pages(const std::string& query, std::int64_t limit,
-                            const std::function<void(ListedRecord)>& visit);
+    /// Visits the records that are not in `keys`, and adds them, until it has `limit` keys. Returns
+    /// false if the list has changed meanwhile.
+    bool read_pages(const std::string& query, std::int64_t limit, std::set<std::string>& keys,
+                    const std::function<void(ListedRecord)>& visit);
     void check_member(const std::string& name);
 
     CommonOptions common_;

@@ -28,6 +28,11 @@ Json read_signed_in_reply(const node::HttpReply& reply) {
     }
 }
 
+/// Returns SCHEME://HOST:PORT of an address that may have a path.
+std::string without_path(const std::string& url) {
+    return url.substr(0, url.find('/', url.find("//") + 2));
+}
+
 bool is_still_accepted(const Credential& credential) {
     try {
         (void)credential.get("/v1/sessions");
@@ -50,19 +55,19 @@ Json Credential::post(const std::string& path, const Json& body) const {
 
 std::string login_origin(const CommonOptions& common) {
     const auto url = node_url(common);
-    auto origin = api::parse_origin(url);
+    const auto origin = api::parse_origin(without_path(url));
     if (!origin)
-        throw UsageError{"A login needs an address without a path, such as https://HOST:PORT, but "
-                         "the address is " +
+        throw UsageError{"A login needs an address such as https://HOST:PORT, but the address is " +
                          url + '.'};
+    const auto path = full_url(url.substr(without_path(url).size()), "");
     // `localhost` can also mean ::1, where another user of this machine may listen.
     constexpr std::string_view kLocalhost = "http://localhost:";
     if (origin->text.starts_with(kLocalhost))
-        return "http://127.0.0.1:" + origin->text.substr(kLocalhost.size());
+        return "http://127.0.0.1:" + origin->text.substr(kLocalhost.size()) + path;
     if (!origin->is_secure())
         throw UsageError{"Others on the network could read a login to " + url +
                          ". Use an address that begins with https://."};
-    return origin->text;
+    return origin->text + path;
 }
 
 Json log_in(jose::Signer& signer, const std::string& origin, std::vector<std::string> scopes) {
@@ -72,13 +77,15 @@ Json log_in(jose::Signer& signer, const std::string& origin, std::vector<std::st
         throw RefusedError{"The challenge of " + origin +
                            " is not valid, so the wallet has not signed it."};
     const auto time = now();
-    const ledger::Grant grant{
-        origin, std::move(scopes), time, {time.seconds + ledger::kLoginClockLeewaySeconds}};
+    const ledger::Grant grant{without_path(origin),
+                              std::move(scopes),
+                              time,
+                              {time.seconds + ledger::kLoginClockLeewaySeconds}};
     const auto token = jose::sign_token(signer, jose::Typ::login,
                                         base::write_json(ledger::login_payload(grant, nonce)));
     auto answer =
         read_reply(node::http_request("POST", origin + "/v1/login", {"application/jwt", token}));
-    if (!ledger::parse_access_token(text_of(answer, "access_token"), {{origin}, now()}))
+    if (!ledger::parse_access_token(text_of(answer, "access_token"), {{grant.origin}, now()}))
         throw RefusedError{"The access token of " + origin +
                            " is not valid. Check the clocks of both machines."};
     return answer;
@@ -98,7 +105,7 @@ std::optional<Credential> SavedLogin::find(const std::string& scope) const {
     // Whether the token has expired depends on the clock of the node, so it is not checked here.
     const auto claims =
         ledger::read_access_payload(base::parse_json(jws->payload).value_or(Json{}));
-    if (!claims || claims->grant.origin != origin_) return std::nullopt;
+    if (!claims || claims->grant.origin != without_path(origin_)) return std::nullopt;
     if (!scope.empty() && !claims->grant.has_scope(scope)) return std::nullopt;
     return Credential{origin_, text};
 }

@@ -33,8 +33,8 @@ class Credential {
     std::string bearer_;
 };
 
-/// Returns the origin of the node that the options name.  Throws UsageError if others on the
-/// network could read a credential that is sent there.
+/// Returns the origin of the node that the options name, followed by its path if a proxy serves it
+/// under one.  Throws UsageError if others on the network could read a credential sent there.
 std::string login_origin(const CommonOptions& common);
 
 /// Signs the challenge of the node.  Returns its answer, which has the member `access_token`.

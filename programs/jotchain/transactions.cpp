@@ -5,15 +5,12 @@
 #include <optional>
 #include <thread>
 
-#include "ledger/actions.hpp"
-#include "ledger/limits.hpp"
-#include "ledger/tx.hpp"
 #include "ledger/witnesses.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/node_reply.hpp"
 #include "programs/jotchain/open_changes.hpp"
-#include "programs/jotchain/sealing.hpp"
 #include "programs/jotchain/wallet_files.hpp"
 
 namespace programs {
@@ -25,6 +22,21 @@ using namespace std::chrono_literals;
 namespace {
 
 bool in_block(const Json& transaction) { return text_of(transaction, "status") == "in_block"; }
+
+/// Sends a request about an accepted transaction.  Its failure must not look like that of the
+/// transaction, or the user would submit the actions again.
+template <class Request>
+auto ask_about(const std::string& id, const Request& request) {
+    constexpr int kAttempts = 3;
+    for (int attempt = 1;; ++attempt) {
+        try {
+            return request();
+        } catch (const std::runtime_error& error) {
+            if (attempt == kAttempts) throw_unconfirmed(id, error.what());
+        }
+        std::this_thread::sleep_for(1s);
+    }
+}
 
 /// Throws RefusedError if the transaction is neither pending nor in the chain.
 void check_not_lost(const Json& transaction) {
@@ -84,55 +96,16 @@ const char* describe_private_copies(const Json& transaction) {
 
 }  // namespace
 
-std::string sign_transaction(jose::Signer& signer, const std::string& url,
-                             std::vector<Json> actions,
-                             std::vector<contract::Disclosure> disclosures) {
-    const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
-    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
-    seal_actions(url, actions, disclosures);
-    const auto time = now();
-    auto token = jose::sign_token(signer, jose::Typ::transaction,
-                                  ledger::tx_payload({network,
-                                                      number_of(wallet, "next_seq"),
-                                                      time,
-                                                      {time.seconds + ledger::kTxLifetimeMax},
-                                                      std::move(actions)}));
-    return contract::write_sd_jwt({std::move(token), std::move(disclosures)});
-}
-
-Submission submit_or_propose(jose::Signer& signer, const std::string& url,
-                             std::vector<Json> actions,
-                             const std::vector<contract::Disclosure>& disclosures) {
-    const auto submit = [&](std::vector<Json> what, bool is_proposal) {
-        auto answer =
-            submit_token(url, sign_transaction(signer, url, std::move(what), disclosures));
-        auto id = text_of(answer, "id");
-        if (is_proposal) answer.set("proposed", true);
-        return Submission{std::move(answer), std::move(id), is_proposal};
-    };
-    try {
-        return submit(actions, false);
-    } catch (const NeedsApprovalError&) {
-        for (const Json& action : actions)
-            if (const auto name = text_of(action, "action"); !ledger::find_protocol_action(name))
-                throw RefusedError{
-                    "More than one admin must approve an action of this transaction, but they can "
-                    "only approve actions of the protocol. Submit " +
-                    name + " in another transaction."};
-    }
-    return submit({Json::object({{"action", "propose_change"}, {"actions", std::move(actions)}})},
-                  true);
-}
-
 Json wait_for_block(const std::string& url, const std::string& id, int seconds) {
     const auto begin = steady_clock::now();
     std::optional<std::int64_t> height;  // of a block that only this node has
     while (steady_clock::now() - begin < std::chrono::seconds{seconds}) {
-        const auto found = get(url, "/v1/transactions/" + id);
+        const auto found = ask_about(id, [&] { return get(url, "/v1/transactions/" + id); });
         check_not_lost(found);
         height.reset();
         if (in_block(found)) {
-            if (flag_of(found, "shared") || has_only_one_miner(url)) {
+            if (flag_of(found, "shared") ||
+                ask_about(id, [&] { return has_only_one_miner(url); })) {
                 check_applied(found);
                 return found;
             }
@@ -143,7 +116,7 @@ Json wait_for_block(const std::string& url, const std::string& id, int seconds) 
     const auto time = std::to_string(seconds) + " s";
     if (height)
         throw RefusedError{"Block " + std::to_string(*height) +
-                           " of this node contains the transaction, but after " + time +
+                           " of this node contains transaction " + id + ", but after " + time +
                            " no other member has confirmed that block. Only nodes that run with "
                            "--member, --vote or --mine can do this. See `jotchain status`."};
     throw RefusedError{"The transaction is still pending after " + time +
@@ -153,18 +126,18 @@ Json wait_for_block(const std::string& url, const std::string& id, int seconds) 
 
 Json wait_until_final(const std::string& url, Json found, int seconds, bool print_progress) {
     const auto begin = steady_clock::now();
-    const std::string path = "/v1/transactions/" + text_of(found, "id");
+    const auto id = text_of(found, "id");
     FinalityProgress progress;
     while (!flag_of(found, "final")) {
         if (steady_clock::now() - begin >= std::chrono::seconds{seconds})
             throw RefusedError{"The transaction is not final after " + std::to_string(seconds) +
-                               " s. See `jotchain status`."};
-        if (print_progress) progress.update(get(url, "/v1/status"));
+                               " s. See `jotchain status` and `jotchain tx " + id + "`."};
+        if (print_progress) progress.update(ask_about(id, [&] { return get(url, "/v1/status"); }));
         std::this_thread::sleep_for(200ms);
-        auto next = find(url, in_block(found)
-                                  ? path + "?height=" + std::to_string(number_of(found, "height"))
-                                  : path);
-        if (!next) throw RefusedError{"The node no longer knows the transaction. Submit it again."};
+        const auto hint =
+            in_block(found) ? "?height=" + std::to_string(number_of(found, "height")) : "";
+        auto next = ask_about(id, [&] { return find(url, "/v1/transactions/" + id + hint); });
+        if (!next) throw_unconfirmed(id, "The node no longer knows the transaction.");
         check_not_lost(*next);
         if (in_block(*next)) check_applied(*next);
         if (print_progress && in_block(found) && !in_block(*next))
@@ -179,15 +152,16 @@ Json wait_until_final(const std::string& url, Json found, int seconds, bool prin
 }
 
 bool submit_actions(const CommonOptions& common, std::vector<Json> actions,
-                    const WaitOptions& options) {
+                    const WaitOptions& options, const std::string& idempotency_key) {
     (void)node_url(common);  // if there is no node, do not ask for the passphrase
-    return submit_actions(common, *open_wallet(common), std::move(actions), options);
+    return submit_actions(common, *open_wallet(common), std::move(actions), options,
+                          idempotency_key);
 }
 
 bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vector<Json> actions,
-                    const WaitOptions& options) {
+                    const WaitOptions& options, const std::string& idempotency_key) {
     const auto url = node_url(common);
-    const auto submitted = submit_or_propose(signer, url, std::move(actions));
+    const auto submitted = submit_or_propose(signer, url, std::move(actions), {}, idempotency_key);
     const auto& id = submitted.id;
     if (!common.json) print("accepted " + id);
     if (options.no_wait) {

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "base/id.hpp"
 #include "base/json.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
@@ -17,6 +18,12 @@ struct WaitOptions {
     bool final = false;      // wait until the block is final, too
     int final_seconds = 600;
 };
+
+/// Signs actions that are sealed already.  Each call returns another token, so that two programs
+/// that do the same in the same second get two transactions.  The payload has no member for a
+/// nonce, so random whitespace follows it.
+std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, std::int64_t seq,
+                        std::vector<base::Json> sealed);
 
 /// Returns a signed transaction for the network of this node, with the wallet's next number.
 ///
@@ -33,11 +40,16 @@ struct Submission {
     std::string id;
     bool is_proposal = false;  // other admins must approve the actions
 };
-/// Signs a transaction with these actions and submits it.  If more than one admin must approve the
-/// actions, proposes them as a change instead.
+/// Signs a transaction with these actions, submits it, and returns the answer of the node.  If
+/// another program has just used the wallet's number, takes the next one.
+base::Json submit_transaction(jose::Signer& signer, const std::string& url,
+                              std::vector<base::Json> actions);
+/// Does the same.  If more than one admin must approve the actions, proposes them as a change
+/// instead.  If an earlier call with the same key was accepted, returns its transaction.
 Submission submit_or_propose(jose::Signer& signer, const std::string& url,
                              std::vector<base::Json> actions,
-                             const std::vector<contract::Disclosure>& disclosures = {});
+                             const std::vector<contract::Disclosure>& disclosures = {},
+                             const std::string& idempotency_key = {});
 
 /// Waits until the transaction is in a block that another member has, too.  If no other wallet may
 /// mine, the node's own block is enough.
@@ -54,9 +66,10 @@ base::Json wait_until_final(const std::string& url, base::Json found, int second
 /// Submits the actions, waits as the options say, and prints the result.  Returns true if they were
 /// applied, and false if other admins must approve them first or if it has not waited.
 bool submit_actions(const CommonOptions& common, jose::Signer& signer,
-                    std::vector<base::Json> actions, const WaitOptions& options = {});
+                    std::vector<base::Json> actions, const WaitOptions& options = {},
+                    const std::string& idempotency_key = {});
 /// Does the same with the wallet that the options name.
 bool submit_actions(const CommonOptions& common, std::vector<base::Json> actions,
-                    const WaitOptions& options = {});
+                    const WaitOptions& options = {}, const std::string& idempotency_key = {});
 
 }  // namespace programs

@@ -49,12 +49,10 @@ bool ActionBatch::add(const SealedAction& sealed, std::int64_t gas) {
     return true;
 }
 
-node::HttpReply post_with_retries(std::string url, const std::string& path,
-                                  const node::HttpBody& body, int seconds) {
-    if (url.ends_with('/')) url.pop_back();
+node::HttpReply retry_while_busy(int seconds, const std::function<node::HttpReply()>& request) {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
     for (;;) {
-        auto reply = node::http_request("POST", url + path, body);
+        auto reply = request();
         if ((reply.status != 429 && reply.status != 503) ||
             std::chrono::steady_clock::now() > deadline)
             return reply;

@@ -2,6 +2,7 @@
 #pragma once
 #include <cstddef>
 #include <expected>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -42,9 +43,7 @@ class ActionBatch {
     std::int64_t gas_max_;
 };
 
-/// Sends a POST request.  Repeats it for up to `seconds` while the node is busy or its pool is
-/// full.
-node::HttpReply post_with_retries(std::string url, const std::string& path,
-                                  const node::HttpBody& body, int seconds);
+/// Sends a request.  Repeats it for up to `seconds` while the node is busy or its pool is full.
+node::HttpReply retry_while_busy(int seconds, const std::function<node::HttpReply()>& request);
 
 }  // namespace programs

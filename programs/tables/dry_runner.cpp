@@ -36,8 +36,9 @@ std::vector<ActionEffect> request_effects(const std::string& url, const std::str
                                           Json::Array actions) {
     const auto body =
         base::write_json(Json::object({{"actions", actions}, {"each", true}, {"wallet", wallet}}));
-    const auto reply =
-        post_with_retries(url, "/v1/dry-run", {"application/json", body}, kDryRunRetrySeconds);
+    const auto reply = retry_while_busy(kDryRunRetrySeconds, [&] {
+        return node::http_request("POST", full_url(url, "/v1/dry-run"), {"application/json", body});
+    });
     if (reply.status == 413 && actions.size() > 1) {
         actions.resize(actions.size() / 2);
         return request_effects(url, wallet, std::move(actions));

@@ -7,12 +7,11 @@
 #include <utility>
 
 #include "contract/contract.hpp"
-#include "ledger/limits.hpp"
-#include "ledger/tx.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/node_reply.hpp"
+#include "programs/jotchain/transactions.hpp"
 
 namespace programs {
 
@@ -23,11 +22,6 @@ namespace {
 /// This is about one block.  A node executes all that remain pending again after each block.
 constexpr std::size_t kPendingOfImportMax = 64;
 constexpr int kRoundsWithoutBlockMax = 3;
-
-bool names_rule(const Json& problem, base::Fault fault) {
-    const Json* name = problem.find("name");
-    return name != nullptr && *name == Json{base::rule(fault).name};
-}
 
 }  // namespace
 
@@ -54,16 +48,6 @@ void RowSender::send(const RowList& rows, const RowProgress& progress) {
     }
 }
 
-std::string RowSender::sign(const ActionBatch& batch) const {
-    const auto time = now();
-    const ledger::TxFields fields{network_,
-                                  settings_.seq + std::ssize(pending_),
-                                  time,
-                                  {time.seconds + ledger::kTxLifetimeMax},
-                                  batch.actions()};
-    return jose::sign_token(signer_, jose::Typ::transaction, ledger::tx_payload(fields));
-}
-
 bool RowSender::submit_next() {
     ActionBatch batch{gas_max_};
     Submission sent;
@@ -71,16 +55,16 @@ bool RowSender::submit_next() {
         if (!batch.add(SealedAction::seal(settings_.schema, row->action).value(), row->gas)) break;
         sent.rows.push_back(row);
     }
-    const auto token = sign(batch);
+    const auto token =
+        sign_unique(signer_, network_, settings_.seq + std::ssize(pending_), batch.actions());
     sent.id = base::hex(base::sha256(token));
     journal_.add(sent.id, sent.rows);
-    const auto reply =
-        post_with_retries(settings_.url, "/v1/tokens",
-                          {"application/jwt", contract::write_sd_jwt({token, batch.disclosures()})},
-                          settings_.wait_seconds);
+    const auto body = contract::write_sd_jwt({token, batch.disclosures()});
+    const auto reply = retry_while_busy(settings_.wait_seconds,
+                                        [&] { return post_transaction(settings_.url, body); });
     const auto answer = base::parse_json(reply.body).value_or(Json{});
-    if (names_rule(answer, base::Fault::seq_gap)) return false;
-    if (names_rule(answer, base::Fault::seq_used))
+    if (has_code(reply, "seq_gap")) return false;
+    if (has_code(reply, "seq_used"))
         throw RefusedError{"Another program has used this wallet since the rows were checked."};
     queue_.erase(queue_.begin(), queue_.begin() + std::ssize(sent.rows));
     if (answer.find("failure")) {

@@ -41,7 +41,6 @@ class RowSender {
     /// Signs and submits the first rows of the queue.  Returns false if the pending transactions
     /// must be awaited first.
     bool submit_next();
-    std::string sign(const ActionBatch& batch) const;
     /// Waits for the block.  Returns the rows that must be sent again.
     RowList await(const Submission& sent);
     base::Json wait_for_result(const std::string& id) const;

@@ -2,6 +2,7 @@
 #include "api/entry_search.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "api/handler_checks.hpp"
 #include "api/old_blocks.hpp"
@@ -43,10 +44,64 @@ Response search_read_model(const base::EntryId& id, const EntryAnswer& answer, Q
     return answer(view, id, std::nullopt);
 }
 
+/// Returns nothing if the transaction is neither pending nor in a block in memory.
+std::optional<base::EntryId> find_recent_by_seq(const engine::View& view,
+                                                const base::WalletId& wallet, std::int64_t seq) {
+    std::optional<base::EntryId> id;
+    auto last = ledger::last_seq(view.tip->state, wallet).seq;
+    if (seq > last) {
+        view.pending.for_each([&](const base::Hash&, const engine::PendingTransaction& pending) {
+            if (pending.seq == seq && pending.wallet == wallet) id = pending.id;
+        });
+        return id;
+    }
+    for (const auto* block = view.tip.get(); block != nullptr; block = block->parent.get())
+        for (const auto& receipt : std::views::reverse(block->receipts))
+            if (receipt.sender == wallet && !receipt.first_action.empty() && last-- == seq)
+                return receipt.id;
+    return id;
+}
+
+Response search_read_model_by_seq(const base::WalletId& wallet, std::int64_t seq,
+                                  const EntryAnswer& answer, Queries& queries,
+                                  const engine::View& view) {
+    // A wallet numbers its transactions without gaps, so the position in its list follows.
+    const auto last = ledger::last_seq(queries.block().state, wallet);
+    if (last.height > queries.height().value || last.seq < seq) {
+        auto response = problem(kIndexBehind, "The read model is behind the chain. Try again.");
+        response.headers.emplace_back("Retry-After", "1");
+        return response;
+    }
+    const auto rows =
+        queries.list_transactions({.wallet = wallet, .limit = 1, .offset = last.seq - seq});
+    const auto id = base::id_from_hex<base::EntryId>(rows.empty() ? "" : rows.front().id);
+    if (!id)
+        return refuse_unindexed(queries.first_height().next(), "it has started from a snapshot");
+    return search_read_model(*id, answer, queries, view);
+}
+
+Outcome search_by_seq(const engine::View& view, std::string_view name, const EntryAnswer& answer) {
+    const auto at = name.find('@');
+    const auto wallet = base::id_from_text<base::WalletId>(name.substr(0, at));
+    const auto seq = parse_number(name.substr(at + 1)).value_or(0);
+    if (!wallet || seq < 1) return bad_request("The path must end with an id or with WALLET@SEQ.");
+    if (const auto id = find_recent_by_seq(view, *wallet, seq)) {
+        if (const auto* recent = view.tip->find_entry(*id)) return answer(view, *id, *recent);
+        if (view.pending.find(id->hash) != nullptr) return answer(view, *id, std::nullopt);
+    }
+    if (seq > ledger::last_seq(view.tip->state, *wallet).seq)
+        return not_found("This wallet has not used this number.");
+    return Query{.answer = std::bind_front(search_read_model_by_seq, *wallet, seq, answer),
+                 .without_read_model =
+                     refuse_unindexed(view.tip->height(), "it runs with --read-model off")};
+}
+
 }  // namespace
 
 Outcome search_entry(const NodeRequest& request, const EntryAnswer& answer) {
     const auto& view = request.view;
+    if (const auto& name = request.path.at("transaction"); name.contains('@'))
+        return search_by_seq(view, name, answer);
     const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
     if (!id) return refused({base::Fault::bad_hex, "expected the id of a transaction"});
     const auto hint = parse_number(query_value(request.http.query, "height").value_or("0"));

@@ -12,7 +12,8 @@ using EntryAnswer = std::function<Response(const engine::View&, const base::Entr
                                            std::optional<chain::EntryPosition>)>;
 
 /// Searches for the entry whose id is `transaction` in the path: in memory, in the block that the
-/// parameter `height` names, and in the read model.
+/// parameter `height` names, and in the read model.  WALLET@SEQ in place of the id names the
+/// pending or mined transaction with this number.
 ///
 /// If these do not cover the whole chain and do not have the entry, it responds with an error and
 /// does not call `answer`.  After 404, a client might sign the same actions a second time.

@@ -73,6 +73,7 @@ struct TransactionQuery {
     bool only_refused = false;
     std::int64_t before = INT64_MAX;  // a position
     std::int64_t limit = 50;
+    std::int64_t offset = 0;
 };
 
 struct RecordVersion {

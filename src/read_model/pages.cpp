@@ -2,8 +2,9 @@
 // Puts the selected records in order and cuts out one page.
 //
 // A page continues after the sort key and number of the last record of the previous page, so
-// changes in between neither repeat nor skip other records.  The exception is the order of a
-// private member: `next` is then an offset, because a sort key would put a name into URLs.
+// changes in between neither repeat nor skip other records.  In the order of a private member,
+// a sort key would put a name into URLs.  `next` then names the last record and its version.  Only
+// if that record has changed itself, the page begins at an offset.
 #include "read_model/pages.hpp"
 
 #include <algorithm>
@@ -144,14 +145,34 @@ class PageReader {
         return page.take();
     }
 
+    /// Stands for the private sort key of a record, as long as the record does not change.
+    [[nodiscard]] std::string version_of(std::int64_t record) const {
+        const auto index = static_cast<std::size_t>(record - collection_.first_record());
+        return std::to_string(record) + '@' +
+               std::to_string(collection_.private_terms->at(index).height.value);
+    }
+
+    using PrivateOrder = std::vector<std::pair<std::string_view, std::int64_t>>;  // key and record
+
+    /// Returns how many of the records belong to earlier pages.
+    [[nodiscard]] std::int64_t count_earlier(const PrivateOrder& records) const {
+        if (!after_) return 0;
+        std::int64_t record = 0;
+        const auto& version = after_->sort_key;
+        std::from_chars(version.data(), version.data() + version.size(), record);
+        const auto last = std::ranges::find(records, record, &PrivateOrder::value_type::second);
+        if (last == records.end() || version_of(record) != version) return after_->record;
+        return std::ranges::count_if(records, [&](auto& other) { return !order()(*last, other); });
+    }
+
     RecordPage sort_private_terms() {
-        std::vector<std::pair<std::string_view, std::int64_t>> records;
+        PrivateOrder records;
         for (auto id = collection_.first_record(); const auto& terms : *collection_.private_terms) {
             if (terms.exists && is_selected(id)) records.emplace_back(terms.sort_key(member_), id);
             ++id;
         }
         const auto clamp = [&](std::int64_t index) { return std::min(index, std::ssize(records)); };
-        const auto offset = clamp(clamp(after_ ? after_->record : 0) + clamp(query_.offset));
+        const auto offset = clamp(clamp(count_earlier(records)) + clamp(query_.offset));
         const auto first = records.begin() + offset;
         const auto end = records.begin() + clamp(offset + query_.limit + 1);
         std::nth_element(records.begin(), first, records.end(), order());
@@ -159,7 +180,8 @@ class PageReader {
         PageFiller filler{database_, 0, query_.limit};
         for (auto at = first; at != end && filler.add(at->second, "");) ++at;
         auto page = filler.take();
-        if (!page.next.empty()) page.next = write_cursor({"", offset + std::ssize(page.rows)});
+        if (const auto count = std::ssize(page.rows); !page.next.empty())
+            page.next = write_cursor({version_of(first[count - 1].second), offset + count});
         return page;
     }
 

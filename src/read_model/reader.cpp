@@ -159,8 +159,8 @@ std::vector<api::TransactionRow> Reader::list_transactions(const api::Transactio
         sql = "SELECT position FROM transactions WHERE wallet = ? AND position < ? ORDER BY 1 DESC";
     std::vector<api::TransactionRow> transactions;
     auto row = database_.query(sql, {query.wallet ? base::text(*query.wallet) : "", query.before});
-    while (std::ssize(transactions) < query.limit && row.next())
-        transactions.push_back(read_transaction(row.integer(0)));
+    for (auto offset = query.offset; std::ssize(transactions) < query.limit && row.next();)
+        if (offset-- <= 0) transactions.push_back(read_transaction(row.integer(0)));
     return transactions;
 }
 

@@ -51,10 +51,12 @@ def create_network_with(*wallets):
 
 
 class Relay:
-    """Forwards requests to a node, and records them.  `host` replaces the header `Host`."""
+    """Forwards requests to a node, and records them.  `host` replaces the header `Host`.
+    `intercept(path, body, forward)` returns status and body, or None to close the connection."""
 
     def __init__(self, node):
         self.requests, self.host, self.answers = [], None, {}
+        self.intercept = lambda path, body, forward: forward()
         relay = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -62,7 +64,11 @@ class Relay:
                 body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 relay.requests.append((self.path, str(self.headers), body.decode()))
                 headers = {**self.headers, "Host": relay.host or self.headers["Host"]}
-                status, text = relay.answers.get(self.path) or fetch(node.api + self.path, body or None, headers)
+                answer = relay.answers.get(self.path) or relay.intercept(
+                    self.path, body, lambda: fetch(node.api + self.path, body or None, headers))
+                if not answer:
+                    return
+                status, text = answer
                 self.send_response(status)
                 self.send_header("Content-Type", "application/json" if status < 400 else "application/problem+json")
                 self.send_header("Content-Length", str(len(text)))

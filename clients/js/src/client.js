@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import * as T from "./types.js" */
 import {revealAnswer} from "./disclosures.js";
-import {SignedOutError, hasStatus, verify} from "./errors.js";
+import {SignedOutError, isAbsent} from "./errors.js";
 import {followTransaction} from "./follow.js";
+import {iterateRecords} from "./paging.js";
 import {Session} from "./session.js";
 import {TaskQueue} from "./time.js";
 import {Transport, apiPath} from "./transport.js";
-
-// An honest node sends an empty page only after it has searched 10,000 records.
-const IDLE_PAGES_MAX = 1000;
 
 /** The API of one node.  Anyone can read public values without signing in. */
 export class Client {
@@ -94,7 +92,7 @@ export class Client {
       const answer = await this.request(path, {signal});
       return isPrivate ? (await revealAnswer(answer)).value : answer;
     } catch (error) {
-      if (!hasStatus(error, 404)) throw error;
+      if (!isAbsent(error)) throw error;
     }
   }
 
@@ -119,23 +117,8 @@ export class Client {
    * @param {string} collection @param {T.ListOptions} options
    * @returns {AsyncGenerator<T.Row<V>>}
    */
-  async* records(collection, options = {}) {
-    const cursors = new Set(), keys = new Set();
-    let idlePages = 0;
-    do {
-      const page = await this.list(collection, {limit: 500, ...options});
-      idlePages++;
-      for (const record of /** @type {T.Row<V>[]} */ (page.records)) {
-        if (keys.has(String(record.key))) continue;
-        keys.add(String(record.key));
-        idlePages = 0;
-        yield record;
-      }
-      verify(!cursors.has(page.next) && idlePages < IDLE_PAGES_MAX,
-        "The node repeats its pages, so the list would never end. Try again, or use another node.");
-      cursors.add(page.next);
-      options = {...options, offset: undefined, after: page.next};
-    } while (options.after !== undefined);
+  records(collection, options = {}) {
+    return iterateRecords((page) => this.list(collection, {limit: 500, ...page}), options);
   }
 
   /**

@@ -84,6 +84,13 @@ export function verify(condition, message) {
 export const hasStatus = (error, ...statuses) =>
   error instanceof ApiError && statuses.includes(error.status);
 
+/**
+ * The 404 of a proxy, or that for an unknown endpoint, only shows that the address is wrong.
+ * @param {unknown} error
+ */
+export const isAbsent = (error) => error instanceof ApiError && error.status === 404 &&
+  /^\/v1\/errors\//.test(error.problem.type ?? "") && !/^No such endpoint/.test(error.message);
+
 /** Returns whether the same request may succeed later. @param {unknown} error */
 export const isTemporary = (error) =>
   error instanceof NetworkError || hasStatus(error, 429, 502, 503, 504);

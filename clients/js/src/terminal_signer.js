@@ -40,7 +40,8 @@ export class TerminalSigner {
    * @param {Client} client @param {Action[]} actions @param {SubmitOptions} options
    * @returns {Promise<Accepted>}
    */
-  async submit(client, actions, {signal, functions} = {}) {
+  async submit(client, actions, {signal, functions, idempotencyKey} = {}) {
+    if (idempotencyKey !== undefined) throw new InputError("An idempotency key needs a `Wallet`.");
     // This reports wrong arguments as a wallet does.  The command must show the plain values.
     await sealActions(client, actions, functions);
     return this.#ask(client, {actions}, signal);

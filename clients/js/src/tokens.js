@@ -14,8 +14,8 @@ export const thumbprint = async ({e, kty, n}) =>
   toBase64url(await sha256(canonicalJson({e, kty, n})));
 
 /** @param {string} typ @param {string} kid @param {object} payload */
-export const signingInput = (typ, kid, payload) =>
-  `${encodeJson({alg: "RS256", kid, typ})}.${encodeJson(payload)}`;
+export const signingInput = (typ, kid, payload, whitespace = "") =>
+  `${encodeJson({alg: "RS256", kid, typ})}.${toBase64url(canonicalJson(payload) + whitespace)}`;
 
 /** Splits a token.  Does not verify its signature. @param {string} text @param {string} typ */
 export function readToken(text, typ) {

@@ -72,15 +72,17 @@ async function readProblem(response) {
 /** Sends requests to one origin.  It follows no redirects, so credentials stay there. */
 export class Transport {
   #options;
+  #prefix;
 
   /** @param {string} url @param {ClientOptions} options */
   constructor(url, options) {
-    const {origin, protocol, hostname} = new URL(url);
+    const {origin, protocol, hostname, pathname} = new URL(url);
     const isLoopback = /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
     if (protocol !== "https:" && !(protocol === "http:" && isLoopback))
       throw new InputError(`Others could read the connection to ${url}. Use https://.`);
     /** @readonly */
     this.origin = origin;
+    this.#prefix = pathname.replace(/\/+$/, "");  // under which a proxy serves the node
     this.#options = options;
   }
 
@@ -141,7 +143,7 @@ export class Transport {
     // Otherwise the path could continue the name of the host.
     if (!path.startsWith("/")) throw new InputError(`The path ${path} must begin with a slash.`);
     const send = this.#options.fetch ?? fetch;
-    const response = await send(this.origin + path + formatQuery(options.query ?? {}),
+    const response = await send(this.origin + this.#prefix + path + formatQuery(options.query ?? {}),
       {...describeRequest(options), signal, cache: "no-store", redirect: "error"});
     if (!response.ok) throw await readProblem(response);
     return response;

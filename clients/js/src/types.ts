@@ -64,8 +64,17 @@ export interface SubmitOptions extends Abortable {
   functions?: {name: string; version: number}[];
   /** Only for a `Wallet`: the number of the transaction.  By default, the client asks the node. */
   seq?: number;
-  /** Only for a `Wallet`: gets the id.  The transaction is sent when this has succeeded. */
+  /** Only for a `Wallet`: gets each id.  The transaction is sent when this has succeeded. */
   onSigned?: (id: string) => unknown;
+  /** Only for a `Wallet`: if a call with this key was accepted, returns its transaction. */
+  idempotencyKey?: string;
+  /** Remembers what was signed for a key.  In Node.js, the default is a directory. */
+  attemptStore?: AttemptStore;
+}
+export interface AttemptStore {
+  read(name: string): Promise<string | undefined>;
+  /** Returns true when the text is stored durably, and false if the name exists.  Is atomic. */
+  create(name: string, text: string): Promise<boolean>;
 }
 export interface Accepted {
   id: string; warning?: string; private?: "saved" | "only_here"; proposed?: true;

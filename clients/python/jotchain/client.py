@@ -7,13 +7,12 @@ from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
 from .errors import ApiError, InputError, SignedOutError, verify
 from .events import EventStream
 from .session import Session
+from .submission import Submission, sign_unique
 from .tokens import read_token
-from .transactions import follow_transaction, seal_actions, send_transaction
+from .transactions import follow_transaction, seal_actions
 from .transport import Transport, api_path
-from .wallet import validity
 
 IDLE_PAGES_MAX = 1000  # An honest node sends an empty page only after it has searched 10,000 records.
-TRANSACTION_SECONDS = 86_400
 
 
 class Client:
@@ -67,7 +66,7 @@ class Client:
         try:
             answer = self.request(api_path("private" if private else "state", collection, key))
         except ApiError as error:
-            if error.status == 404:
+            if error.is_absent:
                 return None
             raise
         return reveal_answer(answer)["value"] if private else answer
@@ -81,7 +80,7 @@ class Client:
 
     def records(self, collection, *, limit=500, **options):
         """Yields the records of all pages, each key once.  `limit` is the size of a page."""
-        return _iterate("records", lambda query: self.list(collection, limit=limit, **query), options)
+        return _iterate_records(lambda query: self.list(collection, limit=limit, **query), options)
 
     def history(self, collection, key, *, private=False, **options):
         """Yields the versions of a record, the newest first."""
@@ -103,14 +102,14 @@ class Client:
         """Returns the next transaction of a wallet and its disclosures, without sending them."""
         sealed, disclosures = seal_actions(self, actions)
         seq = self.request(api_path("wallets", wallet.key_id))["next_seq"]
-        payload = {"aud": self.network_id(), "seq": seq, "actions": sealed} | validity(TRANSACTION_SECONDS)
-        return wallet.sign_token("transaction+jwt", payload), disclosures
+        return sign_unique(wallet, self.network_id(), seq, sealed), disclosures
 
-    def submit(self, *actions, wallet=None):
-        """Submits one transaction, by default for the wallet that is signed in.  Returns the answer with its `id`."""
+    def submit(self, *actions, wallet=None, idempotency_key=None):
+        """Submits one transaction, by default for the wallet that is signed in.  Returns the answer with its `id`.
+        If an earlier call with the same `idempotency_key` was accepted, returns its transaction."""
         wallet = wallet or self._require_session().wallet
         with self._submitting:
-            return send_transaction(self, *self.sign_transaction(wallet, *actions))
+            return Submission(self, wallet, actions, idempotency_key).run()
 
     def follow(self, transaction_id, *, until="final", timeout_seconds=600):
         """Returns the transaction when it is final, or with until="block" when its block is not only on this node.
@@ -149,11 +148,21 @@ class Client:
         raise SignedOutError("Nobody is signed in. Call `sign_in` first.")
 
 
+def _iterate_records(read_page, query):
+    """A change can move a record to a page that was read already.  The order of the keys then finds it, because keys
+    never move."""
+    keys, has_changed = yield from _iterate("records", read_page, query)
+    if has_changed and query.get("sort") not in (None, "", "-") and not (query.get("offset") or query.get("after")):
+        yield from (row for row in _iterate("records", read_page, query | {"sort": None}) if row["key"] not in keys)
+
+
 def _iterate(member, read_page, query):
-    """Raises VerificationError if the node repeats its pages."""
-    cursors, seen, idle_pages = set(), set(), 0
+    """Returns what it has seen, and whether the list has changed.  Raises VerificationError if the node repeats its
+    pages."""
+    cursors, heights, seen, idle_pages = set(), set(), set(), 0
     while True:
         page = read_page(query)
+        heights.add(page.get("height"))
         idle_pages += 1
         for item in page[member]:
             identity = str(item.get("key", item))
@@ -162,7 +171,7 @@ def _iterate(member, read_page, query):
                 idle_pages = 0
                 yield item
         if "next" not in page:
-            return
+            return seen, len(heights) > 1 or len(seen) < page.get("total", 0)
         verify(str(page["next"]) not in cursors and idle_pages < IDLE_PAGES_MAX,
                "The node repeats its pages, so the list would never end. Try again, or use another node.")
         cursors.add(str(page["next"]))

@@ -5,6 +5,7 @@
 class JotchainError(Exception):
     status = None  # of the HTTP response
     code = None  # of the problem document
+    is_absent = False
 
     @property
     def is_temporary(self):
@@ -55,6 +56,9 @@ class ApiError(JotchainError):
         super().__init__(problem.get("detail") or problem.get("title") or f"The node has answered with {status}.")
         self.status, self.problem, self.retry_after_seconds = status, problem, retry_after_seconds
         self.code = problem.get("name") or problem.get("code")
+        # The 404 of a proxy, or that for an unknown endpoint, only shows that the address is wrong.
+        self.is_absent = (status == 404 and str(problem.get("type")).startswith("/v1/errors/")
+                          and not str(problem.get("detail")).startswith("No such endpoint"))
 
 
 class RefusedError(JotchainError):

@@ -16,8 +16,9 @@ def thumbprint(jwk):
     return to_base64url(sha256(canonical_json(jwk)))
 
 
-def signing_input(typ, kid, payload):
-    return encode_json({"alg": "RS256", "kid": kid, "typ": typ}) + "." + encode_json(payload)
+def signing_input(typ, kid, payload, whitespace=""):
+    header = encode_json({"alg": "RS256", "kid": kid, "typ": typ})
+    return header + "." + to_base64url(canonical_json(payload) + whitespace.encode())
 
 
 def read_token(text, typ):

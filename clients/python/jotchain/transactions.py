@@ -54,12 +54,15 @@ def send_transaction(client, token, disclosures):
     except (ApiError, NetworkError, VerificationError) as error:
         if isinstance(error, ApiError) and "failure" in error.problem:
             raise RefusedError(error.problem["failure"]) from None
-        is_uncertain = error.status in (None, 500, 502, 504)
-        if is_uncertain or error.code == "seq_used":  # The first copy of a repeated request may have used the number.
+        is_uncertain = error.status != 503 and (error.status not in range(400, 500) or error.status == 408)
+        # The first copy of a repeated request may have used the number, and a node that stops answers 503 at any point.
+        if is_uncertain or error.code == "seq_used" or (error.status == 503 and "rule" not in error.problem):
             try:
-                return client.transport.request(api_path("transactions", transaction_id))
+                found = client.transport.request(api_path("transactions", transaction_id))
+                if found["status"] != "lost":
+                    return found
             except JotchainError as cause:
-                is_uncertain = is_uncertain or cause.status != 404
+                is_uncertain = is_uncertain or not cause.is_absent
         if is_uncertain:
             raise UnconfirmedError(transaction_id) from error
         raise

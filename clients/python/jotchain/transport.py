@@ -85,6 +85,7 @@ class Transport:
         self._address = host, parts.port or DEFAULT_PORTS[scheme]
         port = "" if parts.port in (None, DEFAULT_PORTS[scheme]) else f":{parts.port}"
         self.origin = f"{scheme}://[{host}]{port}" if ":" in host else f"{scheme}://{host}{port}"
+        self._prefix = quote(parts.path.rstrip("/"), safe="/%:@!$&'()*+,;=")  # under which a proxy serves the node
         self._tls = _create_tls_context(is_pinned) if scheme == "https" else None
         self._fingerprint, self._timeout_seconds, self._retry_seconds = fingerprint, timeout_seconds, retry_seconds
 
@@ -110,7 +111,8 @@ class Transport:
             body = body.encode() if isinstance(body, str) else canonical_json(body)
         try:
             with contextlib.closing(self._connect(timeout_seconds or self._timeout_seconds)) as connection:
-                connection.request("GET" if body is None else "POST", path + _format_query(query or {}), body, headers)
+                target = self._prefix + path + _format_query(query or {})
+                connection.request("GET" if body is None else "POST", target, body, headers)
                 with connection.getresponse() as response:
                     if response.status // 100 != 2:
                         raise _read_problem(response)

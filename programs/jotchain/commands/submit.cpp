@@ -4,6 +4,7 @@
 
 #include "ledger/actions.hpp"
 #include "programs/jotchain/argument_fields.hpp"
+#include "programs/jotchain/attempt_log.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -23,6 +24,7 @@ struct SubmitOptions {
     CommonOptions common;
     std::string action;  // a name, JSON, the name of a file, or - for stdin
     std::vector<std::string> fields;
+    std::vector<std::string> keys;  // a list, so that an empty key differs from none
     bool dry_run = false;
     WaitOptions wait;
 };
@@ -102,6 +104,8 @@ void show_dry_run(const CommonOptions& common, std::vector<Json> actions) {
 }
 
 void submit(const SubmitOptions& options) {
+    if (options.keys.size() > 1) throw UsageError{"Pass --idempotency-key only once."};
+    for (const auto& key : options.keys) AttemptLog::check_key(key);
     const auto json = read_actions(options);
     const auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
     for (const Json& action : actions)
@@ -109,7 +113,8 @@ void submit(const SubmitOptions& options) {
             throw UsageError{
                 "An action has no name. An action is a JSON object with the member `action`."};
     if (options.dry_run) return show_dry_run(options.common, actions);
-    submit_actions(options.common, actions, options.wait);
+    submit_actions(options.common, actions, options.wait,
+                   options.keys.empty() ? "" : options.keys.front());
 }
 
 }  // namespace
@@ -134,6 +139,9 @@ void add_submit(CommandLine& line) {
         .required();
     command.add_list("fields", options.fields, "FIELD=VALUE for each field of the action");
     command.add_flag("--dry-run", options.dry_run, "show what would change, and submit nothing");
+    command.add_list("--idempotency-key KEY", options.keys,
+                     "makes it safe to repeat the command on this machine: the actions apply only "
+                     "once for each KEY, such as the number of an invoice");
     command.add_flag("--final", options.wait.final,
                      "also wait until the block is final, so that no other chain can replace it");
     command.add_flag("--no-wait", options.wait.no_wait,

@@ -9,6 +9,8 @@ import {listAllRecords, readRecords} from "../state/records";
 import {client} from "../state/session";
 import {downloadFile} from "../ui/basics";
 
+const SORT_ATTEMPTS_MAX = 3;
+
 /** A spreadsheet may split at any separator, so a formula can begin after each of them. */
 export function writeCell(cell: string) {
   const text = /^-\d*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
@@ -67,7 +69,11 @@ export async function exportRecords(collection: string, options: ListOptions = {
   }
   // The node can read all pages from one block only if it need not search or sort.
   const isPlain = !q && !sort && !Object.keys(where ?? {}).length;
-  const selection = isPlain ? {at: (await client.list(collection, {limit: 0})).height}
-    : {q, where, sort};
-  return exportRows(collection, await listAllRecords(collection, selection), name);
+  for (let attempt = 1; ; ++attempt) {
+    const {height} = await client.list(collection, {limit: 0});
+    const rows = await listAllRecords(collection, isPlain ? {at: height} : {q, where, sort});
+    // No record is missing or repeated, but one that has changed meanwhile can be out of order.
+    if (!sort || attempt === SORT_ATTEMPTS_MAX || rows.every((row) => row.height <= height))
+      return exportRows(collection, rows, name);
+  }
 }

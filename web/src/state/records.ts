@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads records, with their private values if the user may read them.
+import {iterateRecords} from "jotchain/paging";
 import {apiPath, fitsInPath} from "jotchain/transport";
 import type {ListOptions, Page, PageOptions, PrivateItem, Row, Version} from "jotchain/types";
 import {t} from "../texts";
@@ -40,12 +41,8 @@ export function listVersions<V>(
 /** Reads all pages.  Use it only where a filter limits their number, or for an export. */
 export async function listAllRecords<V>(collection: string, options: ListOptions = {}) {
   const rows: Row<V>[] = [];
-  let after: string | undefined;
-  do {
-    const page = await listRecords<V>(collection, {...options, limit: 1000, after});
-    rows.push(...page.records);
-    after = page.next;
-  } while (after);
+  const readPage = (page: ListOptions) => listRecords<V>(collection, {...page, limit: 1000});
+  for await (const row of iterateRecords(readPage, options)) rows.push(row);
   return rows;
 }
 

@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: Apache-2.0
+# mypy: allow-untyped-calls
+"""Signs and submits actions so that they apply once.  docs/API.md, "Exactly once", has the rules."""
+import secrets
+import time
+from collections.abc import Sequence
+from typing import Any
+
+from .attempts import Attempt, AttemptLog
+from .encoding import sha256
+from .errors import ApiError, JotchainError, UnconfirmedError
+from .tokens import is_signed_by, read_token, signing_input
+from .transactions import seal_actions, send_transaction
+from .transport import api_path
+from .wallet import Wallet, validity
+
+TRANSACTION_SECONDS = 86_400
+NONCE_CHARACTERS = 24  # of two bits each
+SUBMISSION_SECONDS = 120  # to compete for a number, or to wait until an earlier attempt is excluded
+POLL_SECONDS = 0.5
+
+Document = dict[str, Any]
+
+
+def sign_unique(wallet: Wallet, network: str, seq: int, sealed: Sequence[Document]) -> str:
+    """Returns another token each time.  The payload has no member for a nonce, so random whitespace follows it."""
+    payload = {"aud": network, "seq": seq, "actions": sealed} | validity(TRANSACTION_SECONDS)
+    nonce = "".join(secrets.choice(" \t\n\r") for _ in range(NONCE_CHARACTERS))
+    text = signing_input("transaction+jwt", wallet.key_id, payload, nonce)
+    return f"{text}.{wallet.sign_text(text)}"
+
+
+class Submission:
+    """One call of `Client.submit`."""
+
+    def __init__(self, client: Any, wallet: Wallet, actions: Sequence[Document], key: str | None) -> None:
+        self._client, self._wallet, self._actions = client, wallet, actions
+        self._log = None if key is None else AttemptLog(client.network_id(), self._member()["id"], key, actions)
+        self._excluded: set[str] = set()  # ids of attempts that can never apply
+        self._deadline = time.monotonic() + SUBMISSION_SECONDS
+
+    def run(self) -> Document:
+        while True:
+            attempts = [one for one in self._log.read() if one["id"] not in self._excluded] if self._log else []
+            # An attempt that arrives after this request has this number, or the search finds it.
+            member = self._member()
+            for attempt in attempts:
+                if found := self._find_valid(attempt["id"]):
+                    return {name: found[name] for name in ("id", "status", "private") if name in found}
+            if all(self._is_excluded(attempt, member) for attempt in attempts) and (answer := self._send(member)):
+                return answer
+
+    def _member(self) -> Document:
+        member: Document = self._client.request(api_path("wallets", self._wallet.key_id))
+        return member
+
+    def _has_time(self) -> bool:
+        return time.monotonic() < self._deadline
+
+    def _find_valid(self, name: str) -> Document | None:
+        """Returns None if the transaction is lost, or if the node does not know it or cannot search for it."""
+        try:
+            found: Document = self._client.request(api_path("transactions", name))
+        except ApiError as error:
+            if error.is_absent or error.code in ("not_indexed", "bad_hex"):
+                return None
+            raise
+        return None if found["status"] == "lost" else found
+
+    def _find_rival(self, attempt: Attempt, member: Document) -> Document | None:
+        """Returns another transaction that this key has signed with the number of the attempt."""
+        found = self._find_valid(f"{member['id']}@{attempt['seq']}")
+        if not found or sha256(found["token"]).hex() == attempt["id"]:
+            return None
+        claims, (text, _, signature) = read_token(found["token"], "transaction+jwt")[1], found["token"].rpartition(".")
+        has_number = (claims.get("aud"), claims.get("seq")) == (self._client.network_id(), attempt["seq"])
+        return found if has_number and is_signed_by(self._wallet.jwk, text, signature) else None
+
+    def _is_excluded(self, attempt: Attempt, member: Document) -> bool:
+        """Returns whether the attempt cannot apply together with the wallet's next transaction, or False if that will
+        be known soon.  The attempt may be waiting on another node."""
+        seq = member["next_seq"]
+        if attempt["seq"] == seq or (attempt["seq"] > seq and attempt["exp"] < time.time()):
+            return True
+        rival = self._find_rival(attempt, member) if attempt["seq"] < seq else None
+        if rival and rival["final"]:
+            self._excluded.add(attempt["id"])
+            return True
+        if not rival or not self._has_time():
+            raise UnconfirmedError(attempt["id"])
+        time.sleep(POLL_SECONDS)
+        return False
+
+    def _send(self, member: Document) -> Document | None:
+        """Returns None if another program was faster."""
+        sealed, disclosures = seal_actions(self._client, self._actions)
+        token = sign_unique(self._wallet, self._client.network_id(), member["next_seq"], sealed)
+        attempt = Attempt(id=sha256(token).hex(), seq=member["next_seq"], exp=int(time.time()) + TRANSACTION_SECONDS,
+                          proposed=False)
+        if self._log and not self._log.add(attempt):
+            return None
+        try:
+            answer: Document = send_transaction(self._client, token, disclosures)
+        except JotchainError as error:
+            code = error.code or getattr(error.__cause__, "code", None)
+            if code != "seq_used" or not self._has_time() or not self._confirms_rival(attempt, member):
+                raise
+            self._excluded.add(attempt["id"])
+            return None
+        return answer
+
+    def _confirms_rival(self, attempt: Attempt, member: Document) -> bool:
+        """A failure of this request must not hide the error of the submission."""
+        try:
+            return self._find_rival(attempt, member) is not None
+        except JotchainError:
+            return False

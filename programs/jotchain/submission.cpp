@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+// Signs and submits actions so that they apply once.  docs/API.md, "Exactly once", has the rules.
+//
+// Of all transactions with one `seq`, only one can enter the chain.  So it is always safe to sign
+// the actions again with the same number.  Another number is safe only if the earlier transaction
+// can no longer apply.  The word of the node is not enough for that, because it could pretend a
+// failure: it must show another transaction that this key has signed with that number.
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <thread>
+
+#include "base/hash.hpp"
+#include "ledger/actions.hpp"
+#include "ledger/limits.hpp"
+#include "ledger/tx.hpp"
+#include "programs/jotchain/attempt_log.hpp"
+#include "programs/jotchain/client.hpp"
+#include "programs/jotchain/errors.hpp"
+#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/node_reply.hpp"
+#include "programs/jotchain/sealing.hpp"
+#include "programs/jotchain/transactions.hpp"
+#include "wallet/random.hpp"
+
+namespace programs {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kNonceCharacters = 24;  // of two bits each
+/// For how long a submission competes for a number, or waits until an earlier attempt is excluded.
+constexpr std::chrono::seconds kSubmissionTime{120};
+
+class Submitter {
+  public:
+    Submitter(jose::Signer& signer, std::string url, std::vector<Json> actions,
+              std::vector<contract::Disclosure> disclosures)
+        : signer_{signer},
+          url_{std::move(url)},
+          actions_(std::move(actions)),
+          disclosures_{std::move(disclosures)} {}
+
+    void use_key(const std::string& key) {
+        log_.emplace(network_.hex(), text_of(request_wallet(), "id"), key, actions_);
+    }
+
+    Submission submit(bool may_propose) {
+        for (;; std::this_thread::sleep_for(std::chrono::milliseconds{50})) {
+            const auto attempts = log_ ? log_->read() : std::vector<SignedAttempt>{};
+            // An attempt that arrives after this request has this number, or the search finds it.
+            const auto wallet = request_wallet();
+            wallet_ = text_of(wallet, "id");
+            const auto seq = number_of(wallet, "next_seq");
+            if (auto earlier = find_accepted(attempts)) return std::move(*earlier);
+            if (!std::ranges::all_of(attempts, [&](auto& one) { return is_excluded(one, seq); }))
+                continue;
+            try {
+                if (auto sent = send(seq)) return std::move(*sent);
+            } catch (const NeedsApprovalError&) {
+                if (!may_propose || is_proposal_) throw;
+                propose();
+                if (auto sent = send(seq)) return std::move(*sent);
+            }
+        }
+    }
+
+  private:
+    [[nodiscard]] Json request_wallet() const {
+        return get(url_, "/v1/wallets/" + base::text(signer_.key().id()));
+    }
+    [[nodiscard]] bool has_time() const { return std::chrono::steady_clock::now() < deadline_; }
+
+    /// `name` is an id or WALLET@SEQ.  Returns nothing if the transaction is lost, or if the node
+    /// does not know it or cannot search for it.
+    [[nodiscard]] std::optional<Json> find_valid(const std::string& name) const {
+        const auto reply = get_with_retries(full_url(url_, "/v1/transactions/" + name));
+        if (is_absent(reply) || has_code(reply, "not_indexed") || has_code(reply, "bad_hex"))
+            return std::nullopt;
+        auto found = read_reply(reply);
+        if (text_of(found, "status") == "lost") return std::nullopt;
+        return found;
+    }
+
+    std::optional<Submission> find_accepted(const std::vector<SignedAttempt>& attempts) const {
+        for (const auto& attempt : attempts)
+            if (!excluded_.contains(attempt.id))
+                if (const auto found = find_valid(attempt.id))
+                    return describe(acceptance_of(*found), attempt);
+        return std::nullopt;
+    }
+
+    /// Returns another transaction that this key has signed with the number of the attempt.
+    [[nodiscard]] std::optional<Json> find_rival(const SignedAttempt& attempt) const {
+        auto found = find_valid(wallet_ + '@' + std::to_string(attempt.seq));
+        const auto tx = ledger::parse_tx(found ? text_of(*found, "token") : "");
+        jose::Verifier verifier;
+        const bool is_rival = tx && tx->seq == attempt.seq && tx->network == network_ &&
+                              tx->id.hex() != attempt.id &&
+                              ledger::VerifiedTx::verify(*tx, signer_.key(), verifier).has_value();
+        return is_rival ? found : std::nullopt;
+    }
+
+    /// Returns whether the attempt cannot apply together with a new transaction with number `seq`,
+    /// or false if that will be known soon.  The attempt may be waiting on another node.
+    bool is_excluded(const SignedAttempt& attempt, std::int64_t seq) {
+        if (attempt.seq == seq || excluded_.contains(attempt.id)) return true;
+        if (attempt.seq > seq && attempt.exp < now().seconds) return true;
+        const auto rival = attempt.seq < seq ? find_rival(attempt) : std::nullopt;
+        if (rival && flag_of(*rival, "final")) return excluded_.insert(attempt.id).second;
+        if (!rival || !has_time())
+            throw_unconfirmed(attempt.id,
+                              "The node cannot rule out an earlier attempt with this key.");
+        std::this_thread::sleep_for(std::chrono::milliseconds{500});
+        return false;
+    }
+
+    void propose() {
+        for (const Json& action : actions_)
+            if (const auto name = text_of(action, "action"); !ledger::find_protocol_action(name))
+                throw RefusedError{
+                    "More than one admin must approve an action of this transaction, but they can "
+                    "only approve actions of the protocol. Submit " +
+                    name + " in another transaction."};
+        actions_ = {Json::object({{"action", "propose_change"}, {"actions", actions_}})};
+        is_proposal_ = true;
+    }
+
+    /// Returns nothing if another program was faster.
+    std::optional<Submission> send(std::int64_t seq) {
+        auto sealed = actions_;
+        auto disclosures = disclosures_;
+        seal_actions(url_, sealed, disclosures);
+        const auto token = sign_unique(signer_, network_, seq, std::move(sealed));
+        const SignedAttempt attempt{base::hex(base::sha256(token)), seq,
+                                    now().seconds + ledger::kTxLifetimeMax, is_proposal_};
+        if (log_ && !log_->add(attempt)) return std::nullopt;
+        const auto reply = post_transaction(url_, contract::write_sd_jwt({token, disclosures}));
+        if (!has_code(reply, "seq_used") || !has_time() || !find_rival(attempt))
+            return describe(read_acceptance(reply), attempt);
+        excluded_.insert(attempt.id);
+        return std::nullopt;
+    }
+
+    static Submission describe(Json answer, const SignedAttempt& attempt) {
+        if (attempt.is_proposal) answer.set("proposed", true);
+        return {std::move(answer), attempt.id, attempt.is_proposal};
+    }
+
+    jose::Signer& signer_;
+    std::string url_;
+    std::vector<Json> actions_;
+    std::vector<contract::Disclosure> disclosures_;
+    base::NetworkId network_ = parse_network_id(text_of(get(url_, "/v1/network"), "id"));
+    std::string wallet_;
+    bool is_proposal_ = false;
+    std::optional<AttemptLog> log_;
+    std::set<std::string> excluded_;  // ids of attempts that can never apply
+    std::chrono::steady_clock::time_point deadline_ =
+        std::chrono::steady_clock::now() + kSubmissionTime;
+};
+
+}  // namespace
+
+std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, std::int64_t seq,
+                        std::vector<Json> sealed) {
+    const auto time = now();
+    auto payload = ledger::tx_payload(
+        {network, seq, time, {time.seconds + ledger::kTxLifetimeMax}, std::move(sealed)});
+    for (const char byte : wallet::random_bytes(kNonceCharacters)) payload += " \t\n\r"[byte & 3];
+    return jose::sign_token(signer, jose::Typ::transaction, payload);
+}
+
+std::string sign_transaction(jose::Signer& signer, const std::string& url,
+                             std::vector<Json> actions,
+                             std::vector<contract::Disclosure> disclosures) {
+    const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
+    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
+    seal_actions(url, actions, disclosures);
+    auto token = sign_unique(signer, network, number_of(wallet, "next_seq"), std::move(actions));
+    return contract::write_sd_jwt({std::move(token), std::move(disclosures)});
+}
+
+Json submit_transaction(jose::Signer& signer, const std::string& url, std::vector<Json> actions) {
+    return Submitter{signer, url, std::move(actions), {}}.submit(false).answer;
+}
+
+Submission submit_or_propose(jose::Signer& signer, const std::string& url,
+                             std::vector<Json> actions,
+                             const std::vector<contract::Disclosure>& disclosures,
+                             const std::string& idempotency_key) {
+    Submitter submitter{signer, url, std::move(actions), disclosures};
+    if (!idempotency_key.empty()) submitter.use_key(idempotency_key);
+    return submitter.submit(true);
+}
+
+}  // namespace programs

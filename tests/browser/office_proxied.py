@@ -1,0 +1,51 @@
+"""Behind a plain `proxy_pass` of nginx, a clerk signs in and saves.  A sorted export has each student once and in
+order, although names are corrected meanwhile."""
+import csv
+
+from devtools import Browser
+from harness import Node
+from nginx import Nginx
+from office import ANNA, IVO, Page
+from roll import KEYS, correct, register_all
+
+HOLD_SECOND_PAGE = """{
+  const send = fetch, released = new Promise((resolve) => window.release = resolve);
+  window.fetch = async (url, options) => {
+    if (url.includes("after=")) await (window.held = released);
+    return send(url, options);
+  };
+}"""
+
+
+class ExportingPage(Page):
+    def click(self, label, within=None):
+        super().click(label, within)
+        if label == "Export":
+            self.wait("the request for the second page", "!!window.held")
+            correct(node, IVO, {500: "Z", 1_050: "A"})
+            self.run("release()")
+
+
+node, nginx = Node(ANNA.home.name), Nginx()
+node.cli("network", "create", "--name", "proxied", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
+         "--interval", 1, *IVO.registration(IVO.roles))
+node.start("--alone", "--api-rate", 0, "--api-origin", nginx.api)
+nginx.start(f"location / {{ proxy_pass {node.api}; }}")
+register_all(node, IVO)
+
+page = ExportingPage(Browser(), nginx)
+page.sign_in(IVO)
+page.go("#students")
+page.click("Name")
+page.see("Name", "th[aria-sort=ascending]")
+page.run(HOLD_SECOND_PAGE + ";0")
+rows = list(csv.DictReader(page.download("Export").read_text("utf-8-sig").splitlines()))
+assert sorted(row["id"] for row in rows) == sorted(KEYS)
+names = [row["name"] for row in rows]
+assert names == sorted(names) and (names[0], names[-1]) == ("A", "Z")
+
+page.click("Add a student")
+page.fill("Name", "Pilar Ivanova")
+page.fill("Department", "Law")
+page.click("Save")
+page.see("All changes are final")
