@@ -1,0 +1,6 @@
+"""The parts of scripts/bad-days."""
+import pathlib
+import sys
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path += [str(ROOT / "tests/functional"), str(ROOT / "clients/python")]

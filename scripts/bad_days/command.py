@@ -1,0 +1,33 @@
+"""Runs four nodes under a steady stream of writes with private values, and puts them through a series of kills, pauses,
+lost disks, restores, rollbacks and clock jumps.  The exit status is 0 if no acknowledged write is lost, none is applied
+twice, and the network has recovered from each fault."""
+import argparse
+import os
+import pathlib
+import random
+import sys
+
+from . import ROOT
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser("scripts/bad-days", description=__doc__)
+    parser.add_argument("--seed", type=int, default=random.randrange(1_000_000), metavar="N",
+                        help="chooses the faults, their nodes and their durations (default: a random one)")
+    parser.add_argument("--faults", type=int, default=30, metavar="N",
+                        help="length of the series, from 1 to 1000; each six faults have one of each kind (default: 30)")
+    parser.add_argument("--program", type=pathlib.Path, default=ROOT / "build/dev/jotchain", metavar="PATH",
+                        help="program to test (default: build/dev/jotchain)")
+    options = parser.parse_args()
+    if not 1 <= options.faults <= 1000:
+        parser.error("--faults must be from 1 to 1000.")
+    if not options.program.is_file() or not os.access(options.program, os.X_OK):
+        parser.error(f"{options.program} is not a program. Build it, or pass --program.")
+    return options
+
+
+def main() -> int:
+    options = parse_options()
+    sys.argv[1:] = [str(options.program.resolve())]  # harness.py reads this when it is imported
+    from .series import run_series
+    return 0 if run_series(options.seed, options.faults) else 1

@@ -1,0 +1,97 @@
+"""Runs the faults one after the other, and prints the result."""
+import atexit
+import contextlib
+import itertools
+import os
+import random
+import shutil
+import time
+from collections.abc import Callable
+
+from harness import FOLDER, use_private_network, wait_for, wait_until_idle  # type: ignore[import-not-found]
+
+from .audit import audit
+from .faults import shuffle_faults
+from .members import Member, start_network
+from .writers import Writers, register_writers
+
+QUIET_WRITES = 8  # between two faults
+KEYS_SHOWN_MAX = 20
+
+
+def wait_calmly(what: str, condition: Callable[[], object]) -> None:
+    """Asks once a second.  A node that has just started may refuse to answer."""
+    def is_met() -> object:
+        time.sleep(1)
+        with contextlib.suppress(AssertionError):
+            return condition()
+        return False
+    wait_for(what, is_met)
+
+
+def wait_for_writes(members: list[Member], writers: Writers) -> None:
+    keys = list(writers.acknowledged)
+    wait_calmly("all nodes to have the acknowledged writes", lambda: not audit(members, keys).lost)
+
+
+def wait_for_recovery(members: list[Member], writers: Writers) -> None:
+    """Returns when the network can bear the next fault."""
+    count = len(writers.acknowledged) + QUIET_WRITES
+    offsets = {member: os.path.getsize(member.node.log.name) for member in members}
+    wait_calmly("new writes to be acknowledged", lambda: len(writers.acknowledged) >= count)
+    for member, offset in offsets.items():
+        wait_for(f"{member.name} to vote", lambda node=member.node, offset=offset: node.event("voted", offset))
+    wait_for_writes(members, writers)
+
+
+def run_faults(members: list[Member], writers: Writers, seed: int, count: int) -> None:
+    chance = random.Random(seed)
+    with writers.running():
+        for number, fault in enumerate(itertools.islice(shuffle_faults(chance), count)):
+            for member in members:
+                if number == 0 or chance.random() < 0.25:  # so the copies have different ages
+                    member.save_copies()
+            if number == 0:
+                wait_for_recovery(members, writers)
+            print(f"{number + 1} of {count}, after {len(writers.acknowledged)} writes: ", end="")
+            writers.wait_for_next()  # the newest write is the easiest to lose
+            fault(members, chance)
+            wait_for_recovery(members, writers)
+    wait_until_idle([member.node for member in members])
+    wait_for_writes(members, writers)
+
+
+def keep_files(members: list[Member]) -> None:
+    """The harness would delete them."""
+    for member in members:
+        with contextlib.suppress(AssertionError, OSError):
+            for advice in member.node.status()["advice"]:
+                print(f"{member.name} says: {advice}")
+    atexit.unregister(shutil.rmtree)
+    print(f"The logs and the data directories are in {FOLDER}.")
+
+
+def run_series(seed: int, count: int) -> bool:
+    """Returns True if the network has kept its promises."""
+    print(f"Seed {seed}.", flush=True)
+    use_private_network()
+    os.environ["XDG_STATE_HOME"] = str(FOLDER)  # for the files of idempotency keys
+    members = start_network(register_writers())
+    writers, has_recovered = Writers(members, seed), True
+    try:
+        run_faults(members, writers, seed, count)
+    except (AssertionError, OSError) as error:
+        print(f"FAILED: The network has not recovered: {error}")
+        has_recovered = False
+        with contextlib.suppress(AssertionError, OSError):  # pending writes would count as lost
+            wait_until_idle([member.node for member in members], seconds=6)
+    result = audit((member for member in members if member.node.process.poll() is None), writers.acknowledged)
+    for title, keys in ("Lost", result.lost), ("Applied twice", result.twice):
+        if keys:
+            print(f"{title}: {', '.join(sorted(keys)[:KEYS_SHOWN_MAX])}")
+    has_passed = has_recovered and not result.lost and not result.twice
+    if not has_passed:
+        keep_files(members)
+    print(f"acknowledged writes: {len(writers.acknowledged)}, lost: {len(result.lost)}, "
+          f"applied twice: {len(result.twice)}")
+    return has_passed
