@@ -75,6 +75,7 @@ void add_proven_facts(IssuedCredential& credential, ProvenRecords& proven) {
         const auto course = text_of(grade, "course");
         const auto name = text_of(proven.collections["courses"][course], "name");
         badge.grades.push_back({course, name, text_of(grade, "grade")});
+        credential.grade_keys[course] = key;
     }
     badge.sort_grades();
     require_of_credential(badge.time.seconds >= proven.time.seconds &&

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 
@@ -14,8 +15,9 @@ namespace programs {
 struct IssuedCredential {
     std::string text;
     OpenBadge badge;
-    std::string student;      // id
-    std::int64_t proven = 0;  // height of the block that the proof is about
+    std::string student;                            // id
+    std::int64_t proven = 0;                        // height of the block that the proof is about
+    std::map<std::string, std::string> grade_keys;  // of the records in `grades`, by course
 };
 
 /// Verifies the credential in a record of `certificates`, as the check page does.  Its proof must

@@ -241,7 +241,7 @@ void Publication::list_certificate(const IssuedCredential& credential) {
     issued_.emplace(badge.id, base::hex(base::sha256(credential.text)));
     names_[credential.student].push_back({badge.id, badge.student_name});
     for (const auto& grade : badge.grades)
-        grades_[grade.course + '/' + credential.student].push_back({badge.id, grade.value});
+        grades_[credential.grade_keys.at(grade.course)].push_back({badge.id, grade.value});
 }
 
 // Compares values, not digests: a corrected department gives the same name a new digest.  A value

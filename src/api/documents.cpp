@@ -236,7 +236,8 @@ Json network_document(const engine::View& view, const NodeInfo& info) {
     for (const auto& record : view.tip->state.collection("functions"))
         if (!record.key.key.contains('@') && !base::parse_json(record.text)->find("retired"))
             functions.emplace_back(record.key.key);
-    return Json::object({{"difficulty", view.tip->header().difficulty},
+    return Json::object({{"contract_notices", list_contract_notices(view.tip->state)},
+                         {"difficulty", view.tip->header().difficulty},
                          {"founder", *genesis.header().network->find("founder")},
                          {"functions", std::move(functions)},
                          {"id", genesis.id().hex()},

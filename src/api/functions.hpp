@@ -13,6 +13,9 @@ namespace api {
 /// Returns 0 if there is no such function, or if it is retired.
 std::int64_t find_current_version(const ledger::State& state, std::string_view name);
 
+/// Sentences that tell the admins if the network has a built-in contract with a known fault.
+base::Json::Array list_contract_notices(const ledger::State& state);
+
 /// The record of a function in the tip's state, with the token that registered it.  `version` 0
 /// means the current version.  Returns nullopt if there is none.  It lacks `token` and `source` if
 /// the function is older than the snapshot from which the node has started.

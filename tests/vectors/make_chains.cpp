@@ -15,6 +15,8 @@ Json built_in_function(const std::string& name) {
         auto payload = json(text);
         if (*payload.find("name") != Json{name}) continue;
         payload.set("iat", 0);
+        payload.set("version",
+                    1);           // a change of another action in its file must not change vectors
         payload.erase("source");  // it is optional and long
         return payload;
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
@@ -54,6 +56,20 @@ base::Json::Array list_left_out(const Publication::Summary& summary) {
     return ids;
 }
 
+/// Returns sentences, with a space before them, if the wallet may not record a publication.
+std::string explain_missing_role(const std::string& url, jose::Signer& wallet) {
+    const auto member = get(url, "/v1/wallets/" + base::text(wallet.key().id()));
+    const auto roles = texts_of(member, "roles");
+    const auto allowed = texts_of(get(url, "/v1/functions/record_publication"), "roles");
+    if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
+    const bool is_known = std::ranges::count(allowed, "publisher") > 0;
+    return fmt::format("\nAn admin must {}give the role publisher to the wallet {}, under Members "
+                       "in the web application or with `jotchain roles`. Until then, pass "
+                       "--no-record.",
+                       is_known ? "" : "run `jotchain contract upgrade`, and then ",
+                       base::quote_json(text_of(member, "name")));
+}
+
 void record_publication(const std::string& url, jose::Signer& wallet, std::int64_t height,
                         const base::Json::Array& left_out) {
     const auto action = base::Json::object(
@@ -63,7 +79,8 @@ void record_publication(const std::string& url, jose::Signer& wallet, std::int64
         wait_for_block(url, submission.id, WaitOptions{}.block_seconds);
     } catch (const RefusedError& why) {
         throw RefusedError{
-            std::string{"The site is written, but the ledger does not say so yet. "} + why.what()};
+            std::string{"The site is written, but the ledger does not say so yet. "} + why.what() +
+            explain_missing_role(url, wallet)};
     }
 }
 
@@ -73,7 +90,8 @@ void publish_site(const SiteOptions& options) {
     const auto height = number_of(get(url, "/v1/collections"), "height");
     const auto site = find(url, "/v1/state/certificate_site/site");
     if (!site)
-        throw RefusedError{"The address of the website is not set yet. An admin sets it with "
+        throw RefusedError{"The address of the website is not set yet. An admin sets it under "
+                           "Certificates in the web application, or with "
                            "`jotchain submit set_certificate_site url=https://… name=ISSUER`."};
     SiteDirectory directory{options.directory, text_of(get(url, "/v1/network"), "id")};
     const auto wallet = options.no_record ? nullptr : open_wallet(options.common);
@@ -101,8 +119,9 @@ void add_site(CommandLine& line) {
          .example = "jotchain site /var/www/certificates"});
     auto& options = command.make_options<SiteOptions>();
     command.add_text("directory", options.directory, "directory of the site").required();
-    command.add_flag("--no-record", options.no_record,
-                     "do not record the publication, which needs the role admin or registrar");
+    command.add_flag(
+        "--no-record", options.no_record,
+        "do not record the publication, which needs the role publisher, registrar or admin");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { publish_site(options); });
 }

@@ -277,6 +277,15 @@ Json request_status(const CommonOptions& common) {
     }
 }
 
+/// A node that rebuilds its state answers only with its status.
+base::Json find_network(const CommonOptions& common) {
+    try {
+        return get(node_url(common), "/v1/network");
+    } catch (const RefusedError&) {
+        return base::Json::object();
+    }
+}
+
 void show_status(const CommonOptions& common) {
     const auto status = request_status(common);
     const auto advice = texts_of(status, "advice");
@@ -287,6 +296,8 @@ void show_status(const CommonOptions& common) {
                              : "The node needs attention. The end of this output says what to do.");
         print_status(status);
     }
+    if (const auto network = find_network(common); network.find("contract_notices"))
+        for (const auto& text : texts_of(network, "contract_notices")) print_error("note: " + text);
     for (const auto& text : advice) print_error("error: " + text);
     if (!advice.empty()) throw ExitCode{1};
 }
