@@ -140,8 +140,8 @@ GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const st
             jose::sign_token(signer, jose::Typ::function, base::write_json(json))));
     }
     genesis.add_block(std::move(functions), "functions");
-    auto founder_roles =
-        give_roles_action(base::text(signer.key().id()), find_bundled_reader_roles());
+    options.founder_roles.merge(find_bundled_reader_roles());
+    auto founder_roles = give_roles_action(base::text(signer.key().id()), options.founder_roles);
     if (!options.founder_remains_admin) founder_roles.set("take", Json::Array{Json{"admin"}});
     options.wallets.push_back(std::move(founder_roles));
     genesis.add_block(std::move(options.wallets), "wallets");

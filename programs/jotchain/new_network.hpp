@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct NewNetwork {
     std::vector<base::Json> wallets;           // the actions `register_wallet` of block 2
     std::vector<base::KeyId> first_witnesses;  // besides the founder
     bool founder_remains_admin = true;         // if false, one of `wallets` must be an admin
+    std::set<std::string> founder_roles;       // besides those of a founder and of a reader
     bool prints_blocks = true;
     std::int64_t difficulty = 0;  // 0: measure it
     std::int64_t interval_seconds = ledger::Params{}.interval_seconds;

@@ -6,7 +6,7 @@
 // - Other users of the machine do not know the secret, which follows the # of the link.
 // - Pages of other sites do not know it either, and api/same_origin.hpp refuses their requests.
 // - The command closes the server after it has created one network, so the secret works once.
-// - The page ends there.  It loads nothing from the node, whose port another user could have taken.
+// - The page loads nothing from the node.  It gets a link to it only when the node has its port.
 #pragma once
 #include <condition_variable>
 #include <mutex>

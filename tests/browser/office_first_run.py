@@ -1,26 +1,27 @@
 """A person creates a network in the browser with `jotchain setup`, lets a colleague in, and registers a student.
 Nobody else can create the network, and a refused or interrupted attempt leaves none behind."""
 # Threat: hijacked-setup
+import atexit
 import http.client
 import json
 import signal
 import socket
 
 from devtools import Browser
-from harness import ENV, FOLDER, Node, wait_for
+from harness import ENV, FOLDER, Node, fetch, wait_for
 from office import PASSPHRASE, READS, WEN, Page
 from terminal import Setup
 
 REQUEST = {"name": "Hijacked", "token": WEN.registration_request(WEN.name)}
 
 
-def send(body, secret=None, **headers):
-    """Returns the status and the explanation."""
+def send(body, secret=None, member="detail", **headers):
+    """Returns the status and a member of the answer."""
     connection = http.client.HTTPConnection(node.api.removeprefix("http://"), timeout=60)
     headers["Authorization"] = f"Bearer {node.address.split('/')[-1] if secret is None else secret}"
     connection.request("POST", "/setup", json.dumps(body), headers)
     response = connection.getresponse()
-    return response.status, json.load(response).get("detail", "")
+    return response.status, json.load(response).get(member, "")
 
 
 def make_wallet(page, name):
@@ -95,9 +96,10 @@ assert all(url.startswith(setup_origin) for url in page.requested() if url.start
 page.see(f"https://office.test:{node.api.rpartition(':')[2]}/#welcome/join")
 page.see("browsers warn about it")
 page.check_accessibility("setup_invite")
+assert page.run("document.querySelector('a.main').href") == f"{node.api}/#sign-in"
 assert page.run("!!document.querySelector('.qr')")
 assert read_roles() == {"Anna Lindqvist": ["admin", *READS.split(",")],
-                        "Node 1": ["miner", *READS.split(","), "witness"]}
+                        "Node 1": ["miner", "publisher", *READS.split(","), "witness"]}
 requests = [event["params"]["request"] for event in browser.events if event["method"] == "Network.requestWillBeSent"]
 posted, = (one["postData"] for one in requests if one["url"].endswith("/setup") and one["method"] == "POST")
 assert set(json.loads(posted)) == {"name", "token"} and PASSPHRASE not in posted
@@ -109,7 +111,8 @@ assert "already belongs to a network" in node.cli("setup", "--no-open", code=2)
 # The person needs nobody's approval to let a second admin in, and can read what she saves.
 guest = Page(browser, node, "#welcome/join")
 make_wallet(guest, "Ivo Petrov")
-page = Page(browser, node, "#sign-in")
+page.click("Go to your office")
+page.see("Open your wallet")
 page.open_wallet(file)
 page.click("Answer")
 page.click("It is the same")
@@ -127,3 +130,20 @@ page.reload()
 page.open_wallet(file)
 page.see("Zoë Ünal", "h1")
 wait_for("the advice", lambda: "has no other node, start it with --alone" in json.dumps(node.status()))
+
+# The command that the page shows works with the wallet of the node.
+page.go("#certificates")
+page.click("Set the address")
+page.fill("Address", "https://example.edu/certificates")
+page.click("Save")
+page.see("jotchain site certificates")
+node.cli("site", FOLDER / "certificates")
+page.see("Last update of the website")
+
+# With --detach, the page gets the link too, and the node keeps no port of the page.
+node = Setup("detached", "--no-open", "--detach")
+host, port = node.api.removeprefix("http://").split(":")
+atexit.register(node.cli, "stop")
+link = send(REQUEST, member="link")[1]
+assert node.process.wait(300) == 0 and link == (node.home / "api.url").read_text().strip() + "/#sign-in"
+assert fetch(link)[0] == 200 and socket.socket().connect_ex((host, int(port))) != 0

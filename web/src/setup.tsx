@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page of `jotchain setup`, which loads this script instead of main.tsx.  It creates the
-// network.  The command then opens the application in another tab; setup_server.hpp says why.
+// network.  It then links to the application, which has another address; setup_server.hpp says why.
 import {signal} from "@preact/signals";
 import {ApiError, NetworkError} from "jotchain/errors";
 import {type ComponentChildren as Children, render} from "preact";
@@ -56,14 +56,15 @@ function explainRefusal(error: unknown): never {
 
 async function createNetwork({wallet, networkName, owner}: Plan) {
   const token = await wallet.registrationRequest({name: owner});
-  const {origin} = await callSetup({name: networkName, token}).catch(explainRefusal);
+  const {origin, link} = await callSetup({name: networkName, token}).catch(explainRefusal);
   stopWatchingLink();
-  step.value = <Created origin={origin}/>;
+  step.value = <Created origin={origin} link={link}/>;
 }
 
 /** `origin` is empty if other machines cannot reach the node. */
-const Created = ({origin}: {origin: string}) => <Card title={t.setup.created}>
+const Created = ({origin, link}: {origin: string; link: string}) => <Card title={t.setup.created}>
   <p>{t.setup.signIn}</p>
+  <p><Button class="main" href={link}>{t.account.toOffice}</Button></p>
   <p>{t.members.inviteAdmins}</p>
   {origin ? <><Invitation origin={origin}/><p class="under">{t.setup.certificate}</p></>
     : <Note kind="warn" title={t.setup.isLocal}>{t.setup.isLocalAdvice}</Note>}

@@ -5,10 +5,14 @@
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
+#include <functional>
+#include <optional>
+#include <utility>
 
 #include "api/json_response.hpp"
 #include "ledger/tx.hpp"
 #include "node/addresses.hpp"
+#include "programs/jotchain/background.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/key_files.hpp"
@@ -59,6 +63,7 @@ NewNetwork read_setup_request(NewNetwork network, const std::string& body) {
     network.wallets = {ledger::register_wallet_action(*json->find("token")->string(),
                                                       {roles.begin(), roles.end()})};
     network.founder_remains_admin = false;
+    network.founder_roles = {"publisher"};  // for `jotchain site`
     return network;
 }
 
@@ -71,8 +76,9 @@ std::string find_public_origin(const node::Options& options) {
     return "https://" + hosts.front() + ':' + std::to_string(options.api_port);
 }
 
-/// Returns when a page has created the network.  Sets the port and the passphrase for the node.
-void create_network_in_browser(SetupOptions& options) {
+/// Returns when a page has created the network, with the function that answers this page.  Starts
+/// `server`, and sets the port and the passphrase for the node.
+node::Respond create_network_in_browser(SetupOptions& options, std::optional<SetupServer>& server) {
     const auto& common = options.node.common;
     auto& settings = options.node.node;
     refuse_existing_network(common.home);
@@ -92,23 +98,22 @@ void create_network_in_browser(SetupOptions& options) {
                              "This node has no network yet. Open the link of `jotchain setup`."));
         }};
     settings.api_port = reservation.port();
-    SetupServer server;
-    RedirectFile redirect{common.home + "/setup.html", server.link()};
+    const auto link = server.emplace().link();
+    RedirectFile redirect{common.home + "/setup.html", link};
     if (common.json)
-        print_json(Json::object({{"event", "setup"}, {"link", server.link()}}));
+        print_json(Json::object({{"event", "setup"}, {"link", link}}));
     else
         print("Open this link in a browser on this machine. Do not share it: the person who uses "
               "it becomes the admin.\n  " +
-              server.link());
+              link);
     if (!options.no_open) redirect.open();
 
     for (;;) {
-        const auto [body, respond] = server.wait_for_request();
+        const auto [body, respond] = server->wait_for_request();
         try {
             write_genesis_file(read_setup_request(options.network, body), *key.signer, common.home,
                                dir);
-            return respond(
-                api::json_response(Json::object({{"origin", find_public_origin(settings)}})));
+            return respond;
         } catch (const UsageError& error) {
             respond(api::problem(400, "Bad Request", error.what()));
         } catch (const RefusedError& error) {
@@ -127,27 +132,51 @@ std::string describe_restart(const NodeOptions& options) {
     return text;
 }
 
+/// Requires: the node runs, because only it knows which port it has got.
+std::string find_sign_in_link(const NodeOptions& options) {
+    std::string local_url;
+    std::ifstream{options.common.home + "/api.url"} >> local_url;
+    const auto& origins = options.node.api_origins;  // with these, loopback accepts no login
+    return (origins.empty() ? local_url : origins.front()) + "/#sign-in";
+}
+
+/// The page gets the link to the node only when the node listens.  Until then, another user of the
+/// machine could take its port.
+void create_and_run(SetupOptions options, const std::function<void()>& when_ready) {
+    std::optional<SetupServer> server;
+    auto respond = create_network_in_browser(options, server);
+    if (!options.node.common.json)
+        print("Created the network. To start the node again later, run this command with your "
+              "other options:\n  " +
+              describe_restart(options.node));
+    auto running = options.node;
+    options.node.passphrase.reset();
+    running.node.mine = true;
+    running.node.when_ready = [&] {
+        std::exchange(respond, nullptr)(
+            api::json_response(Json::object({{"link", find_sign_in_link(options.node)},
+                                             {"origin", find_public_origin(options.node.node)}})));
+        server.reset();
+        when_ready();
+    };
+    run_node(std::move(running), nullptr);
+}
+
 void set_up_network(SetupOptions options) {
     check_node_options(options.node);
-    create_network_in_browser(options);
-    const auto common = options.node.common;
-    const auto origins = options.node.node.api_origins;  // with these, loopback accepts no login
-    // Only the running node knows which port it has got.
-    const auto show_office = [&, restart = describe_restart(options.node)] {
-        std::string local_url;
-        std::ifstream{common.home + "/api.url"} >> local_url;
-        const auto link = (origins.empty() ? local_url : origins.front()) + "/#sign-in";
-        if (!common.json)
-            print("Created the network. Sign in at " + link +
-                  "\nTo start the node again later, run this command with your other options:\n  " +
-                  restart);
+    const auto& common = options.node.common;
+    const auto show_office = [&] {
+        const auto link = find_sign_in_link(options.node);
+        if (!common.json) print("Sign in at " + link);
         if (!options.no_open) open_in_browser(link);
     };
-    const bool detaches = options.node.detach;
-    options.node.node.mine = true;
-    if (!detaches) options.node.node.when_ready = show_office;
-    run_node(std::move(options.node), nullptr);
-    if (detaches) show_office();
+    if (!std::exchange(options.node.detach, false)) return create_and_run(options, show_office);
+    // The server of the page has threads, so the process must fork before that server starts.
+    options.node.node.log_file = common.home + "/node.log";
+    run_in_background([&](const auto& when_ready) { create_and_run(options, when_ready); });
+    if (!common.json)
+        print("The node runs in the background. Stop it with: jotchain stop --home " + common.home);
+    show_office();
 }
 
 }  // namespace
