@@ -16,11 +16,6 @@ std::string find_wallet_id(const std::string& url, const std::string& wallet);
 inline constexpr const char* kLeavingWitnessNote =
     "Its node must continue to vote until `jotchain wallet list` no longer shows it in the list of "
     "witnesses.";
-inline constexpr const char* kRecoveryWarning =
-    "Do this only if a witness is lost for good. If it still runs in a part of the network that is "
-    "cut off, both parts can make different blocks final, and no later block can repair that. "
-    "Also, proofs of later records will need a new pin: the id of the network will not be enough "
-    "to verify them.";
 
 /// Which keys of a wallet can vote.
 struct VotingKeys {

@@ -7,11 +7,11 @@
 #include <iterator>
 #include <utility>
 
+#include "api/change_warnings.hpp"
 #include "api/documents.hpp"
 #include "api/request.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
-#include "ledger/protocol_version.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/contract_source.hpp"
 #include "programs/jotchain/errors.hpp"
@@ -80,6 +80,10 @@ Json payload_in(const Json& action) {
 }
 
 }  // namespace
+
+std::string format_warning(const Json& warning) {
+    return "  Warning: " + text_of(warning, "message");
+}
 
 std::string join_with_or(const std::vector<std::string>& words) {
     if (words.size() < 2) return join(words);
@@ -205,12 +209,6 @@ void OpenChanges::describe_set_params(const Json& action,
         sentences.push_back(fmt::format("Change {} from {} to {}, {} blocks after the approval.",
                                         name, base::write_json(before), base::write_json(value),
                                         after));
-        if (name == "finality_timeout_blocks" && value.integer() && before.integer() &&
-            *value.integer() < *before.integer())
-            sentences.emplace_back(kRecoveryWarning);
-        if (name == "protocol_version")
-            sentences.emplace_back(
-                "Nodes whose program does not support this version then accept no more blocks.");
     }
     if (planned != nullptr)
         sentences.push_back(fmt::format(
@@ -252,6 +250,21 @@ std::vector<std::string> OpenChanges::describe(const Change& change) const {
     ChangedRoles changed;
     for (const Json& action : change.actions) describe_action(action, changed, sentences);
     return sentences;
+}
+
+// The node may be older than this program or belong to the proposer.  So the warnings that follow
+// from the actions are also computed here.
+Json::Array OpenChanges::list_warnings(const Change& change) const {
+    if (!attention_) attention_ = get(url_, "/v1/attention");
+    Json::Array warnings;
+    for (const Json& listed : list_of(*attention_, "changes"))
+        if (text_of(listed, "id") == change.id && listed.find("warnings") != nullptr)
+            warnings = list_of(listed, "warnings");
+    const auto timeout =
+        number_of(member_of(get(url_, "/v1/network"), "params"), "finality_timeout_blocks");
+    for (Json& own : api::warn_of_parameters(change.actions, timeout))
+        if (std::ranges::find(warnings, own) == warnings.end()) warnings.push_back(std::move(own));
+    return warnings;
 }
 
 ApprovalCount OpenChanges::count_approvals(const Change& change) const {
@@ -299,8 +312,11 @@ bool report_change(const std::string& url, const std::string& id, const std::str
         }
         print_json(result);
     } else {
-        if (open != nullptr && open->approvals.size() == 1)  // the proposer has not read it yet
+        if (open != nullptr && open->approvals.size() == 1) {  // the proposer has not read it yet
             for (const auto& sentence : changes.describe(*open)) print("  " + sentence);
+            for (const Json& warning : changes.list_warnings(*open))
+                if (warning.find("wallet") == nullptr) print(format_warning(warning));
+        }
         print(done + ' ' +
               (open == nullptr ? "The change was applied." : changes.describe_approvals(*open)));
         const auto rules = get(url, "/v1/state/params");
@@ -311,18 +327,9 @@ bool report_change(const std::string& url, const std::string& id, const std::str
     return open == nullptr;
 }
 
-void check_protocol_version(const Json::Array& actions) {
-    for (const Json& action : actions) {
-        const Json* changes = action.find("changes");
-        const Json* version = changes == nullptr ? nullptr : changes->find("protocol_version");
-        const auto* number = version == nullptr ? nullptr : version->integer();
-        if (number != nullptr && *number > ledger::highest_protocol_version())
-            throw RefusedError{fmt::format(
-                "This program supports only protocol version {} and earlier ones, so its node "
-                "could not follow the network after the change to version {}. First install a "
-                "newer version of jotchain on this machine.",
-                ledger::highest_protocol_version(), *number)};
-    }
+void check_warnings(const Json::Array& warnings) {
+    for (const Json& warning : warnings)
+        if (flag_of(warning, "forbids_approval")) throw RefusedError{text_of(warning, "message")};
 }
 
 }  // namespace programs

@@ -2,6 +2,7 @@
 #pragma once
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,8 @@ class OpenChanges {
 
     /// A sentence for each thing that the change does.  Names the current values, too.
     [[nodiscard]] std::vector<std::string> describe(const Change& change) const;
+    /// See api/change_warnings.hpp.
+    [[nodiscard]] base::Json::Array list_warnings(const Change& change) const;
     [[nodiscard]] ApprovalCount count_approvals(const Change& change) const;
     /// Says how many admins have approved, how many must, and who can.
     [[nodiscard]] std::string describe_approvals(const Change& change) const;
@@ -72,6 +75,7 @@ class OpenChanges {
     base::Json wallets_;               // by id
     std::vector<std::string> admins_;  // ids
     std::vector<Change> changes_;
+    mutable std::optional<base::Json> attention_;  // requested when it is first needed
 };
 
 /// Tells the user whether the change was applied by now, or who must still approve it.  With
@@ -80,9 +84,10 @@ class OpenChanges {
 bool report_change(const std::string& url, const std::string& id, const std::string& done,
                    bool json);
 
-/// Throws RefusedError if an action introduces a version of the protocol that this program does not
-/// support.  Its node could not follow the network.
-void check_protocol_version(const base::Json::Array& actions);
+/// Throws RefusedError if one of the warnings of api/change_warnings.hpp forbids an approval.
+void check_warnings(const base::Json::Array& warnings);
+/// An indented line.
+std::string format_warning(const base::Json& warning);
 
 /// `alice, bob or carol`
 std::string join_with_or(const std::vector<std::string>& words);

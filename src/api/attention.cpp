@@ -5,6 +5,7 @@
 #include <map>
 #include <ranges>
 
+#include "api/change_warnings.hpp"
 #include "api/documents.hpp"
 #include "api/dry_run.hpp"
 #include "api/functions.hpp"
@@ -57,16 +58,19 @@ class AttentionLists {
         return items;
     }
 
-    Json::Array list_changes(ledger::ValidationCache& cache) {
+    Json::Array list_changes(ledger::ValidationCache& cache, KeyReplacements& replacements) {
         std::multimap<base::Time, std::pair<std::string, ledger::Change>> by_time;
         for (const auto& record : context_.before.collection("changes"))
             if (auto change =
                     ledger::find_open_change(context_.before, record.key.key, context_.time))
                 by_time.emplace(change->iat, std::pair{record.key.key, *change});
+        replacements.forget_ended(view_.tip->state);
+        LimitedBlocks blocks{*view_.tip};
         Json::Array items;
         for (const auto& [id, change] : by_time | std::views::values) {
             if (!reserve_item(items)) break;
             auto& item = items.emplace_back(describe_change(id, change));
+            item.set("warnings", warn_of_change(id, change, *view_.tip, replacements, blocks));
             if (wallet_) try_approval(id, item, cache);
         }
         return items;
@@ -185,7 +189,7 @@ class AttentionLists {
 
 Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
                           Json::Array join_requests, ledger::ValidationCache& cache,
-                          RefusalSearch& refusals) {
+                          RefusalSearch& refusals, KeyReplacements& replacements) {
     std::optional<ledger::Wallet> wallet;
     if (const auto id = query_value(query, "wallet")) {
         auto found = find_named_wallet(view.tip->state, *id);
@@ -194,7 +198,7 @@ Response answer_attention(std::string_view query, const engine::View& view, base
     }
     AttentionLists lists{view, now, std::move(wallet)};
     auto answer = Json::object({{"height", view.tip->height().value}});
-    answer.set("changes", lists.list_changes(cache));
+    answer.set("changes", lists.list_changes(cache, replacements));
     answer.set("join_requests", std::move(join_requests));
     answer.set("refused", lists.list_refused(refusals));
     answer.set("waiting", lists.list_waiting());

@@ -2,6 +2,7 @@
 #pragma once
 #include <string_view>
 
+#include "api/key_replacements.hpp"
 #include "api/refusal_search.hpp"
 #include "api/request.hpp"
 #include "engine/view.hpp"
@@ -11,6 +12,6 @@ namespace api {
 /// Answers GET /v1/attention.  It does not need the read model.
 Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
                           base::Json::Array join_requests, ledger::ValidationCache& cache,
-                          RefusalSearch& refusals);
+                          RefusalSearch& refusals, KeyReplacements& replacements);
 
 }  // namespace api

@@ -72,7 +72,8 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
         case dry_run:
             return api::answer_dry_run(request.body, tip, now, wallet::random_bytes, cache_);
         case attention:
-            return api::answer_attention(request.query, *view, now, list(), cache_, refusals_);
+            return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,
+                                         replacements_);
         case list_join_requests:
             return api::json_response(base::Json::object({{"join_requests", list()}}));
         case add_join_request:

@@ -5,6 +5,7 @@
 
 #include "api/function_catalog.hpp"
 #include "api/join_requests.hpp"
+#include "api/key_replacements.hpp"
 #include "api/refusal_search.hpp"
 #include "engine/view.hpp"
 #include "node/api_worker.hpp"
@@ -39,9 +40,10 @@ class ApiServices {
     std::atomic<std::uint64_t> join_revision_ = 0;
     std::mutex catalog_mutex_;
     api::FunctionCatalog catalog_;
-    // Only the thread of the worker uses the next three members.
+    // Only the thread of the worker uses the next four members.
     ledger::ValidationCache cache_;
     api::RefusalSearch refusals_;
+    api::KeyReplacements replacements_;
     api::JoinRequests join_requests_;
     ApiWorker worker_;
 };

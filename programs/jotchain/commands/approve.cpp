@@ -20,11 +20,14 @@ void approve(const ApproveOptions& options) {
     const auto url = node_url(common);
     const OpenChanges changes{url};
     const auto& change = changes.identify(options.change);
-    check_protocol_version(change.actions);
+    const auto warnings = changes.list_warnings(change);
+    check_warnings(warnings);
     if (!common.json) {
         print("Change " + change.id + ", proposed by " + changes.name_of(change.proposer) + ':');
         for (const auto& sentence : changes.describe(change)) print("  " + sentence);
     }
+    for (const auto& warning : warnings)
+        (common.json ? print_error : print)(format_warning(warning));
     // The beginning of an id does not identify a change: an admin can search for two changes with
     // the same one, and exchange them after this one was read.
     if (options.change != change.id)

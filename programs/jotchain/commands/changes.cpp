@@ -40,7 +40,8 @@ Json change_document(const OpenChanges& changes, const Change& change) {
          {"id", change.id},
          {"needed", static_cast<std::int64_t>(count.needed)},
          {"proposed", change.proposed.seconds},
-         {"proposer", change.proposer}});
+         {"proposer", change.proposer},
+         {"warnings", changes.list_warnings(change)}});
 }
 
 void print_change(const OpenChanges& changes, const Change& change) {
@@ -53,16 +54,11 @@ void print_change(const OpenChanges& changes, const Change& change) {
                       format_date(change.proposed.seconds), approved));
     print("  " + changes.describe_approvals(change));
     print("  It expires on " + format_date(change.proposed.seconds + ledger::kChangeSeconds) + '.');
-    const auto active = changes.active_admins(change);
-    for (const auto& admin : active)
+    for (const auto& admin : changes.active_admins(change))
         if (std::ranges::count(change.approvals, admin) == 0)
             print("  " + changes.name_of(admin) +
                   " has been active since, but has not approved it.");
-    if (active.empty())
-        print(fmt::format("  If no other admin sends a transaction before {}, {} can apply it "
-                          "alone. To prevent this, run `jotchain changes --acknowledge`.",
-                          format_date(change.proposed.seconds + ledger::kAbsenceSeconds),
-                          changes.name_of(change.proposer)));
+    for (const Json& warning : changes.list_warnings(change)) print(format_warning(warning));
 }
 
 /// Prints the source of the functions that the change registers.  Usually all have the same.

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "api/change_warnings.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/params.hpp"
 #include "programs/jotchain/client.hpp"
@@ -135,7 +136,7 @@ void recover(const FinalityRecoverOptions& options) {
             "chain has {} blocks after the last final one, which is block {}. Then run this "
             "command again, to restore {}.",
             now.short_timeout, now.final, kTimeoutParam)};
-    print_error(std::string{"warning: "} + kRecoveryWarning);
+    print_error(std::string{"warning: "} + api::kRecoveryWarning);
     if (!submit_actions(common, std::move(actions)) || common.json) return;
     print(fmt::format("The new value of {} applies in {} blocks. Blocks become final soon after. "
                       "Then run this command again, to restore the old value.",

@@ -3,6 +3,7 @@
 
 #include <charconv>
 
+#include "api/change_warnings.hpp"
 #include "base/nearest.hpp"
 #include "ledger/limits.hpp"
 #include "programs/jotchain/client.hpp"
@@ -85,7 +86,7 @@ void run_network_params(const NetworkParamsOptions& options) {
     if (changes.members()->empty()) return show_params(common, record);
     const std::vector<Json> actions{Json::object(
         {{"action", "set_params"}, {"after", options.after}, {"changes", std::move(changes)}})};
-    check_protocol_version(actions);
+    check_warnings(api::warn_of_parameters(actions, 0));
     if (const Json* next = record.find("next"); next != nullptr && !common.json)
         print("Another change is planned from block " + std::to_string(number_of(*next, "from")) +
               " on. Both will apply from the same block on.");
