@@ -169,11 +169,11 @@ def check_values_without_a_copy():
     ivo.fill("Grade of", "B")
     ivo.click("Save")
     ivo.see("Saved, no second copy yet", "tbody")
-    ivo.click("Close", within="only on this computer")
-    ivo.see_no("only on this computer")
+    ivo.click("Close", within="disk fails")
+    ivo.see_no("disk fails")
     ivo.go("#home")
     ivo.see("Recent activity")
-    assert "only on this computer" not in ivo.text()
+    assert "disk fails" not in ivo.text()
 
 
 ivo.sign_in(IVO)

@@ -4,12 +4,11 @@ import {render} from "preact";
 import {startSessions, watchAddress} from "./account/session";
 import {App} from "./shell/app";
 import {hasOpenChanges} from "./state/changes";
-import {listen} from "./state/events";
+import {followNode} from "./state/event_slots";
 import {loadNetwork} from "./state/network";
 import {walletId} from "./state/session";
 import {chooseLanguage, t} from "./texts";
 
-// A browser has only six connections to a node, so hidden tabs give theirs back.
 const isVisible = signal(!document.hidden);
 document.addEventListener("visibilitychange", () => isVisible.value = !document.hidden);
 const needsEvents = computed(() => isVisible.value || hasOpenChanges.value);
@@ -23,7 +22,7 @@ async function start() {
   effect(() => {
     if (!needsEvents.value) return;
     const controller = new AbortController();
-    listen(walletId.value, controller.signal);
+    followNode(walletId.value, isVisible.value, controller.signal);
     return () => controller.abort();
   });
 }

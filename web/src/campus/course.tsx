@@ -13,7 +13,9 @@ import {Value} from "../ui/values";
 import {type Course, type Seat, readText, useSeats} from "./data";
 import {GradeGrid} from "./grade_grid";
 import {CallButton, EntryHeading, KeptLoaded} from "./parts";
-import {GradeCounts, HiddenSeatsNote, SeatTable, gradeColumn, idColumn, nameColumn} from "./seats";
+import {
+  GradeCounts, HiddenSeatsNote, SeatTable, cancelColumns, gradeColumn, idColumn, nameColumn,
+} from "./seats";
 import {correctEntry, enrol} from "./sheets";
 
 type ClassProps = {row: Row<Course>; seats: Row<Seat>[]};
@@ -38,7 +40,8 @@ function ClassList({row, seats}: ClassProps) {
         <Button icon="export" onClick={() => exportClass({row, seats})}>{t.common.export}</Button>
       </div>
     </div>
-    <SeatTable seats={seats} columns={[nameColumn("student"), idColumn(), gradeColumn()]}/>
+    <SeatTable seats={seats}
+      columns={[nameColumn("student"), idColumn(), gradeColumn(), ...cancelColumns()]}/>
   </section>;
 }
 

@@ -13,10 +13,14 @@ export type Registry = "students" | "courses";
 export type Entry = {id: string; name: PrivateText; department: string; changed_by: string};
 export type Student = Entry & {born?: PrivateText; registered_by: string};
 export type Course = Entry & {capacity?: number};
-type Enrolment = {course: string; student: string};
+export type Enrolment = {course: string; student: string};
 export type Grade = Enrolment & {grade: PrivateText; by: string};
 /** An enrolment with its grade.  In a class, `name` is the student's, otherwise the course's. */
 export type Seat = Enrolment & {name?: PrivateText; grade?: Row<Grade>};
+
+/** The two keys that an enrolment and its grade can have.  See `key_of` in the contract. */
+export const keysOfEnrolment = ({course, student}: Enrolment) => [`${course}/${student}`,
+  `${course}/${student}/the-first-${[...course].length}-characters-are-the-course`];
 
 export const readText = (value: unknown) => typeof value === "string" ? value : "";
 

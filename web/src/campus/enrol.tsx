@@ -8,7 +8,9 @@ import {t} from "../texts";
 import {Empty, Loaded, Note} from "../ui/basics";
 import {SearchField} from "../ui/record_table";
 import {Sheet} from "../ui/sheet";
-import {type Entry, type Registry, readText, titleOf} from "./data";
+import {
+  type Enrolment, type Entry, type Registry, keysOfEnrolment, readText, titleOf,
+} from "./data";
 import {saveEach} from "./save_each";
 
 const CHOICES_MAX = 12;
@@ -17,23 +19,31 @@ const CHOICES_MAX = 12;
 export type EnrolProps = {collection: Registry; given: string[]};
 type Choice = {id: string; title: string; department: string; isEnrolled: boolean};
 
-/** Returns the actions that enrol the given with the chosen, by the keys of their enrolments. */
-function makeActions({collection, given}: EnrolProps, chosen: string[]) {
+function listPairs({collection, given}: EnrolProps, chosen: string[]): Enrolment[] {
   const [courses, students] = collection === "courses" ? [chosen, given] : [given, chosen];
-  return new Map<string, Action>(courses.flatMap((course) => students.map((student) =>
-    [`${course}/${student}`, {action: "enrol_student", course, student}] as const)));
+  return courses.flatMap((course) => students.map((student) => ({course, student})));
 }
+
+/** Returns the actions that enrol the given with the chosen, each with a key of its own. */
+const makeActions = (props: EnrolProps, chosen: string[]) => new Map<string, Action>(
+  listPairs(props, chosen).map((pair) =>
+    [keysOfEnrolment(pair)[pair.course.includes("/") ? 1 : 0], {action: "enrol_student", ...pair}]));
+
+/** Only a pair with a slash can have the second key. */
+const listKeys = (pair: Enrolment) => keysOfEnrolment(pair)
+  .slice(0, (pair.course + pair.student).includes("/") ? 2 : 1);
 
 async function findChoices(props: EnrolProps, q: string, signal: AbortSignal) {
   const {records, total = 0} = await listRecords<Entry>(props.collection,
     {q: q.trim() || undefined, limit: CHOICES_MAX, signal});
-  const keysOf = (id: string) => [...makeActions(props, [id]).keys()];
-  const existing =
-    await readRecords("enrolments", records.flatMap(({key}) => keysOf(key)), {signal});
+  const existing = await readRecords<Enrolment>("enrolments",
+    listPairs(props, records.map(({key}) => key)).flatMap(listKeys), {signal});
+  const exists = (pair: Enrolment) =>
+    listKeys(pair).some((key) => existing.get(key)?.value.course === pair.course);
   const choices = records.map(({key, value}): Choice => ({
     id: key, title: titleOf(props.collection, key, value.name),
     department: readText(value.department),
-    isEnrolled: keysOf(key).every((one) => existing.has(one)),
+    isEnrolled: listPairs(props, [key]).every(exists),
   }));
   return {choices, more: total - choices.length};
 }

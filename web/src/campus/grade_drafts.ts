@@ -94,8 +94,9 @@ export class GradeDrafts {
     for (const {key, value: {course, student, grade}} of seats) {
       const draft = drafts.get(key)!;
       const refusal = findFault(draft.text);
+      const stored = newest?.get(key);  // Version 1 of the contract mixes up some students.
       if (refusal) finish(key, {refusal});
-      else if (!conflictsWith(draft, newest?.get(key) ?? grade))
+      else if (!conflictsWith(draft, stored?.value.student === student ? stored : grade))
         actions.set(key, {action: "issue_grade", course, student, grade: draft.text.trim()});
     }
     if (actions.size < seats.length) notify(["grades"]);

@@ -3,13 +3,15 @@
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {findChange} from "../state/changes";
-import {mayRead} from "../state/network";
+import {mayCall, mayRead} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
+import {Button} from "../ui/basics";
 import {type Column, type Sorting, Pager, Table} from "../ui/record_table";
 import {HiddenNote, RecordBadge, Value} from "../ui/values";
 import {type Seat, readText} from "./data";
 import {EntryLink} from "./parts";
+import {cancelEnrolment} from "./sheets";
 
 /** Nearly every class fits on one page, so that it can be printed at once. */
 const PAGE_SIZE = 1000;
@@ -40,6 +42,13 @@ export const gradeColumn = (): Column<Seat> => ({
     {" "}<GradeBadge seat={seat}/>
   </>,
 });
+
+/** There is none if the user or the contract of the network cannot cancel enrolments. */
+export const cancelColumns = (): Column<Seat>[] => !mayCall("cancel_enrolment") ? [] : [{
+  title: t.campus.enrolment, class: "unprinted",
+  cell: (seat) =>
+    <Button class="quiet" onClick={() => cancelEnrolment(seat)}>{t.campus.cancelEnrolment}</Button>,
+}];
 
 type SeatTableProps = {
   seats: Row<Seat>[]; columns: Column<Seat>[]; class?: string; sorting?: Sorting;

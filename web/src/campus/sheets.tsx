@@ -9,7 +9,8 @@ import {linkToRecord, navigate} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {showDialog} from "../ui/sheet";
-import {type Entry, type Registry, titleOf} from "./data";
+import {CancelSheet, ChangeIdSheet} from "./corrections";
+import {type Entry, type Registry, type Seat, titleOf} from "./data";
 import {type EnrolProps, EnrolSheet} from "./enrol";
 
 const KINDS = {
@@ -50,5 +51,8 @@ export async function addEntry(collection: Kind) {
 export const correctEntry = (collection: Registry, {key, value}: Row<Entry>) => showDialog(
   <CorrectSheet name={`update_${KINDS[collection].argument}`} collection={collection} id={key}
     value={value} title={t.campus.correctEntry(titleOf(collection, key, value.name))}/>);
+
+export const changeId = (row: Row<Entry>) => showDialog(<ChangeIdSheet row={row}/>);
+export const cancelEnrolment = (seat: Row<Seat>) => showDialog(<CancelSheet seat={seat}/>);
 
 export const enrol = (props: EnrolProps) => showDialog(<EnrolSheet {...props}/>);

@@ -2,7 +2,7 @@
 import type {Row} from "jotchain/types";
 import {IssueButton, OutdatedNote, StudentCertificates} from "../certificates/notices";
 import {History} from "../records/history";
-import {mayRead} from "../state/network";
+import {mayCall, mayRead} from "../state/network";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -11,8 +11,8 @@ import type {Column} from "../ui/record_table";
 import {Value} from "../ui/values";
 import {type Seat, type Student, readText, useSeats} from "./data";
 import {CallButton, EnrolButton, EntryHeading, WithEntry} from "./parts";
-import {HiddenSeatsNote, SeatTable, gradeColumn, nameColumn} from "./seats";
-import {correctEntry} from "./sheets";
+import {HiddenSeatsNote, SeatTable, cancelColumns, gradeColumn, nameColumn} from "./seats";
+import {changeId, correctEntry} from "./sheets";
 
 function StudentFacts({student}: {student: Student}) {
   const facts: [string, unknown][] = [
@@ -36,7 +36,8 @@ function CoursesOf({student}: {student: string}) {
     <h2>{t.campus.coursesAndGrades}</h2>
     <Loaded query={useSeats("student", student)}>{(seats) => seats.length === 0
       ? <Empty icon="course" title={t.campus.noCourses}/>
-      : <SeatTable seats={seats} columns={[nameColumn("course"), gradeColumn(), gradedBy]}/>}
+      : <SeatTable seats={seats}
+        columns={[nameColumn("course"), gradeColumn(), gradedBy, ...cancelColumns()]}/>}
     </Loaded>
   </section>;
 }
@@ -46,6 +47,10 @@ const StudentDetails = ({row}: {row: Row<Student>}) => <>
     <CallButton needs="update_student" onClick={() => correctEntry("students", row)}>
       {t.campus.correct}
     </CallButton>
+    {mayCall("move_enrolment") &&
+      <CallButton needs="change_student_id" onClick={() => changeId(row)}>
+        {t.campus.correctId}
+      </CallButton>}
     <EnrolButton students={[row.key]}/>
     {mayRead("students") &&
       <Button href={linkTo("data", "students", row.key)}>{t.campus.allData}</Button>}

@@ -2,6 +2,7 @@
 // Finds certificates, and whether they still agree with the records.
 import {findOutdated} from "jotchain/certificate_status";
 import type {CertificateRecord, Correction, ListOptions, Row} from "jotchain/types";
+import {type Grade, keysOfEnrolment} from "../campus/data";
 import {useQuery} from "../state/query";
 import {listAllRecords, listRecords, readRecords} from "../state/records";
 import {linkTo} from "../state/router";
@@ -60,15 +61,22 @@ const listOfStudent = (student: string) => listPublic({where: {student}, sort: "
 async function listRegraded(course: string) {
   const rows = (await listPublic({q: `"${course}"`, where: {state: "issued"}}))
     .filter(({value}) => value.courses.includes(course));
-  const gradeKey = ({value}: Row<CertificateRecord>) => `${course}/${value.student}`;
-  const grades = await readRecords("grades", rows.map(gradeKey), {private: false});
-  return rows.filter((row) => (grades.get(gradeKey(row))?.height ?? Infinity) > row.value.proven);
+  const keysOf = ({value: {student}}: Row<CertificateRecord>) => keysOfEnrolment({course, student});
+  const grades = await readRecords<Grade>("grades", rows.flatMap(keysOf), {private: false});
+  const gradeOf = (row: Row<CertificateRecord>) =>
+    keysOf(row).map((key) => grades.get(key)).find((grade) => grade?.value.course === course);
+  return rows.filter((row) => (gradeOf(row)?.height ?? Infinity) > row.value.proven);
 }
 
 async function listChangedStudents() {
   const {transactions} = await client.transactions({limit: 200});
-  const students = transactions.flatMap(({records}) => records).flatMap(({collection, key}) =>
-    collection === "students" ? key : collection === "grades" ? key.replace(/^.*?\//, "") : []);
+  const records = transactions.flatMap(({records}) => records);
+  const gradeKeys = records.flatMap(({collection, key}) => collection === "grades" ? key : []);
+  // With more slashes, a key does not show where the ID of the student begins.
+  const unclear = await readRecords<Grade>("grades",
+    gradeKeys.filter((key) => key.split("/").length > 2), {private: false});
+  const students = records.flatMap(({collection, key}) => collection === "students" ? key
+    : collection === "grades" ? unclear.get(key)?.value.student ?? key.split("/")[1] : []);
   return [...new Set(students)].slice(0, CHANGED_STUDENTS_CHECKED);
 }
 

@@ -12,6 +12,8 @@ const TASKS: Task[] = [
   {name: "signIn", icon: "lock", page: "sign-in"},
   {name: "correct", icon: "search", page: "home"},
   {name: "import", icon: "import", page: "import"},
+  {name: "cancel", icon: "course", page: "students", needs: "former_enrolments"},
+  {name: "changeId", icon: "student", page: "students", needs: "former_enrolments"},
   {name: "grade", icon: "course", page: "courses", needs: "grades"},
   {name: "certify", icon: "paper", page: "students", needs: "certificates"},
   {name: "request", icon: "student", page: "students", needs: "students"},

@@ -27,7 +27,9 @@ function linkToSubject({action, records, height}: TransactionSummary) {
   const record = records.find(({collection}) => collections.value.includes(collection));
   if (!record) return linkTo("network", "block", height);
   const isAboutClass = action === "enrol_student" || action === "issue_grade";
-  return isAboutClass ? linkTo("courses", record.key.split("/")[0])
+  // With more slashes, a key does not show where the ID of the course ends.
+  const parts = record.collection === "enrolled" ? [record.key] : record.key.split("/");
+  return isAboutClass && parts.length <= 2 ? linkTo("courses", parts[0])
     : linkToRecord(record.collection, record.key);
 }
 

@@ -2,7 +2,7 @@
 // What the user should do next.
 import {type Poll, addOwnVotes} from "../campus/data";
 import {useOutdated} from "../certificates/notices";
-import {admins, attention, hasRole, mayCall} from "../state/network";
+import {admins, attention, hasRole, mayCall, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {t} from "../texts";
@@ -30,6 +30,8 @@ function* listNetworkTasks(): Generator<Task> {
   if (proposers.length > 0) yield {icon: "approve", link: "#approvals",
     title: t.home.approvals(proposers.length),
     text: t.home.proposedBy(formatList([...new Set(proposers)]))};
+  if (network.value.contract_notices.length > 0) yield {icon: "warn", link: "#network",
+    title: t.home.oldContract, text: t.home.oldContractAdvice};
   if (!hasRole("admin")) return;
   // Anyone can choose the name in a request, so it appears only beside its code.
   if (requests.length > 0) yield {icon: "members", link: "#members",

@@ -15,6 +15,7 @@ import {t} from "../texts";
 import {asSentence, formatClock, formatDay, formatList} from "../texts/format";
 import {Avatar, Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
 import {RecordBadge} from "../ui/values";
+import {ChangeWarnings, isForbidden} from "./change_warnings";
 import {NameWarning, TerminalNote, mayAdminister, nameMember} from "./common";
 import {
   type ActionText, type Line, describeActions, formatJson, titleChange,
@@ -22,7 +23,8 @@ import {
 import {type EndedChange, readEndedChange} from "./ended_changes";
 import {showInvisible} from "./names";
 
-export const useOpenChanges = () => useQuery(["changes", "wallets", "functions", "params"],
+/** Any transaction of an admin can end a warning, so the query follows each block. */
+export const useOpenChanges = () => useQuery([":block"],
   async () => (await client.attention()).changes);
 
 const Details = ({title, text}: {title: string; text: string}) =>
@@ -93,6 +95,7 @@ function describeStanding(change: OpenChange): ["good" | "lock" | "warn", string
   const others =
     formatList(change.waiting_for.map(({wallet}) => nameMember(wallet)), "disjunction");
   if (!hasRole("admin")) return ["lock", missing, t.members.onlyAdmins(others)];
+  if (isForbidden(change)) return ["lock", missing, t.members.notHere];
   if (change.would_apply) return ["good", t.members.onlyYours, t.members.withYours];
   if (change.can_approve) return ["good", missing, t.members.canApprove(others)];
   if (change.missing > 0 && change.approvals.some(({wallet}) => wallet === me.value?.id))
@@ -111,7 +114,7 @@ function Decision({change, title}: {change: OpenChange; title: string}) {
   }
   const {approve, withdraw} = t.members;
   const buttons = mayAdminister() && findChange("changes", id)?.state.value !== "waiting" && <>
-    {change.can_approve &&
+    {change.can_approve && !isForbidden(change) &&
       <Button class="main" onClick={() => send(approveChange(id), approve)}>{approve}</Button>}
     {change.proposer.wallet === me.value?.id &&
       <Button onClick={() => send(withdrawChange(id), withdraw)}>{withdraw}</Button>}
@@ -120,6 +123,7 @@ function Decision({change, title}: {change: OpenChange; title: string}) {
   const [kind, standing, advice] = describeStanding(change);
   return <>
     {refusal && <Note kind="bad" title={refusal}>{t.common.nothingChanged}</Note>}
+    <ChangeWarnings change={change}/>
     <Note kind={kind} title={standing} buttons={me.value ? buttons : signIn}>{advice}</Note>
     <TerminalNote/>
   </>;

@@ -11,8 +11,8 @@ import {neededApprovals} from "./common";
 
 const READS = "reads_";
 const IMPORTANT = ["admin", "miner", "witness"];
-const LABELLED =
-  [...IMPORTANT, "registrar", "teacher", "reads_students", "reads_grades", "reads_certificates"];
+const LABELLED = [...IMPORTANT, "registrar", "teacher", "publisher", "reads_students", "reads_grades",
+  "reads_certificates"];
 
 export const isReading = (role: string) => role.startsWith(READS);
 /** To take such a role needs approval (docs/SPEC.md, section 5). */
@@ -66,7 +66,7 @@ function listReadingRoles() {
 }
 
 function explainRole(role: string) {
-  if (isImportant(role)) return t.members.roleHints[role];
+  if (isImportant(role) || role === "publisher") return t.members.roleHints[role];
   return functions.value.filter(({name, roles}) => roles.includes(role) && !isInternal(name))
     .map(({name}) => labelOf(name)).join(", ");
 }

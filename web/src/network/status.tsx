@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the node reports about itself.
 import {offlineSince} from "../state/events";
+import {network} from "../state/network";
 import {t} from "../texts";
 import {formatNumber, formatTime} from "../texts/format";
 import {Facts, Note} from "../ui/basics";
@@ -14,7 +15,8 @@ function formatBytes(count: number) {
 }
 
 export function Advice({node: {advice, fetching, last_refusal: refusal}}: {node: NodeStatus}) {
-  const problems = fetching ? [t.network.downloading, ...advice] : advice;
+  const problems =
+    [...fetching ? [t.network.downloading] : [], ...advice, ...network.value.contract_notices];
   return <>
     {problems.length === 0 && !offlineSince.value && <Note kind="good" title={t.network.works}/>}
     {problems.map((text) => <Note kind="warn" title="">{text}</Note>)}

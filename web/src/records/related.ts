@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the records that refer to a person, and the actions that erase them.
 import {findDigests} from "jotchain/disclosures";
-import {isObject} from "jotchain/encoding";
+import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
 import {entriesOf, findCollection, memberOf, titleOf} from "../forms/schema";
 import {functions, mayCall, members} from "../state/network";
@@ -108,11 +108,17 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
     const action = called.collections.includes(record.collection) && makeCallFor(called, record);
     return wallet && action ? {record, action} : [];
   });
-  for (const part of splitIntoParts(calls)) {
+  // Two records can give the same action, and its second run would find nothing left to erase.
+  const distinct = new Map(calls.map(({action}) => [canonicalJson(action), action]));
+  const outcomes = new Map<string, Outcome>();
+  for (const part of splitIntoParts([...distinct])) {
     const {results = []} =
-      await client.dryRun(part.map(({action}) => action), {wallet, each: true, signal});
-    for (const [index, {record, action}] of part.entries())
-      if (erases(results[index], record, all)) noteErasure(record, action, results[index]);
+      await client.dryRun(part.map(([, action]) => action), {wallet, each: true, signal});
+    for (const [index, [text]] of part.entries()) outcomes.set(text, results[index]);
+  }
+  for (const {record, action} of calls) {
+    const outcome = outcomes.get(canonicalJson(action))!;
+    if (erases(outcome, record, all)) noteErasure(record, action, outcome);
   }
 }
 
@@ -122,7 +128,9 @@ export async function findRelated(person: RecordName, signal: AbortSignal) {
     .sort((a, b) => Number(b.name === person.collection) - Number(a.name === person.collection));
   const records =
     (await Promise.all(collections.map(({name}) => searchCollection(person, name, signal)))).flat();
-  for (const called of functions.value) await addErasures(called, records, signal);
+  // A cancellation erases nothing: the contract keeps a public record of it.
+  for (const called of functions.value)
+    if (called.name !== "cancel_enrolment") await addErasures(called, records, signal);
   for (const {name} of collections)
     if (name !== person.collection) await addTitles(name, records, signal);
   return {collections, records};

@@ -71,17 +71,29 @@ const ChangeWarnings = ({change: {warnings}}: {change: Change}) => <>
   </>}>{warning.details}</Note>)}
 </>;
 
+/** Each new value lacks a copy for a moment, which is no reason to alarm colleagues. */
+const COPY_DELAY_MS = 5000;
+
 /** Once closed, it returns only if all values were copied and new ones then lack a copy. */
 function AloneWarning() {
   const [isClosed, setClosed] = useState(false);
-  const lacksCopies = !!status.value.private?.only_here;
+  const [hasLasted, setLasted] = useState(false);
+  const count = status.value.private?.only_here ?? 0;
   useEffect(() => {
-    if (!lacksCopies) setClosed(false);
-  }, [lacksCopies]);
+    setClosed(false);
+    setLasted(false);
+    const timer = setTimeout(setLasted, COPY_DELAY_MS, true);
+    return () => clearTimeout(timer);
+  }, [count > 0]);
   const isOwn = changes.value.some(({state}) => state.value === "alone");
-  if (isClosed || !lacksCopies || !isOwn) return null;
-  const close = <Button onClick={() => setClosed(true)}>{t.common.close}</Button>;
-  return <Note kind="warn" title={t.changes.alone} buttons={close}>{t.changes.aloneAdvice}</Note>;
+  if (isClosed || !me.value || count === 0 || !(isOwn || hasLasted)) return null;
+  const buttons = <>
+    <Button href="#network">{t.navigation.network}</Button>
+    <Button onClick={() => setClosed(true)}>{t.common.close}</Button>
+  </>;
+  return <Note kind="warn" title={t.changes.alone(count)} buttons={buttons}>
+    {t.changes.aloneAdvice}
+  </Note>;
 }
 
 export const Warnings = () => <div role="status">

@@ -6,7 +6,8 @@ import {labelOf} from "../texts/format";
 const OWN_PAGES = new Map([["students", "student"], ["certificates", "paper"],
   ["courses", "course"], ["proposals", "vote"], ["nfts", "token"]]);
 /** The collections that those pages show too. */
-const SHOWN_ELSEWHERE = ["certificate_site", "enrolled", "enrolments", "grades", "votes"];
+const SHOWN_ELSEWHERE =
+  ["certificate_site", "enrolled", "enrolments", "former_enrolments", "grades", "votes"];
 
 /** The collections that the navigation offers.  `to` is the address of a list. */
 export const listCollections = () => [...new Set([...OWN_PAGES.keys(), ...collections.value])]

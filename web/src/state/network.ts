@@ -7,10 +7,13 @@ import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./even
 import {client, walletId} from "./session";
 
 export type Member = {id: string; name: string; roles: string[]; revoked?: number};
-type Network = {id: string; name: string; magnet: string; params: Record<string, number>};
+type Network = {
+  id: string; name: string; magnet: string; params: Record<string, number>;
+  contract_notices: string[];
+};
 type Status = {
   advice: string[]; connected_nodes: number;
-  height: number; finality: {final: {height: number}};
+  head: string; height: number; finality: {final: {height: number}};
   private?: {
     is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;
     cleared: number;
@@ -88,19 +91,19 @@ async function loadMembers() {
 }
 
 export function loadNetwork() {
-  // No event says that private values have arrived, or were copied or deleted.
+  // No event says that private values have arrived, or were copied or deleted, or have lost a copy.
   setInterval(() => {
     const values = status.value?.private;
     const isUnsettled = values && (!values.is_current || values.missing || values.only_here);
     if (offlineSince.value || (walletId.value && isUnsettled)) notify([":status"]);
   }, RETRY_MS);
   setInterval(() => {
-    if (walletId.value && readableCollections.value && !document.hidden) notify([":status"]);
+    if (walletId.value && status.value?.private && !document.hidden) notify([":status"]);
   }, DELETION_MS);
   follow(attention, [":attention", ":transaction", "wallets", "changes"], () => client.attention());
   effect(() => void (walletId.value && queueMicrotask(notify)));
   return Promise.all([
-    follow(network, ["params"], () => client.request("/v1/network")),
+    follow(network, ["params", "functions"], () => client.request("/v1/network")),
     follow(status, [":status", ":block", ":final"], loadStatus),
     follow(functions, ["functions"], () => client.functions()),
     follow(members, ["wallets"], loadMembers),

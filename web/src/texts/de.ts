@@ -11,6 +11,8 @@ const texts: typeof english = {
     register_student: "Person einschreiben", update_student: "Person korrigieren",
     erase_student: "Namen löschen", add_course: "Kurs anlegen", update_course: "Kurs korrigieren",
     enrol_student: "Kurs belegen", issue_grade: "Note eintragen", erase_grade: "Note löschen",
+    cancel_enrolment: "Belegung stornieren", move_enrolment: "Belegung übertragen",
+    change_student_id: "ID ändern", new_id: "Neue ID", former_enrolments: "Frühere Belegungen",
     generate_nft: "Token erzeugen", transfer_nft: "Token weitergeben", vote_proposal: "Abstimmen",
     close_proposal: "Abstimmung schließen", issue_certificate: "Zeugnis ausstellen",
     continue_certificate: "Zeugnis vervollständigen", withdraw_certificate: "Zeugnis zurückziehen",
@@ -18,7 +20,7 @@ const texts: typeof english = {
     set_certificate_pins: "Startblöcke für Zeugnisse festlegen",
     record_publication: "Veröffentlichung vermerken", certificate_site: "Website für Zeugnisse",
     certificate: "Zeugnis", enrolled: "Belegte Plätze", state: "Status",
-    registrar: "Sekretariat", teacher: "Lehrkraft", witness: "Zeuge",
+    registrar: "Sekretariat", teacher: "Lehrkraft", witness: "Zeuge", publisher: "Herausgeber",
   },
 
   common: {
@@ -95,8 +97,10 @@ const texts: typeof english = {
     offline: (time) => `Der Knoten antwortet seit ${time} nicht.`,
     offlineAdvice: "Was Sie speichern, bleibt in diesem Tab und wird später gesendet.",
     unsent: "Einige Änderungen sind nicht gesendet. Melden Sie sich dazu wieder an.",
-    alone: "Einige Namen oder Noten liegen nur auf diesem Computer.",
-    aloneAdvice: "Lassen Sie ihn an, bis der Computer eines anderen Büros sie kopiert hat.",
+    alone: (count) =>
+      `${count} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
+    aloneAdvice: "Fällt die Festplatte dieses Knotens aus, gehen Namen oder Noten verloren. " +
+      "Sagen Sie es der Person, die ihn betreibt.",
   },
 
   private: {
@@ -149,6 +153,8 @@ const texts: typeof english = {
     inviteAdmins: "Laden Sie zwei weitere Admins ein",
     inviteAdvice: "Dann hängt das Netzwerk nicht von einer einzigen Person ab.",
     invite: "Einladen",
+    oldContract: "Der Vertrag für Studierende und Kurse muss aktualisiert werden",
+    oldContractAdvice: "Ein Admin führt „jotchain contract upgrade“ aus.",
     addCourses: "Legen Sie Ihre Kurse an",
     addStudents: "Schreiben Sie Ihre Studierenden ein",
     missingGrades: (count: number) => `${count} ${count === 1 ? "Note fehlt" : "Noten fehlen"}`,
@@ -172,6 +178,8 @@ const texts: typeof english = {
       add_course: "hat einen Kurs angelegt",
       update_course: "hat einen Kurs korrigiert",
       enrol_student: "hat eine Belegung eingetragen",
+      cancel_enrolment: "hat eine Belegung storniert",
+      change_student_id: "hat die ID einer Person korrigiert",
       issue_grade: "hat eine Note eingetragen",
       issue_certificate: "hat ein Zeugnis ausgestellt",
       vote_proposal: "hat abgestimmt",
@@ -215,6 +223,20 @@ const texts: typeof english = {
     searchForMore: (count: number) => `Die übrigen ${count} finden Sie mit der Suche.`,
     enrolled: (count: number) => `${count} ${count === 1 ? "Belegung" : "Belegungen"} eingetragen`,
     notEnrolled: (names: string) => `Nicht eingetragen: ${names}.`,
+    enrolment: "Belegung",
+    cancelEnrolment: "Stornieren",
+    cancelEffect: (student, course) =>
+      `Die Person ${student} verlässt den Kurs ${course}, und der Platz wird frei.`,
+    cancelGrade: "Dabei wird auch die Note gelöscht.",
+    certificatesChange: "Zeugnisse, die sie zeigen, sind danach veraltet.",
+    cancelled: (student, course) => `${student} aus ${course} entfernt`,
+    correctId: "ID ändern",
+    newId: "Richtige ID",
+    idIsPublic: "Beide IDs bleiben im öffentlichen Verlauf.",
+    changeIdEffect: (name, id) => `${name} behält alle Kurse und Noten. Die ID ${id} wird frei.`,
+    changedId: (id, newId) => `ID ${id} in ${newId} geändert`,
+    partlyMoved: (id, newId) => `Die ID ist jetzt ${newId}, aber einige Kurse führen noch ${id}. ` +
+      "Übertragen Sie diese unter Funktionen.",
     enterGrades: "Noten eintragen",
     noGrade: "Noch keine",
     gradesSoFar: "Bisherige Noten",
@@ -501,7 +523,7 @@ const texts: typeof english = {
     create: "Netzwerk anlegen",
     ended: "Dieser Link gilt nicht mehr. Lesen Sie die Meldungen von „jotchain setup“.",
     created: "Ihr Netzwerk ist bereit",
-    signIn: "Ihr Büro öffnet sich in einem neuen Tab. Melden Sie sich dort mit Ihrer Datei an. " +
+    signIn: "Melden Sie sich mit Ihrer Datei in Ihrem Büro an. " +
       "Die Adresse steht auch im Terminal. Wenn Sie es schließen, stoppt der Knoten, außer " +
       "mit --detach.",
     certificate: "Wenn der Knoten sein Zertifikat selbst erzeugt hat, warnen Browser beim ersten " +
@@ -647,6 +669,7 @@ const texts: typeof english = {
     tickReading: (names) => `Um das zu erlauben, wählen Sie unter „Darf lesen“: ${names}.`,
     important: "Wichtige Rollen",
     roleHints: {
+      publisher: "Für Knoten: meldet Aktualisierungen der Website für Zeugnisse",
       admin: "Mitglieder, Rollen und Funktionen",
       miner: "Für Knoten: schreibt Blöcke",
       witness: "Für Knoten: macht Blöcke endgültig",
@@ -699,9 +722,25 @@ const texts: typeof english = {
     proposedIt: "Hat es vorgeschlagen",
     approved: "Hat zugestimmt",
     notYet: "Noch nicht",
-    endsOn: (day) =>
-      `Es endet am ${day}, wenn zu wenige zustimmen. Speichert 90 Tage lang kein anderer Admin ` +
-      `etwas, genügt die Freigabe der vorschlagenden Person.`,
+    endsOn: (day) => `Es endet am ${day}, wenn zu wenige zustimmen.`,
+    notHere: "Auf diesem Knoten ist keine Zustimmung möglich.",
+    acknowledge: "Ich habe es gesehen",
+    acknowledged: "Offene Änderungen gesehen",
+    warnings: {
+      lower_finality_timeout: () => ["Stimmen Sie nur zu, wenn ein Zeuge dauerhaft verloren ist.",
+        "Läuft er noch in einem abgetrennten Teil des Netzwerks, können beide Teile verschiedene " +
+        "Blöcke endgültig machen. Nachweise späterer Daten brauchen auch einen neuen Startblock."],
+      protocol_version: () => ["Dies ändert die Version des Protokolls.",
+        "Knoten, die sie nicht unterstützen, nehmen dann keine Blöcke mehr an."],
+      unsupported_protocol: () => ["Dieser Knoten unterstützt diese Version des Protokolls nicht.",
+        "Er würde anhalten. Installieren Sie auf seinem Rechner zuerst ein neueres jotchain."],
+      replaced_key: (name) => [`Der Schlüssel von ${name} wurde nach der Zustimmung ersetzt.`,
+        "Sie zählt weiter, obwohl sie von einem Dieb stammen kann. Fragen Sie vorher nach."],
+      possibly_replaced_key: (name) => [`Vielleicht hat ein alter Schlüssel von ${name} zugestimmt.`,
+        "Dieser Knoten weiß es noch nicht. Ein Dieb könnte ihn gehabt haben. Fragen Sie nach."],
+      proposer_alone: (name, day) => [`${name} kann dies ab dem ${day} allein anwenden.`,
+        "Ein anderer Admin verhindert das, indem er vorher irgendetwas speichert."],
+    },
     content: "Was es ändert",
     what: "Was",
     now: "Jetzt",
@@ -821,7 +860,8 @@ const texts: typeof english = {
     issuer: "Name der ausstellenden Stelle",
     noIssuer: "Der Name fehlt.",
     keepAddress: "Ausgestellte Zeugnisse behalten die alte Adresse. Leiten Sie sie weiter.",
-    howToPublish: "Dieser Befehl schreibt die Website. Wiederholen Sie ihn nach jeder Änderung.",
+    howToPublish:
+      "Dieser Befehl schreibt die Website. Führen Sie ihn nach jeder Änderung beim Knoten aus.",
     publishedAt: (time: string) => `Letzte Aktualisierung der Website: ${time}.`,
     unpublished: "Noch nicht veröffentlicht",
     unmarked: "Rücknahme noch nicht veröffentlicht",
@@ -990,6 +1030,12 @@ const texts: typeof english = {
       import: ["Liste importieren", "Speichern Sie die Tabelle als CSV und wählen Sie die Datei.",
         "Ordnen Sie die Spalten zu und korrigieren Sie die markierten Zeilen.",
         "Bestätigen Sie. Importieren Sie nach einem Abbruch dieselbe Datei erneut."],
+      cancel: ["Belegung stornieren", "Öffnen Sie die Person oder den Kurs.",
+        "Wählen Sie in der Zeile Stornieren.",
+        "Bestätigen Sie. Der Platz wird frei, und eine Note wird gelöscht."],
+      changeId: ["Vertippte ID korrigieren", "Öffnen Sie die Person und wählen Sie ID ändern.",
+        "Speichern Sie die richtige ID. Kurse und Noten ziehen mit um.",
+        "Ist die Person doppelt eingeschrieben, stornieren Sie stattdessen die falschen Belegungen."],
       grade: ["Kurs benoten", "Öffnen Sie den Kurs und wählen Sie Noten eintragen.",
         "Drücken Sie nach jeder Note Enter, oder fügen Sie eine Spalte ein.", "Speichern Sie."],
       certify: ["Zeugnis ausstellen", "Öffnen Sie die Person und wählen Sie Zeugnis.",

@@ -6,6 +6,7 @@ const texts = {
   /** For names on the ledger.  Others are shown with spaces and a capital. */
   labels: {
     id: "ID", born: "Date of birth", proposals: "Votes", votes: "Votes cast", nfts: "Tokens",
+    change_student_id: "Change student ID",
     generate_nft: "Make a token", transfer_nft: "Transfer a token", vote_proposal: "Vote",
   } as Record<string, string>,
 
@@ -82,8 +83,9 @@ const texts = {
     offline: (time: string) => `No answer from the node since ${time}.`,
     offlineAdvice: "What you save is kept in this tab and sent as soon as it answers.",
     unsent: "Some changes were not sent. Sign in again with the same wallet to send them.",
-    alone: "Some names or grades are only on this computer.",
-    aloneAdvice: "Leave it on until the computer of another office has copied them.",
+    alone: (count: number) =>
+      `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
+    aloneAdvice: "Names or grades are lost if this node’s disk fails. Tell the person who runs it.",
   },
 
   private: {
@@ -134,6 +136,8 @@ const texts = {
     inviteAdmins: "Invite two more admins",
     inviteAdvice: "Then the network does not depend on one wallet.",
     invite: "Invite",
+    oldContract: "The contract for students and courses needs an upgrade",
+    oldContractAdvice: "An admin runs “jotchain contract upgrade”.",
     addCourses: "Add your courses",
     addStudents: "Register your students",
     missingGrades: (count: number) => `${count} ${count === 1 ? "grade is" : "grades are"} missing`,
@@ -155,6 +159,8 @@ const texts = {
       add_course: "added a course",
       update_course: "corrected a course",
       enrol_student: "enrolled a student",
+      cancel_enrolment: "cancelled an enrolment",
+      change_student_id: "corrected the ID of a student",
       issue_grade: "entered a grade",
       issue_certificate: "issued a certificate",
       vote_proposal: "voted",
@@ -198,6 +204,21 @@ const texts = {
     searchForMore: (count: number) => `Search to find the other ${count}.`,
     enrolled: (count: number) => `Entered ${count} ${count === 1 ? "enrolment" : "enrolments"}`,
     notEnrolled: (names: string) => `Not enrolled: ${names}.`,
+    enrolment: "Enrolment",
+    cancelEnrolment: "Cancel enrolment",
+    cancelEffect: (student: string, course: string) =>
+      `Student ${student} leaves the course ${course}, and the place becomes free.`,
+    cancelGrade: "This also deletes the grade.",
+    certificatesChange: "Certificates that show it become out of date.",
+    cancelled: (student: string, course: string) => `Removed ${student} from ${course}`,
+    correctId: "Change ID",
+    newId: "Right ID",
+    idIsPublic: "Both IDs stay in the public history.",
+    changeIdEffect: (name: string, id: string) =>
+      `${name} keeps all courses and grades. The ID ${id} becomes free.`,
+    changedId: (id: string, newId: string) => `Changed the ID ${id} to ${newId}`,
+    partlyMoved: (id: string, newId: string) =>
+      `The ID is now ${newId}, but some courses still list ${id}. Move them under Functions.`,
     enterGrades: "Enter grades",
     noGrade: "None yet",
     gradesSoFar: "Grades so far",
@@ -475,8 +496,8 @@ const texts = {
     create: "Create the network",
     ended: "This link no longer works. Read the messages of “jotchain setup”.",
     created: "Your network is ready",
-    signIn: "Your office opens in a new tab, where you sign in with your file. The terminal shows " +
-      "its address, too. Closing that terminal stops the node, unless you gave --detach.",
+    signIn: "Sign in to your office with your file. The terminal shows its address, too. " +
+      "Closing that terminal stops the node, unless you gave --detach.",
     certificate: "If the node has made its own certificate, browsers warn about it at the first " +
       "visit. The document “HTTPS” says how to check or replace it.",
     isLocal: "Colleagues on other computers cannot reach this node.",
@@ -615,6 +636,7 @@ const texts = {
       admin: "Members, roles and functions",
       miner: "For nodes: writes blocks",
       witness: "For nodes: makes blocks final",
+      publisher: "For nodes: reports updates of the website for certificates",
     } as Record<string, string>,
     othersApprove: (count: number) =>
       `${count} other ${count === 1 ? "admin" : "admins"} must approve.`,
@@ -663,9 +685,26 @@ const texts = {
     proposedIt: "Proposed it",
     approved: "Approved",
     notYet: "Not yet",
-    endsOn: (day: string) =>
-      `It ends on ${day} if too few approve. If no other admin saves anything for 90 days, the ` +
-      `proposer can apply it alone.`,
+    endsOn: (day: string) => `It ends on ${day} if too few approve.`,
+    notHere: "It cannot be approved on this node.",
+    acknowledge: "I have seen it",
+    acknowledged: "Saw the open changes",
+    /** A title and a text for each code of the node. */
+    warnings: {
+      lower_finality_timeout: () => ["Approve this only if a witness is permanently lost.",
+        "If it still runs in a part of the network that is cut off, both parts can make " +
+        "different blocks final. Proofs of later records will also need a new pin."],
+      protocol_version: () => ["This changes the version of the protocol.",
+        "Nodes that do not support it then accept no more blocks."],
+      unsupported_protocol: () => ["This node does not support that version of the protocol.",
+        "It would stop. First install a newer version of jotchain on its machine."],
+      replaced_key: (name) => [`The key of ${name} was replaced after it approved this.`,
+        "That approval still counts, although a thief may have signed it. Ask before you approve."],
+      possibly_replaced_key: (name) => [`An old key of ${name} may have approved this.`,
+        "This node cannot tell yet. A thief may have had that key, so ask before you approve."],
+      proposer_alone: (name, day) => [`${name} can apply this alone from ${day} on.`,
+        "Another admin prevents that by saving anything before."],
+    } as Record<string, (name: string, day: string) => string[]>,
     content: "What it changes",
     what: "What",
     now: "Now",
@@ -783,7 +822,7 @@ const texts = {
     issuer: "Name of the issuer",
     noIssuer: "The name is missing.",
     keepAddress: "Issued certificates keep the old address, so it must redirect to the new one.",
-    howToPublish: "This command writes the website. Run it again after each change.",
+    howToPublish: "This command writes the website. Run it beside the node after each change.",
     publishedAt: (time: string) => `Last update of the website: ${time}.`,
     unpublished: "Not published yet",
     unmarked: "Withdrawal not published yet",
@@ -951,6 +990,11 @@ const texts = {
       import: ["Import a list", "Save your spreadsheet as CSV, and drop it on Import.",
         "Match the columns, and correct the marked rows.",
         "Confirm. If it is interrupted, import the same file again."],
+      cancel: ["Undo an enrolment", "Open the student or the course.",
+        "Choose Cancel enrolment in its row.", "Confirm. The place is free, and a grade is deleted."],
+      changeId: ["Correct a mistyped ID", "Open the student and choose Change ID.",
+        "Type the right ID and save. Courses and grades move with it.",
+        "If the student is registered twice, cancel the wrong enrolments instead."],
       grade: ["Grade a class", "Open the course and choose Enter grades.",
         "Type each grade and press Enter, or paste a column.", "Save."],
       certify: ["Issue a certificate", "Open the student and choose Certificate.",

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// The forms that undo an enrolment and correct the ID of a student.
+import type {Action, Row} from "jotchain/types";
+import {useState} from "preact/hooks";
+import {Field} from "../forms/field";
+import {isEmptyList} from "../forms/schema";
+import {splitIntoParts} from "../records/related";
+import {save} from "../state/changes";
+import {describeError} from "../state/errors";
+import {listAllRecords} from "../state/records";
+import {linkTo, navigate} from "../state/router";
+import {t} from "../texts";
+import {Note} from "../ui/basics";
+import {Sheet, showDialog} from "../ui/sheet";
+import {type Enrolment, type Entry, type Seat, titleOf} from "./data";
+
+/** If a grade arrives that the user has not seen, the contract refuses the cancellation. */
+export function CancelSheet({seat: {key, value: {course, student, grade}}}: {seat: Row<Seat>}) {
+  const hasGrade = !!grade && !isEmptyList(grade.value.grade);
+  const names = hasGrade ? ["erase_grade", "cancel_enrolment"] : ["cancel_enrolment"];
+  const submit = () => save(names.map((action) => ({action, course, student})), {
+    title: t.campus.cancelled(student, course), link: linkTo("courses", course),
+    records: [{collection: "enrolments", key}],
+  });
+  return <Sheet title={t.campus.cancelEnrolment} action={t.campus.cancelEnrolment}
+    isDangerous={hasGrade} onSubmit={submit}>
+    <p>{t.campus.cancelEffect(student, course)}</p>
+    {hasGrade && <Note kind="warn" title={t.campus.cancelGrade}>{t.campus.certificatesChange}</Note>}
+  </Sheet>;
+}
+
+/** The new ID and the first enrolments are one transaction.  Further ones follow it. */
+async function changeId(student: string, newId: string) {
+  const enrolments = await listAllRecords<Enrolment>("enrolments", {where: {student}});
+  const actions: Action[] = [{action: "change_student_id", student, new_id: newId},
+    ...enrolments.map(({value: {course}}) =>
+      ({action: "move_enrolment", course, student, new_id: newId}))];
+  const description = {title: t.campus.changedId(student, newId), link: linkTo("students", newId),
+    records: [{collection: "students", key: newId}]};
+  for (const [index, part] of splitIntoParts(actions).entries()) {
+    try {
+      await save(part, description);
+    } catch (error) {
+      if (index === 0) throw error;
+      return showDialog(<Sheet title={t.campus.correctId}>
+        <Note kind="bad" title={describeError(error)}>{t.campus.partlyMoved(student, newId)}</Note>
+      </Sheet>);
+    }
+  }
+  navigate(description.link);
+}
+
+export function ChangeIdSheet({row: {key, value}}: {row: Row<Entry>}) {
+  const [error, setError] = useState("");
+  function submit(form: HTMLFormElement) {
+    const newId = String(new FormData(form).get("id")).trim();
+    setError(newId ? "" : t.forms.missing(t.campus.newId));
+    return !!newId && changeId(key, newId);
+  }
+  return <Sheet title={t.campus.correctId} action={t.common.save} onSubmit={submit}>
+    <p>{t.campus.changeIdEffect(titleOf("students", key, value.name), key)}</p>
+    <p>{t.campus.certificatesChange}</p>
+    <Field label={t.campus.newId} hint={t.campus.idIsPublic} error={error}>{(control) =>
+      <input {...control} name="id" autocomplete="off" maxLength={32} defaultValue={key}/>}
+    </Field>
+  </Sheet>;
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// The node computes the warnings about a change (src/api/change_warnings.hpp).
+import type {OpenChange} from "jotchain/types";
+import {findChange, save} from "../state/changes";
+import {describeError} from "../state/errors";
+import {linkTo} from "../state/router";
+import {walletId} from "../state/session";
+import {t} from "../texts";
+import {formatDay} from "../texts/format";
+import {Button, Note} from "../ui/basics";
+import {Sheet, showDialog} from "../ui/sheet";
+import {mayAdminister, nameMember} from "./common";
+import {showInvisible} from "./names";
+
+type Warning =
+  {code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number};
+
+const warningsOf = (change: OpenChange) => (change as {warnings?: Warning[]}).warnings ?? [];
+
+export const isForbidden = (change: OpenChange) =>
+  warningsOf(change).some((warning) => warning.forbids_approval);
+
+function translate({code, message, wallet = "", from = 0}: Warning) {
+  const texts = t.members.warnings;
+  return Object.hasOwn(texts, code) ? texts[code](nameMember(wallet), formatDay(from))
+    : ["", showInvisible(message)];
+}
+
+/** Any transaction shows that an admin has not left.  This one changes nothing. */
+const acknowledge = ({id}: OpenChange) =>
+  save({action: "set_roles", wallet: walletId.value!, give: [], take: []}, {
+    title: t.members.acknowledged, link: linkTo("approvals", id),
+    records: [{collection: "acknowledged", key: id}],
+  }).catch((error) => showDialog(
+    <Sheet title={t.members.acknowledge}><Note kind="bad" title={describeError(error)}/></Sheet>));
+
+export const ChangeWarnings = ({change}: {change: OpenChange}) => <>
+  {warningsOf(change).map((warning) => {
+    const [title, text] = translate(warning);
+    const mayPrevent = warning.code === "proposer_alone" && mayAdminister() &&
+      warning.wallet !== walletId.value && !findChange("acknowledged", change.id)?.isOpen;
+    return <Note kind={warning.forbids_approval ? "bad" : "warn"} title={title} buttons={
+      mayPrevent && <Button onClick={() => acknowledge(change)}>{t.members.acknowledge}</Button>}>
+      {text}
+    </Note>;
+  })}
+</>;
