@@ -68,7 +68,7 @@ page.see("Name 2026/17 2026/17 A", "tbody")
 submit_final(node, {"action": "set_roles", "wallet": WEN.id, "give": ["teacher"], "take": []})
 page.go("#issue/17")
 page.click("Issue")
-certificate = wait_for_issued(page)
+wait_for_issued(page)
 published = json.loads(node.cli("site", FOLDER / "site", "--json", "--no-record"))
 assert (published["issued"], published["outdated"]) == (1, 0), published
 

@@ -3,6 +3,7 @@
 import {collections} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
+import "../texts/en_pages";
 import {Facts, Heading, Icon} from "../ui/basics";
 import {Badge} from "../ui/values";
 

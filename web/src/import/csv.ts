@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads CSV files as src/csv does.  Both are tested with tests/csv_cases.json.
 import {t} from "../texts";
+import "../texts/en_pages";
 import {formatNumber} from "../texts/format";
 import {paced} from "./pacer";
 

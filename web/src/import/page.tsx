@@ -6,6 +6,7 @@ import {findFunction, functions, mayCall, me} from "../state/network";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_pages";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Copyable, Empty, Heading, Note, NotFound} from "../ui/basics";
 import {listAdmins} from "../ui/values";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import type english from "./en";
+import type {Texts} from ".";
 
-const texts: typeof english = {
+const texts: Texts = {
   locale: "de",
   labels: {
     id: "ID", name: "Name", born: "Geburtsdatum", department: "Fachbereich", capacity: "Plätze",

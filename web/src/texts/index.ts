@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// To add a language, translate en.ts and add a row to `LANGUAGES`.
+// To add a language, translate en.ts and en_pages.ts into one file, and add a row to
+// `LANGUAGES`.
 import {signal} from "@preact/signals";
-import en from "./en";
+import english from "./en";
+import type {PageTexts} from "./en_pages";
+
+export type Texts = typeof english & PageTexts;
+const en = english as Texts;
 
 export const LANGUAGES = [
   {code: "en", name: "English", load: async () => en},

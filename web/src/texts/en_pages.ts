@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+// English texts that the first page does not load.  A page that needs them imports this module,
+// which adds them to those of en.ts.
+import en from "./en";
+
+const texts = {
+  import: {
+    steps: ["File", "Columns", "Check", "Save"],
+    signIn: "Sign in to import a list",
+    noFunctions: "This network has no functions yet",
+    notAllowed: "You may not use this.",
+    needsRole: (roles: string, admins: string) =>
+      `It needs one of these roles: ${roles}. An admin can give you one: ${admins}.`,
+    inTerminal: "Your wallet signs in a terminal.",
+    inTerminalAdvice: "Import the file there. This command checks the rows and asks only once.",
+    whichFunction: "What should each row do?",
+    drop: "Drop a CSV file here",
+    dropAdvice: "The first row should hold the names of the columns.",
+    choose: "Choose a file",
+    example: "Save an example",
+    notCsv: "This is not a CSV file. Save it in your spreadsheet program as “CSV UTF-8”.",
+    emptyFile: "The file is empty. Its first row must name the columns.",
+    onlyHeader: "The file has no rows below the names of the columns.",
+    tooLarge: (max: number) => `The file is larger than ${max} MiB. Split it.`,
+    tooManyRows: (max: string) => `The file has more than ${max} rows. Split it.`,
+    tooWide: (row: number, max: number) => `Row ${row} has more than ${max} columns. Remove some.`,
+    openQuote: (row: number) => `Row ${row} has a quote that is never closed. Remove or close it.`,
+    textAfterQuote: (row: number) =>
+      `Row ${row} has text after a closing quote. Inside quotes, write each quote twice.`,
+    rows: (count: string) => count === "1" ? "1 row" : `${count} rows`,
+    whichColumn: "Which column is which?",
+    inFile: "In your file",
+    firstRow: "First row",
+    becomes: "Becomes",
+    visibility: "Visibility",
+    column: (number: number) => `Column ${number}`,
+    columnBecomes: (name: string) => `${name} becomes`,
+    private: "Private",
+    public: "Public",
+    publicAdvice:
+      "Anyone with access to the ledger can read public values, and nobody can erase them.",
+    encoding: (name: string) => `The file is in ${name}.`,
+    noColumn: (label: string) => `No column is assigned to ${label} yet.`,
+    leaveOut: "Leave out",
+    include: "Include",
+    check: "Check the rows",
+    checked: (done: string, all: string) => `${done} of ${all} rows checked`,
+    waitsForPending:
+      "Your earlier changes are still waiting. The check begins when they are saved.",
+    needAttention: (count: string) =>
+      count === "1" ? "1 row needs attention." : `${count} rows need attention.`,
+    ready: (count: string) => count === "1" ? "1 row is ready." : `${count} rows are ready.`,
+    nothingToSave: "There is nothing to save.",
+    overwrites: (count: string) => count === "1" ? "1 row overwrites an existing record."
+      : `${count} rows overwrite existing records.`,
+    overwriteAdvice: "Compare the old and new values. The ID may belong to somebody else.",
+    keepExisting: "Do not overwrite",
+    keepsExisting: "Rows that would overwrite a record are left out.",
+    overwriteExisting: "Include them",
+    andOverwrite: (count: string) =>
+      `and overwrite ${count} ${count === "1" ? "record" : "records"}`,
+    faultyAdvice: "Faulty rows are left out unless you correct them.",
+    warningAdvice: "Rows with a warning are saved.",
+    warning: "Warning:",
+    lists: {attention: "to look at", new: "new", corrected: "to overwrite", unchanged: "unchanged"},
+    is: {new: "New", unchanged: "Unchanged", faulty: "Faulty"},
+    row: "Row",
+    result: "Result",
+    cell: (label: string, row: number) => `${label}, row ${row}`,
+    notComparable: "cannot be compared",
+    removed: "is removed",
+    list: "a list in JSON, such as [1, 2]",
+    tooManyCells: "The row has more cells than the first row. Correct it in your file.",
+    lineBreak:
+      "A cell has a line break, so it may hold private values of other rows. Look for stray quotes.",
+    rowTooLong: "The row is too long. Shorten its values.",
+    errorValue: (label: string) => `${label} is an error value of a spreadsheet.`,
+    lostLetter: (label: string) => `${label} may have lost a letter.`,
+    misspelt: (label: string, meant: string) =>
+      `No other row has this ${label}. Did you mean ${meant}?`,
+    similarKey: (other: string) =>
+      `This differs from ${other} only in capitalisation, and becomes a second record.`,
+    sameKey: (key: string, row: number) => `${key} is also in row ${row}.`,
+    sameValues: (row: number) => `The same values are also in row ${row}.`,
+    leftOut: "You have left this row out.",
+    restores: "This would bring back an erased value.",
+    reverts: "This would undo a correction.",
+    mayRevert: "This may undo a correction. The earlier value cannot be compared.",
+    savedEarlier: "An earlier import has saved this row.",
+    allow: {
+      restore: "Also save rows that bring back erased values",
+      revert: "Also save rows that undo a correction",
+      repeat: "Save the rows of the earlier import a second time",
+    },
+    save: (count: string) => count === "1" ? "Save 1 row" : `Save ${count} rows`,
+    leaveEdited: "Your corrections are not saved yet. Leave anyway?",
+    leaveRunning: "The import is not complete yet. Leave anyway?",
+    saving: (done: string, all: string) => `${done} of ${all} rows saved`,
+    pending: (count: string) => `Waiting: ${count}`,
+    keepOpen:
+      "Keep this tab open. If it closes, import the same file in this browser to continue.",
+    saved: (count: string) => count === "1" ? "1 row is saved." : `${count} rows are saved.`,
+    wereLeftOut: (count: string) =>
+      count === "1" ? "1 row was left out" : `${count} rows were left out`,
+    showRecords: "Show the records",
+    receipt: "Save the receipt",
+    receiptAdvice: "The receipt has all values of your file. Delete it when you no longer need it.",
+    another: "Import another file",
+    walletUsed: "Your wallet has saved something else since the rows were checked.",
+    noProgress: "The import has been waiting for ten minutes. The Network page says why.",
+    lost: "The network has not confirmed all rows.",
+    stoppedAdvice: "The import has stopped. A new check finds the rows that are missing.",
+    checkAgain: "Check again",
+  },
+
+  setup: {
+    needsLink:
+      "To begin, open the link that “jotchain setup” has printed. Each run has a new link.",
+    name: "Name of the network",
+    wrongName: "The name needs 1 to 64 characters.",
+    next: "Continue",
+    findFile: "Do you have the file?",
+    onlyAdmin: "You will be the only admin.",
+    checkDownloads: "Look for the file in your downloads. Without it, nobody can let others in.",
+    create: "Create the network",
+    ended: "This link no longer works. Read the messages of “jotchain setup”.",
+    created: "Your network is ready",
+    signIn: "Sign in to your office with your file. The terminal shows its address, too. " +
+      "Closing that terminal stops the node, unless you gave --detach.",
+    certificate: "If the node has made its own certificate, browsers warn about it at the first " +
+      "visit. The document “HTTPS” says how to check or replace it.",
+    isLocal: "Colleagues on other computers cannot reach this node.",
+    isLocalAdvice: "Stop it, and start it with the command that the terminal shows and these " +
+      "options: --api 0.0.0.0 --listen 0.0.0.0",
+  },
+
+  guide: {
+    introduction: "All offices share these records. Each change names its author.",
+    /** Each task has a title and steps. */
+    tasks: {
+      signIn: ["Sign in", "Choose your wallet file and type its passphrase.",
+        "Give neither to anyone. Together they sign in your name.",
+        "Sign out under Settings when you leave."],
+      correct: ["Correct a record", "Press / and type a name or an ID.",
+        "Open the record and choose Correct.", "Save. The history shows your change."],
+      import: ["Import a list", "Save your spreadsheet as CSV, and drop it on Import.",
+        "Match the columns, and correct the marked rows.",
+        "Confirm. If it is interrupted, import the same file again."],
+      cancel: ["Undo an enrolment", "Open the student or the course.",
+        "Choose Cancel enrolment in its row.", "Confirm. The place is free, and a grade is deleted."],
+      changeId: ["Correct a mistyped ID", "Open the student and choose Change ID.",
+        "Type the right ID and save. Courses and grades move with it.",
+        "If the student is registered twice, cancel the wrong enrolments instead."],
+      grade: ["Grade a class", "Open the course and choose Enter grades.",
+        "Type each grade and press Enter, or paste a column.", "Save."],
+      certify: ["Issue a certificate", "Open the student and choose Certificate.",
+        "Tick the grades, then issue and print it.",
+        "Others can check it after the next update of the website."],
+      request: ["Answer a data request", "Open the student and choose All data.",
+        "Export it, or delete the private values.",
+        "Public values stay permanently, so never type a name into a public field."],
+    },
+    badges: "What the badges mean",
+    states: {
+      waiting: "The change is on its way. Keep this tab open.",
+      saved: "The change is in the records. You can go on.",
+      alone: "No other office has a copy yet. The computer of the node must stay on.",
+      final: "The network has confirmed it. A record without a badge is final.",
+      refused: "Nothing was changed. The “Your changes” page says why.",
+    },
+    trouble: "If something goes wrong",
+    answers: [
+      ["The node does not answer.", "Keep this tab open. What you save is sent later."],
+      ["A colleague changed it too.", "You see both changes, and choose which one to keep."],
+      ["Names or buttons are missing.", "Sign in. If that does not help, ask an admin for a role."],
+      ["Your wallet or passphrase is lost.", "Tell an admin at once. Admins can replace your key."],
+    ],
+  },
+};
+Object.assign(en, texts);
+
+export type PageTexts = typeof texts;
