@@ -22,7 +22,11 @@ bool Deposits::add(const wire::PrivateItem& item, const base::WalletId& from, ba
                    Writes& writes) {
     const Key key{item.id, item.reader, from};
     const Deposit deposit{{item.transaction, now}, item.text};
-    if (deposits_.contains(key)) return true;
+    if (const auto old = deposits_.find(key); old != deposits_.end()) {
+        if (now.seconds < old->second.origin.received.seconds + kDepositSeconds / 2) return true;
+        bytes_[from] -= old->second.bytes();
+        deposits_.erase(old);
+    }
     if (bytes_[from] + deposit.bytes() > kDepositBytesMax) return false;
     put(key, deposit);
     writes.emplace_back(key.hash(),

@@ -20,7 +20,7 @@ class Deposits {
   public:
     /// Takes what `add` has written before a restart.
     void restore(const base::Json& saved);
-    /// Returns false if the wallet has reached its limit.
+    /// Returns false if the wallet has reached its limit.  A repeated deposit stays longer.
     bool add(const wire::PrivateItem& item, const base::WalletId& from, base::Time now,
              Writes& writes);
     /// Looks at some of the deposits, and deletes those whose time has come.

@@ -14,9 +14,8 @@ using wire::Route;
 
 namespace {
 
-constexpr int kCopiesMax = 3;      // members to which a new value is pushed
-constexpr int kRecipientsMax = 8;  // nodes for which a value is deposited
-constexpr int kOpenGetsMax = 2;    // for one peer; the same number of forwarded ones
+constexpr int kCopiesMax = 3;    // members to which a new value is pushed
+constexpr int kOpenGetsMax = 2;  // for one peer; the same number of forwarded ones
 constexpr std::int64_t kAnswerSeconds = 30;
 constexpr int kValueDepthMax = 24;
 /// After this time, a node that has started would have reached any better informed member.
@@ -76,6 +75,7 @@ Exchange::Exchange(const base::KeyId& key, std::shared_ptr<const jose::DataKeys>
 
 void Exchange::restore(const base::Hash& key, const base::Json& saved) {
     if (saved.find("disclosure")) values_.restore({key}, saved);
+    if (saved.find("confirmations")) values_.restore_confirmations(saved);
     if (saved.find("deposit")) deposits_.restore(saved);
     if (saved.find("token")) readers_.restore(saved);
 }
@@ -91,14 +91,14 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
     for (const auto& disclosure : disclosures) {
         const auto id = ledger::value_id(tx, disclosure.digest);
         const bool is_used = situation.find_used(id, tx) != nullptr;
-        values_.add(id, {{tx, time_of_receipt(situation)}, disclosure.text, is_used},
+        values_.add(id, {{tx, time_of_receipt(situation)}, disclosure.text, {}, is_used},
                     output_.writes);
         if (values_.only_here().contains(id)) submission.ids.push_back(id);
     }
-    const auto push = [&](std::vector<ValueId> ids, std::span<const Readers::Reader> readers) {
+    const auto push = [&](std::vector<ValueId> ids, CopyCheck* check) {
         for (const auto& [peer, member] : situation.members) {
             std::erase_if(ids, [&](const ValueId& id) { return copies[id] >= kCopiesMax; });
-            auto message = pack(ids, *member.wallet, readers, situation);
+            auto message = pack(ids, *member.wallet, check, situation);
             if (message.items.empty()) continue;
             for (const auto& item : message.items) ++copies[item.id];
             output_.messages.emplace_back(peer, wire::Entries{{token}});
@@ -107,16 +107,16 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
         }
     };
     auto rest = submission.ids;
-    push(rest, {});
+    push(rest, nullptr);
     std::erase_if(rest, [&](const ValueId& id) { return copies[id] > 0; });
-    if (!rest.empty()) push(rest, readers_.all(situation));
+    auto check = copy_check(situation);
+    if (!rest.empty()) push(rest, &check);
     submissions_.push_back(std::move(submission));
     return finish(situation);
 }
 
 wire::PutPrivate Exchange::pack(std::span<const ValueId> ids, const ledger::Wallet& member,
-                                std::span<const Readers::Reader> readers,
-                                const Situation& situation) {
+                                CopyCheck* check, const Situation& situation) {
     ItemList list;
     for (const auto& id : ids) {
         const auto& stored = *values_.find(id);
@@ -125,13 +125,9 @@ wire::PutPrivate Exchange::pack(std::span<const ValueId> ids, const ledger::Wall
         std::vector<PrivateItem> items;
         if (may_read(member, *value))
             items.push_back({id, value->transaction, {}, stored.disclosure});
-        else
-            for (const auto& reader : readers) {
-                if (std::ssize(items) == kRecipientsMax) break;
-                // A deposit for this node alone would be lost together with its disk.
-                if (reader.id == own_id_ || !may_read(*reader.wallet, *value)) continue;
-                if (auto item = encrypt(id, reader)) items.push_back(std::move(*item));
-            }
+        else if (check != nullptr)
+            for (const auto* reader : check->recipients(*value))
+                if (auto item = encrypt(id, *reader)) items.push_back(std::move(*item));
         if (!list.add(items)) break;
     }
     return {list.take()};
@@ -149,32 +145,64 @@ void Exchange::put(PeerId to, wire::PutPrivate message) {
     auto& peer = peers_[to];
     ++peer.open_puts;
     for (const auto& item : message.items)
-        if (is_encrypted(item)) peer.deposited.insert(item.id);
+        if (is_encrypted(item)) peer.deposited.emplace(item.id, item.reader);
     send(to, std::move(message));
 }
 
-/// Offers some of the values that are only here to one member, those of waiting clients first.
-void Exchange::repeat_hand_over(const Situation& situation) {
-    const auto& only_here = values_.only_here();
-    std::vector<PeerId> idle;
-    for (const auto& [id, peer] : peers_)
-        if (peer.open_puts == 0) idle.push_back(id);
-    if (only_here.empty() || idle.empty() || !is_current_) return;
+std::vector<ValueId> Exchange::take_due(const Situation& situation) {
+    const auto& due = values_.due();
     std::vector<ValueId> ids;
     std::set<ValueId> seen;
     for (const auto& submission : submissions_)
         for (const auto& id : submission.ids) {
             const bool is_late =
                 situation.now.seconds > submission.deadline.seconds - kHandOverSeconds + 1;
-            if (seen.insert(id).second && is_late && only_here.contains(id)) ids.push_back(id);
+            if (seen.insert(id).second && is_late && due.contains(id)) ids.push_back(id);
         }
-    auto next = only_here.upper_bound(last_repeated_);
-    for (; next != only_here.end() && ids.size() < wire::kPrivateItemsMax; ++next)
+    auto next = due.upper_bound(last_repeated_);
+    for (; next != due.end() && ids.size() < wire::kPrivateItemsMax; ++next)
         if (!seen.contains(last_repeated_ = *next)) ids.push_back(*next);
-    if (next == only_here.end()) last_repeated_ = {};
-    const auto to = choose(idle);
-    auto message = pack(ids, *situation.members.at(to).wallet, readers_.all(situation), situation);
-    if (!message.items.empty()) put(to, std::move(message));
+    if (next == due.end()) last_repeated_ = {};
+    return ids;
+}
+
+bool Exchange::suits(const ValueId& id, const ledger::Wallet& member, std::span<const PeerId> idle,
+                     CopyCheck& check, const Situation& situation) const {
+    const auto& stored = *values_.find(id);
+    const auto* value = situation.find_used(id, stored.origin.transaction);
+    if (value == nullptr) return false;
+    const auto& copy = stored.copy;
+    const auto age = copy ? situation.now.seconds - copy->confirmed.seconds : 0;
+    // A change of the keeper costs a write.
+    if (copy && !stored.is_only_here && age < kAskOthersSeconds && copy->keeper != member.id)
+        return false;
+    if (may_read(member, *value)) return true;
+    const auto is_reader = [&](PeerId peer) {
+        return may_read(*situation.members.at(peer).wallet, *value);
+    };
+    const auto recipients = check.recipients(*value);
+    if (recipients.empty() || std::ranges::any_of(idle, is_reader)) return false;
+    // If a new deposit does not count, one with the same opener would not count either.
+    return !copy || age >= kAskKeeperSeconds || copy->opener != recipients.front()->id ||
+           !check.has_keeper(*copy, *value);
+}
+
+/// Offers some of the values that are due to one member.
+void Exchange::repeat_hand_over(CopyCheck& check, const Situation& situation) {
+    std::vector<PeerId> idle;
+    for (const auto& [id, peer] : peers_)
+        if (peer.open_puts == 0) idle.push_back(id);
+    if (values_.due().empty() || idle.empty() || !is_current_) return;
+    const auto due = take_due(situation);
+    std::ranges::rotate(idle, std::ranges::find(idle, choose(idle)));
+    for (const auto to : idle) {
+        const auto& member = *situation.members.at(to).wallet;
+        auto ids = due;
+        std::erase_if(
+            ids, [&](const ValueId& id) { return !suits(id, member, idle, check, situation); });
+        if (ids.empty()) continue;
+        return put(to, pack(ids, member, &check, situation));
+    }
 }
 
 void Exchange::on(PeerId from, const wire::PutPrivate& message, const Situation& situation) {
@@ -184,17 +212,29 @@ void Exchange::on(PeerId from, const wire::PutPrivate& message, const Situation&
         return value && value->transaction == item.transaction &&
                deposits_.add(item, depositor, time_of_receipt(situation), output_.writes);
     };
-    std::set<ValueId> stored;
+    // A value is confirmed only with all its deposits, because the sender relies on one of them.
+    std::map<ValueId, bool> is_stored;
     for (const auto& item : message.items)
-        if (is_encrypted(item) ? deposit(item) : accept(item, situation)) stored.insert(item.id);
-    send(from, wire::PrivateStored{{stored.begin(), stored.end()}});
+        is_stored.try_emplace(item.id, true).first->second &=
+            is_encrypted(item) ? deposit(item) : accept(from, item, situation);
+    wire::PrivateStored stored;
+    for (const auto& [id, is_complete] : is_stored)
+        if (is_complete) stored.ids.push_back(id);
+    send(from, std::move(stored));
 }
 
-bool Exchange::accept(const PrivateItem& item, const Situation& situation) {
+bool Exchange::accept(PeerId from, const PrivateItem& item, const Situation& situation) {
     const auto* value = situation.find_used(item.id, item.transaction);
     const auto own = own_wallet(situation);
     if (!value || !own || !may_read(*own, *value)) return false;
-    if (values_.find(item.id)) return true;
+    // Only a peer that has the value can send it in plain form.
+    const auto& sender = *situation.members.at(from).wallet;
+    const Copy copy{may_read(sender, *value) ? Copy::Kind::reader : Copy::Kind::sender, sender.id,
+                    situation.now};
+    if (const auto* stored = values_.find(item.id)) {
+        if (item.text == stored->disclosure) values_.confirm(item.id, copy, true, output_.writes);
+        return true;
+    }
     auto text = item.text;
     if (is_encrypted(item)) {
         ++output_.key_agreements;
@@ -205,7 +245,11 @@ bool Exchange::accept(const PrivateItem& item, const Situation& situation) {
     if (!disclosure || disclosure->digest != value->digest ||
         contract::depth_of(disclosure->value) > kValueDepthMax)
         return false;
-    values_.add(item.id, {{value->transaction, time_of_receipt(situation)}, std::move(text)},
+    values_.add(item.id,
+                {{value->transaction, time_of_receipt(situation)},
+                 std::move(text),
+                 is_encrypted(item) ? std::nullopt : std::optional{copy},
+                 is_encrypted(item)},
                 output_.writes);
     missing_.remove(item.id);
     return true;
@@ -215,13 +259,18 @@ void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situati
     auto& peer = peers_[from];
     peer.open_puts = std::max(peer.open_puts - 1, 0);
     peer.last_answer = situation.now;
+    const auto& keeper = *situation.members.at(from).wallet;
+    auto check = copy_check(situation);
     for (const auto& id : message.ids) {
+        const auto deposit = peer.deposited.extract(id);
         const auto* stored = values_.find(id);
         const auto* value = stored ? situation.find_used(id, stored->origin.transaction) : nullptr;
         // Anyone can compute the ids, so only a member that can have the value may confirm it.
-        if (peer.deposited.erase(id) > 0 ||
-            (value && may_read(*situation.members.at(from).wallet, *value)))
-            values_.mark_copied(id, output_.writes);
+        if (value == nullptr || (!deposit && !may_read(keeper, *value))) continue;
+        const auto copy =
+            deposit ? Copy{Copy::Kind::deposit, keeper.id, situation.now, deposit.mapped()}
+                    : Copy{Copy::Kind::reader, keeper.id, situation.now};
+        values_.confirm(id, copy, !deposit || check.counts(copy, *value), output_.writes);
     }
 }
 
@@ -305,7 +354,8 @@ void Exchange::on(PeerId from, const wire::PrivateItems& message, const Situatio
     }
     wire::PrivateStored stored;
     for (const auto& item : message.items)
-        if (missing_.contains(item.id) && accept(item, situation)) stored.ids.push_back(item.id);
+        if (missing_.contains(item.id) && accept(from, item, situation))
+            stored.ids.push_back(item.id);
     if (!stored.ids.empty()) send(from, std::move(stored));
     request_missing(situation);
 }
@@ -334,7 +384,7 @@ void Exchange::update_peers(const Situation& situation) {
             peer.last_answer = situation.now;
         }
         std::erase_if(peer.deposited,
-                      [&](const ValueId& value) { return !values_.only_here().contains(value); });
+                      [&](const auto& value) { return !values_.due().contains(value.first); });
         // A member with the same tip knows all wallets that have signed our tokens.
         if (!member.has_our_tip) continue;
         has_new_member = has_new_member || is_new;
@@ -346,25 +396,40 @@ void Exchange::update_peers(const Situation& situation) {
     if (has_new_member) missing_.ask_again();
 }
 
+void Exchange::count_shortfall() {
+    const auto& only_here = values_.only_here();
+    std::set<ValueId> in_hand_over;
+    for (const auto& submission : submissions_)
+        for (const auto& id : submission.ids)
+            if (only_here.contains(id)) in_hand_over.insert(id);
+    const bool has_shortfall =
+        only_here.size() > in_hand_over.size() && readers_.has_other_than(own_id_);
+    shortfall_seconds_ = has_shortfall ? shortfall_seconds_ + 1 : 0;
+}
+
 Output Exchange::tick(const Situation& situation) {
+    const base::Time clock{time_of_receipt(situation).seconds + situation.clock_jump};
     if (!started_) {
-        started_ = time_of_receipt(situation);
+        started_ = clock;
         const bool is_empty = values_.count() + deposits_.count() == 0;
         is_current_ = is_current_ || is_empty || !readers_.has_other_than(own_id_);
         for (const auto& reader : readers_.all(situation))
             if (reader.id != own_id_) deleted_by_members_[reader.wallet->id] = {};
     }
+    started_ = std::min(*started_, clock);  // the clock may have been set back
     is_current_ = is_current_ || situation.final->header().iat > *started_;
     const auto count = values_.count();
-    values_.sweep(situation, output_.writes);
+    readers_.add(own_token_, situation, output_.writes);
+    auto check = copy_check(situation);
+    values_.sweep(situation, circumstances_, check, output_.writes);
     output_.deleted_values = count - values_.count();
     deposits_.sweep(situation, output_.writes);
     if (const auto own = own_wallet(situation); own && !own->revoked) {
-        readers_.add(own_token_, situation, output_.writes);
         is_current_ = is_current_ || is_confirmed_by_member(*own, *started_, situation);
         update_peers(situation);
-        repeat_hand_over(situation);
+        repeat_hand_over(check, situation);
     }
+    count_shortfall();
     request_missing(situation);
     return finish(situation);
 }
@@ -395,16 +460,21 @@ std::shared_ptr<const ledger::Wallet> Exchange::own_wallet(const Situation& situ
 Output Exchange::finish(const Situation& situation) {
     std::erase_if(submissions_, [&](const Submission& submission) {
         auto answer = submission.answer;
-        answer.is_saved = std::ranges::none_of(
-            submission.ids, [&](const ValueId& id) { return values_.only_here().contains(id); });
-        if (!answer.is_saved && situation.now < submission.deadline) return false;
+        answer.is_saved = true;
+        bool is_confirmed = true;
+        for (const auto& id : submission.ids)
+            if (const auto* stored = values_.find(id); stored && stored->is_only_here) {
+                answer.is_saved = false;
+                is_confirmed = is_confirmed && stored->copy;
+            }
+        if (!is_confirmed && situation.now < submission.deadline) return false;
         output_.answers.push_back(answer);
         return true;
     });
-    snapshot_ = std::make_shared<const Snapshot>(
-        Snapshot{key_, values_.all(), values_.count(), values_.cleared(), missing_.count(),
-                 std::ssize(values_.only_here()), deposits_.count(), is_current_,
-                 values_.deleted_up_to(), deleted_by_members_});
+    snapshot_ = std::make_shared<const Snapshot>(Snapshot{
+        key_, values_.all(), values_.count(), values_.cleared(), missing_.count(),
+        std::ssize(values_.only_here()), deposits_.count(), is_current_, values_.deleted_up_to(),
+        deleted_by_members_, shortfall_seconds_ > kHandOverSeconds, circumstances_});
     return std::exchange(output_, {});
 }
 

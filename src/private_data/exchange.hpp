@@ -7,7 +7,7 @@
 //
 // Two offices behind NAT may have only a node in common that may read nothing.  Such a node keeps
 // deposits, and forwards requests to its other peers.  In both cases the values are encrypted for
-// the node of the reader.
+// the node of the reader.  copies.hpp says which copies count.
 #pragma once
 #include <cstdint>
 #include <deque>
@@ -57,6 +57,7 @@ class Exchange {
     void restore(const base::Hash& key, const base::Json& saved);
     /// Takes the `reader+jwt` of this node.
     void set_token(std::string token) { own_token_ = std::move(token); }
+    void set_circumstances(const Circumstances& circumstances) { circumstances_ = circumstances; }
 
     /// Takes the values of a pending transaction.  This or a later output has the answer.
     Output submit(std::uint64_t ticket, const std::string& token,
@@ -76,7 +77,7 @@ class Exchange {
         int open_gets = 0;
         std::deque<wire::PeerId> askers;  // of the requests that were forwarded to this peer
         base::Time last_answer;
-        std::set<ValueId> deposited;  // and not yet confirmed
+        std::map<ValueId, wire::ReaderId> deposited;  // and not yet confirmed, with the opener
         std::uint64_t sent_readers = 0;
         std::optional<base::Height> sent_height;
     };
@@ -92,15 +93,25 @@ class Exchange {
     void on(wire::PeerId from, const wire::GetPrivate& message, const Situation& situation);
     void on(wire::PeerId from, const wire::PrivateItems& message, const Situation& situation);
 
-    /// Returns what a member gets of these values: those that it may read, and deposits of the
-    /// others for `readers`.
+    /// Returns what a member gets of these values: those that it may read and, with a `check`,
+    /// deposits of the others.
     wire::PutPrivate pack(std::span<const ValueId> ids, const ledger::Wallet& member,
-                          std::span<const Readers::Reader> readers, const Situation& situation);
+                          CopyCheck* check, const Situation& situation);
     std::optional<wire::PrivateItem> encrypt(const ValueId& id, const Readers::Reader& reader);
     void put(wire::PeerId to, wire::PutPrivate message);
-    void repeat_hand_over(const Situation& situation);
+    void repeat_hand_over(CopyCheck& check, const Situation& situation);
+    /// Returns the next values that need a confirmation, those of waiting clients first.
+    std::vector<ValueId> take_due(const Situation& situation);
+    /// Returns true if a value that is due should go to this member.  `idle` are those that could
+    /// take it now.
+    bool suits(const ValueId& id, const ledger::Wallet& member, std::span<const wire::PeerId> idle,
+               CopyCheck& check, const Situation& situation) const;
     /// Stores a value of a peer if it is true, and if this node may read it.
-    bool accept(const wire::PrivateItem& item, const Situation& situation);
+    bool accept(wire::PeerId from, const wire::PrivateItem& item, const Situation& situation);
+    [[nodiscard]] CopyCheck copy_check(const Situation& situation) const {
+        return {situation, readers_, own_id_, circumstances_.has_backup};
+    }
+    void count_shortfall();
     void forward(wire::PeerId from, wire::GetPrivate request, const Situation& situation);
     void request_missing(const Situation& situation);
     void update_peers(const Situation& situation);
@@ -115,6 +126,7 @@ class Exchange {
     jose::RandomBytes random_bytes_;
     wire::ReaderId own_id_;
     std::string own_token_;
+    Circumstances circumstances_;
 
     Values values_;
     Deposits deposits_;
@@ -125,6 +137,7 @@ class Exchange {
     std::map<base::WalletId, base::Height> deleted_by_members_;
     std::vector<Submission> submissions_;
     ValueId last_repeated_;
+    std::int64_t shortfall_seconds_ = 0;  // see Snapshot::lacks_copies
     std::optional<base::Time> started_;
     bool is_current_;
     Output output_;

@@ -193,10 +193,69 @@ TEST_F(PrivateData, a_member_without_the_role_keeps_an_encrypted_deposit_for_30_
     run(60);
     EXPECT_EQ(alice->count, 1);
     EXPECT_TRUE(have_seen.empty());
-    EXPECT_EQ(bob->deposits, 1);
+    disconnect(alice);
+    const auto with_those_of_alice = bob->deposits;
     now.seconds += kDay;
     run(1);
-    EXPECT_EQ(bob->deposits, 0);
+    EXPECT_EQ(bob->deposits, with_those_of_alice - 2) << "one for each reader";
+}
+
+// Threat: lost-values
+TEST_F(PrivateData, a_node_renews_its_deposits_before_they_expire) {
+    founder.exchange->set_circumstances({.has_backup = true});
+    connect(founder, bob);
+    submit(founder);
+    for (int hours = 0; hours < 70 * 24; hours += 7) {
+        now.seconds += std::int64_t{7} * 3'600;
+        run(2);
+        ASSERT_EQ(bob->deposits, 1);
+        ASSERT_EQ(founder->only_here, 0);
+    }
+    disconnect(bob);
+    now.seconds += kConfirmedSeconds;
+    run(kHandOverSeconds + 1);
+    EXPECT_EQ(founder->only_here, 1);
+    EXPECT_TRUE(founder->lacks_copies);
+}
+
+// Threat: lost-values
+TEST_F(PrivateData, a_deposit_counts_only_while_a_node_that_can_open_it_outlives_this_disk) {
+    connect(alice, bob);
+    disconnect(alice);
+    connect(founder, bob);
+    now.seconds += kConfirmedSeconds;
+    submit(founder);
+    EXPECT_EQ(is_saved, false);
+    start(alice);
+    connect(alice, bob);
+    EXPECT_EQ(founder->only_here, 0);
+}
+
+// Threat: lost-values
+TEST_F(PrivateData, the_copy_of_a_member_that_has_lost_its_role_is_replaced_by_a_deposit) {
+    connect(founder, alice);
+    submit(founder);
+    mine({net.set_roles("alice", {"miner"})});
+    run(5);
+    EXPECT_EQ(founder->only_here, 1);
+    founder.exchange->set_circumstances({.has_backup = true});
+    run(1);
+    EXPECT_EQ(founder->only_here, 0);
+    EXPECT_EQ(alice->deposits, 1);
+}
+
+TEST_F(PrivateData, confirmations_survive_a_restart_although_the_values_are_not_written_again) {
+    connect(founder, alice);
+    const auto id = submit(founder);
+    const auto line = founder.disk.at(id.hash);
+    for (int round = 0; round < 8; ++round) {
+        now.seconds += kAskKeeperSeconds;
+        run(3);
+    }
+    disconnect(alice);
+    start(founder);
+    EXPECT_EQ(founder->only_here, 0);
+    EXPECT_EQ(founder.disk.at(id.hash), line);
 }
 
 TEST_F(PrivateData, a_member_without_the_role_forwards_the_request_of_a_new_reader) {

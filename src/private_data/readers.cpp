@@ -88,7 +88,8 @@ std::optional<Readers::Reader> Readers::find(const wire::ReaderId& id,
     if (found == tokens_.end() || found->second.exp < situation.now.seconds) return std::nullopt;
     auto wallet = situation.cache.wallets.find_by_key(situation.tip->state, found->second.jws.kid);
     if (!wallet || wallet->revoked) return std::nullopt;
-    return Reader{id, *found->second.payload.find("jwk"), std::move(wallet)};
+    return Reader{
+        id, *found->second.payload.find("jwk"), std::move(wallet), {found->second.iat + kHour}};
 }
 
 std::vector<Readers::Reader> Readers::all(const Situation& situation) const {

@@ -34,6 +34,7 @@ class Readers {
         wire::ReaderId id;
         base::Json jwk;
         std::shared_ptr<const ledger::Wallet> wallet;
+        base::Time signed_at;  // its token; the node was running then
     };
     /// Returns nullopt if the token has expired, or its signer is revoked or has replaced its key.
     [[nodiscard]] std::optional<Reader> find(const wire::ReaderId& id,

@@ -30,6 +30,7 @@ struct Situation {
     std::map<wire::PeerId, Member> members;  // connected peers that have proved a wallet
     /// Returns the values that a pending transaction writes, or null if it is not pending.
     std::function<const ledger::DigestIndex*(const base::EntryId&)> find_pending;
+    std::int64_t clock_jump = 0;  // by which the clock is ahead of `now`: see engine::ClockGuard
 
     /// Returns null unless a record has the value, now or after its pending transaction.
     [[nodiscard]] const ledger::PrivateValue* find_used(

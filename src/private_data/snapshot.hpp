@@ -14,12 +14,16 @@ struct Snapshot {
     std::int64_t count = 0;
     std::int64_t cleared = 0;  // and not yet deleted
     std::int64_t missing = 0;
-    std::int64_t only_here = 0;
+    std::int64_t only_here = 0;  // see Values::only_here
     std::int64_t deposits = 0;
     /// While this is false, the node may run from an old backup, and must show no values.
     bool is_current = false;
     base::Height deleted_up_to;
     std::map<base::WalletId, base::Height> deleted_by_members;  // 0 until they state it
+    /// Values have been only here for longer than a hand-over takes, although the network has
+    /// nodes of other members.
+    bool lacks_copies = false;
+    Circumstances circumstances;
 };
 
 }  // namespace private_data

@@ -13,11 +13,35 @@ constexpr int kValuesPerSweep = 2'000;
 /// After this time, no block can contain a transaction that was valid before.
 constexpr std::int64_t kUnusedSeconds = ledger::kTxLifetimeMax + 60 * 60;
 
+constexpr std::int64_t kSaveConfirmationsSeconds = 60 * 60;
+
+/// `only_here` is for older programs.
 std::string saved_text(const StoredValue& value) {
-    return base::write_json(Json::object({{"disclosure", value.disclosure},
-                                          {"only_here", value.is_only_here},
-                                          {"received", value.origin.received.seconds},
-                                          {"transaction", value.origin.transaction.hex()}}));
+    auto saved = Json::object({{"disclosure", value.disclosure},
+                               {"only_here", value.is_only_here},
+                               {"received", value.origin.received.seconds},
+                               {"transaction", value.origin.transaction.hex()}});
+    if (const auto& copy = value.copy)
+        saved.set("copy", Json::object({{"confirmed", copy->confirmed.seconds},
+                                        {"keeper", copy->keeper.hex()},
+                                        {"kind", static_cast<std::int64_t>(copy->kind)},
+                                        {"opener", copy->opener.hex()}}));
+    return base::write_json(saved);
+}
+
+std::optional<Copy> read_copy(const Json* saved) {
+    if (saved == nullptr) return std::nullopt;
+    return Copy{static_cast<Copy::Kind>(*saved->find("kind")->integer()),
+                *base::id_from_hex<base::WalletId>(*saved->find("keeper")->string()),
+                {*saved->find("confirmed")->integer()},
+                *base::id_from_hex<wire::ReaderId>(*saved->find("opener")->string())};
+}
+
+void set_member(std::set<ValueId>& ids, const ValueId& id, bool is_member) {
+    if (is_member)
+        ids.insert(id);
+    else
+        ids.erase(id);
 }
 
 /// A shorter time counts only when its change is final.
@@ -63,10 +87,18 @@ bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBloc
 }
 
 void Values::restore(const ValueId& id, const Json& saved) {
+    const auto copy = read_copy(saved.find("copy"));
     put(id, {{*base::id_from_hex<base::EntryId>(*saved.find("transaction")->string()),
               {*saved.find("received")->integer()}},
              *saved.find("disclosure")->string(),
-             *saved.find("only_here")->boolean()});
+             copy,
+             !copy || *saved.find("only_here")->boolean()});
+}
+
+void Values::restore_confirmations(const Json& saved) {
+    for (const auto& entry : *saved.find("confirmations")->array())
+        saved_oldest_[*base::id_from_hex<base::WalletId>(*entry.find("keeper")->string())] = {
+            *entry.find("oldest")->integer()};
 }
 
 void Values::add(const ValueId& id, StoredValue value, Writes& writes) {
@@ -75,50 +107,97 @@ void Values::add(const ValueId& id, StoredValue value, Writes& writes) {
     put(id, std::move(value));
 }
 
-void Values::mark_copied(const ValueId& id, Writes& writes) {
-    if (!only_here_.contains(id)) return;
+void Values::confirm(const ValueId& id, const Copy& copy, bool counts, Writes& writes) {
     auto value = *find(id);
-    value.is_only_here = false;
-    writes.emplace_back(id.hash, saved_text(value));
+    const auto old = std::exchange(value.copy, copy);
+    const bool is_same =
+        old && old->kind == copy.kind && old->keeper == copy.keeper && old->opener == copy.opener;
+    if (old && !is_same && !value.is_only_here) {
+        const bool is_better =
+            copy.confirmed.seconds >= old->confirmed.seconds + kAskOthersSeconds ||
+            copy.keeper == old->keeper || copy.kind < old->kind;
+        if (!counts || !is_better) return;
+    }
+    value.is_only_here = !counts;
+    if (!is_same) writes.emplace_back(id.hash, saved_text(value));
     put(id, std::move(value));
 }
 
 void Values::put(const ValueId& id, StoredValue value) {
     ids_.insert(id);
-    if (value.is_only_here)
-        only_here_.insert(id);
-    else
-        only_here_.erase(id);
+    set_member(only_here_, id, value.is_only_here);
+    set_member(due_, id, value.is_only_here);
     values_ = values_.put(id.hash, std::move(value));
 }
 
-void Values::sweep(const Situation& situation, Writes& writes) {
+void Values::check_copy(const ValueId& id, const Situation& situation, CopyCheck& check,
+                        Writes& writes) {
+    const auto& stored = *find(id);
+    const auto* used = situation.find_used(id, stored.origin.transaction);
+    auto copy = stored.copy;
+    if (const auto saved = copy ? saved_oldest_.find(copy->keeper) : saved_oldest_.end();
+        saved != saved_oldest_.end())
+        copy->confirmed = std::max(copy->confirmed, saved->second);
+    const bool is_old =
+        copy && situation.now.seconds >= copy->confirmed.seconds + kAskKeeperSeconds;
+    // No node confirms a value that is not used, so its copy would stay the oldest one.
+    const bool forgets_copy = is_old && used == nullptr;
+    if (forgets_copy) copy.reset();
+    const bool is_only_here = !copy || (used ? !check.counts(*copy, *used) : stored.is_only_here);
+    if (forgets_copy || is_only_here != stored.is_only_here ||
+        (copy && copy->confirmed != stored.copy->confirmed)) {
+        StoredValue changed{stored.origin, stored.disclosure, copy, is_only_here};
+        if (forgets_copy) writes.emplace_back(id.hash, saved_text(changed));
+        put(id, std::move(changed));
+    }
+    set_member(only_here_, id, used != nullptr && is_only_here);
+    set_member(due_, id, used != nullptr && (is_only_here || is_old));
+    if (!copy) return;
+    auto& oldest = oldest_in_sweep_.try_emplace(copy->keeper, copy->confirmed).first->second;
+    oldest = std::min(oldest, copy->confirmed);
+}
+
+void Values::save_confirmations(Writes& writes) {
+    auto oldest = std::exchange(oldest_in_sweep_, {});
+    const auto has_advanced = [this](const auto& entry) {
+        const auto saved = saved_oldest_.try_emplace(entry.first, entry.second).first;
+        return entry.second.seconds >= saved->second.seconds + kSaveConfirmationsSeconds;
+    };
+    if (std::ranges::none_of(oldest, has_advanced)) return;
+    Json::Array list;
+    for (const auto& [keeper, time] : oldest)
+        list.push_back(Json::object({{"keeper", keeper.hex()}, {"oldest", time.seconds}}));
+    writes.emplace_back(base::sha256("confirmations"),
+                        base::write_json(Json::object({{"confirmations", std::move(list)}})));
+    saved_oldest_ = std::move(oldest);
+}
+
+void Values::sweep(const Situation& situation, const Circumstances& circumstances, CopyCheck& check,
+                   Writes& writes) {
     const auto& tip = *situation.tip;
     const auto& final = *situation.final;
-    if (tip.first_height().value > 0) return;
-    if (next_swept_ == ValueId{})
+    if (next_swept_ == ValueId{} && tip.first_height().value == 0)
         sweep_height_ =
             last_block_until(final, deletion_limit(tip, final, situation.now), sweep_height_);
     auto next = ids_.lower_bound(next_swept_);
     for (int left = kValuesPerSweep; left > 0 && next != ids_.end(); --left) {
         const auto id = *next++;
-        if (!must_delete(id, find(id)->origin, tip, final, situation.now)) {
+        if (circumstances.keeps(id, tip) ||
+            !must_delete(id, find(id)->origin, tip, final, situation.now)) {
             if (const auto* value = tip.digests.find(id); value && value->removed)
                 ++cleared_in_sweep_;
-            // No node accepts a copy of a replaced value, so nobody should wait for one.
-            if (const auto* value = final.digests.find(id); value && value->removed)
-                mark_copied(id, writes);
+            check_copy(id, situation, check, writes);
             continue;
         }
         writes.emplace_back(id.hash, std::nullopt);
         values_ = values_.erase(id.hash);
-        only_here_.erase(id);
-        ids_.erase(id);
+        for (auto* ids : {&only_here_, &due_, &ids_}) ids->erase(id);
     }
     next_swept_ = next == ids_.end() ? ValueId{} : *next;
     if (next != ids_.end()) return;
     deleted_up_to_ = sweep_height_;
     cleared_ = std::exchange(cleared_in_sweep_, 0);
+    save_confirmations(writes);
 }
 
 }  // namespace private_data

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 
-#include "private_data/situation.hpp"
+#include "private_data/copies.hpp"
 
 namespace private_data {
 
@@ -19,10 +21,23 @@ struct Origin {
 bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBlock& tip,
                  const chain::ValidBlock& final, base::Time now);
 
+/// What the files of the node say.
+struct Circumstances {
+    bool has_backup = false;  // of its key for deposits
+    /// It has left a chain whose transactions are not all submitted again.  They need their values.
+    bool has_abandoned_transactions = false;
+
+    /// Returns true if the value must stay, whatever `must_delete` says.
+    [[nodiscard]] bool keeps(const ValueId& id, const chain::ValidBlock& tip) const {
+        return has_abandoned_transactions && tip.digests.find(id) == nullptr;
+    }
+};
+
 struct StoredValue {
     Origin origin;
     std::string disclosure;
-    bool is_only_here = false;  // no other node has confirmed that it has the value
+    std::optional<Copy> copy = {};  // the one on which this node relies
+    bool is_only_here = true;       // there is no such copy, or it does not count
 };
 
 /// The private values that this node has in plain form.
@@ -33,16 +48,24 @@ class Values {
   public:
     /// Takes what `add` has written before a restart.
     void restore(const ValueId& id, const base::Json& saved);
+    void restore_confirmations(const base::Json& saved);
     /// Does nothing if the node has the value already.
     void add(const ValueId& id, StoredValue value, Writes& writes);
-    void mark_copied(const ValueId& id, Writes& writes);
-    /// Looks at some of the values, and deletes those whose time has come.  Call it every second.
-    void sweep(const Situation& situation, Writes& writes);
+    /// Takes a new confirmation, unless the node relies on another copy that is as good.  Requires:
+    /// the node has the value.
+    void confirm(const ValueId& id, const Copy& copy, bool counts, Writes& writes);
+    /// Looks at some of the values: deletes those whose time has come, and checks the copies of the
+    /// others.  Call it every second.
+    void sweep(const Situation& situation, const Circumstances& circumstances, CopyCheck& check,
+               Writes& writes);
 
     [[nodiscard]] const StoredValue* find(const ValueId& id) const { return values_.find(id.hash); }
     [[nodiscard]] const ledger::Trie<StoredValue>& all() const { return values_; }
     [[nodiscard]] std::int64_t count() const { return std::ssize(ids_); }
+    /// The values of records and of pending transactions that have no copy that counts.
     [[nodiscard]] const std::set<ValueId>& only_here() const { return only_here_; }
+    /// These values, and those whose copy needs a new confirmation.
+    [[nodiscard]] const std::set<ValueId>& due() const { return due_; }
     /// The number of values that no record has any more, at the time of the last complete sweep.
     [[nodiscard]] std::int64_t cleared() const { return cleared_; }
     /// All values that blocks up to this height have removed are deleted.
@@ -50,10 +73,18 @@ class Values {
 
   private:
     void put(const ValueId& id, StoredValue value);
+    void check_copy(const ValueId& id, const Situation& situation, CopyCheck& check,
+                    Writes& writes);
+    void save_confirmations(Writes& writes);
 
     ledger::Trie<StoredValue> values_;
     std::set<ValueId> ids_;
     std::set<ValueId> only_here_;
+    std::set<ValueId> due_;
+    /// For each keeper, the oldest confirmation of its copies.  The node saves only these times,
+    /// because it would otherwise rewrite every value four times a day.
+    std::map<base::WalletId, base::Time> saved_oldest_;
+    std::map<base::WalletId, base::Time> oldest_in_sweep_;
     ValueId next_swept_;
     base::Height sweep_height_;  // becomes `deleted_up_to_` at the end of the current sweep
     base::Height deleted_up_to_;
