@@ -4,6 +4,7 @@
 #include <chrono>
 #include <filesystem>
 
+#include "node/private_file.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
 #include "programs/jotchain/recovery_sheet.hpp"
@@ -53,6 +54,7 @@ std::shared_ptr<const jose::DataKeys> create_data_keys(const CommonOptions& comm
             " cannot be read. Restore it from a backup. If there is none, move " + values +
             " to another directory; the node then fetches the values that other members have."};
     if (!passphrase) passphrase = choose_passphrase(given_passphrase(common), path);
+    fs::remove(common.home + '/' + node::kBackedUpFile);  // no backup has the new keys
     const jose::Secret keys{wallet::generate_data_keys()};
     wallet::write_new_file(
         path, wallet::encrypt_keys(keys.bytes, passphrase->bytes, wallet::kJwkSetType));

@@ -103,8 +103,10 @@ void add_node_options(Command& command, NodeOptions& options) {
         "vote immediately even though votes.json is lost. A witness whose new vote contradicts "
         "an old one can lose its role.");
     command.add_flag("--only-member", node.only_member,
-                     "after a restore, do not wait for the node of another member. If an "
-                     "unreachable node has later final blocks, the network gets two final chains.");
+                     "after a restore or without votes.json, do not wait for the nodes of members "
+                     "that are not connected. If one "
+                     "of them has later blocks or votes, the witness can lose its role, or the "
+                     "network gets two final chains.");
     command.add_text("--previous-passphrase-file FILE", options.previous_passphrase_file,
                      "passphrase of the wallet before `wallet set-key`, if previous.jwe or "
                      "private.jwe still has it");
@@ -245,6 +247,12 @@ void add_node_options(Command& command, NodeOptions& options) {
                     "with fewer free MiB on the disk, do not mine, vote or accept transactions")
         .too_low("The warning comes late, and other programs on the machine run into a full disk.")
         .too_high("The node stops working although the disk has space.");
+    command
+        .add_number("--unfinal-limit MIB", node.unfinal_limit, {1, 1 << 30},
+                    "while finality stands still, accept no transactions when the blocks that are "
+                    "not final need this much memory")
+        .too_low("Clients get errors soon after a witness has failed.")
+        .too_high("A long failure of the witnesses can use up the memory of the machine.");
     command
         .add_number(
             "--base-changes NUMBER", node.base_changes, {1, 1'000'000'000},

@@ -8,10 +8,12 @@
 #include "api/history_status.hpp"
 #include "api/mining_advice.hpp"
 #include "api/protocol_advice.hpp"
+#include "api/recovery_advice.hpp"
 #include "api/second_copy_status.hpp"
 #include "api/storage_status.hpp"
 #include "api/time_text.hpp"
 #include "chain/finality.hpp"
+#include "engine/unfinal_memory.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol_version.hpp"
 #include "ledger/witnesses.hpp"
@@ -24,7 +26,6 @@ namespace {
 
 constexpr std::int64_t kRecentSeconds = 120;  // since the last refusal
 constexpr std::int64_t kConnectSeconds = 5;   // after the start
-constexpr std::int64_t kCheckpointsMax = 3;   // above the last final block
 
 bool was_refused_lately(const engine::View& view, Fault fault) {
     return view.last_refusal && view.last_refusal->why.fault == fault &&
@@ -92,6 +93,7 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
                        std::to_string(info.swarm_port) +
                        " of this machine, or restart this node with --peer HOST:PORT and the "
                        "address of another node.";
+    if (info.tracker_fails) text += " A tracker fails, and the log of the node says why.";
     if (info.listens_locally) text += " To accept other machines, start it with --listen 0.0.0.0.";
     if (view.may_mine && !view.is_only_miner)
         text += " To mine without peers, start it with --alone.";
@@ -106,13 +108,6 @@ std::string sync_advice(const engine::View& view, const NodeInfo& info) {
     const auto height = view.tip->height();
     const auto best = std::max(view.best_peer_height, height);
     if (!view.is_downloading && best == height) return {};
-    if (!view.members.empty() && !view.is_catching_up &&
-        was_refused_lately(view, Fault::below_final))
-        return "A member has a longer chain without the last final block of this node, which is "
-               "block " +
-               std::to_string(view.final->height().value) +
-               ". The network may have two final chains, and waiting does not help. Stop "
-               "submitting, and see \"Two final chains\" in OPERATIONS.md.";
     std::string text =
         "This node is catching up: it has block " + std::to_string(height.value) + " of " +
         std::to_string(best.value) +
@@ -187,9 +182,7 @@ std::string finality_advice(const engine::View& view, const NodeInfo& info) {
     if (view.pauses.has(engine::Pause::vote_recovery)) return {};
     const auto missing = missing_votes(view);
     const auto final = view.final->height().value;
-    const auto blocks = view.tip->height().value - final;
-    if (missing == 0 || blocks <= kCheckpointsMax * view.tip->params().checkpoint_interval)
-        return {};
+    if (missing == 0 || !engine::is_finality_late(*view.tip, *view.final)) return {};
     const auto problem = "No block after block " + std::to_string(final) +
                          " is final: " + std::to_string(view.votes) + " of " +
                          std::to_string(view.voters) + " witnesses have voted for block " +
@@ -268,18 +261,15 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
         add("This node has run with a wallet before, and may have private values. Without the "
             "wallet, it can neither serve nor delete them. Restart it with --member, --vote or "
             "--mine. If it is no longer the node of a member, delete its file private.log.");
-    add(clock_advice(view));
+    add(view.clock_jump > 0 ? clock_jump_advice(view) : clock_advice(view));
     if (!info.tls.problem.empty())
         add("Repair the files of the API's certificate: " + info.tls.problem +
             ". The node uses the previous certificate, but cannot start again with these files.");
     if (!info.tls.fingerprint.empty() && info.tls.expires.seconds < view.now.seconds)
         add("The certificate of the API has expired. Renew it. The node needs no restart.");
     if (info.history && info.history->failure) add(invalid_block_advice(*info.history->failure));
-    if (view.pauses.has(engine::Pause::vote_recovery))
-        add("This node was restored from a backup. It neither mines nor votes until it has the "
-            "blocks and votes of every peer that it can reach, which takes at least 20 seconds. "
-            "Its log says what it waits for. At least one peer must be a member. If no other node "
-            "runs with a wallet, restart this one once with --only-member.");
+    add(vote_recovery_advice(view));
+    add(conflict_advice(view, info));
     if (view.has_conflict)
         add("Two thirds of the witnesses have voted for a chain that does not contain the last "
             "final block of this node. The node keeps its own chain. Agree with the other "
@@ -289,20 +279,24 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     add(protocol_advice(*view.tip));
     // The node lacks the later blocks, so the following advice would be wrong.
     if (!ledger::supports_protocol(view.tip->rules.version)) return sentences;
+    if (info.storage.saver_stalled_seconds > 0) return sentences;  // it takes no blocks either
     add(approval_advice(view, info));
     const auto peers = peer_advice(view, info);
     add(peers);
-    const auto sync = sync_advice(view, info);
-    add(sync);
+    const bool has_conflict = !view.conflicts.empty() && !view.is_catching_up;
+    const auto sync = has_conflict ? "" : sync_advice(view, info);
+    add(sync.empty() ? missing_pin_advice(view) : sync);
     // Right after the start and during synchronisation, the votes may just not have arrived.
     const bool is_connecting = view.ready_peers == 0 && !info.alone && peers.empty();
     if (sync.empty() && !is_connecting) add(finality_advice(view, info));
+    add(unfinal_memory_advice(view));
     add(wallet_advice(view, info));
     if (!view.equivocations.empty())
         add("A witness has voted for two conflicting chains. To remove it from the witnesses, take "
             "the two votes from `finality.evidence` in the output of `jotchain status --json`, and "
             "run `jotchain submit` with {\"action\":\"evidence\",\"votes\":[VOTE,VOTE]}.");
     add(pending_advice(view, info));
+    add(copies_advice(view));
     return sentences;
 }
 

@@ -43,6 +43,8 @@ std::string describe_pauses(const engine::Pauses& pauses) {
         return "The node has not validated all blocks of its chain yet.";
     if (pauses.has(engine::Pause::vote_recovery))
         return "The node was restored from a backup, and asks its peers for its earlier votes.";
+    if (pauses.has(engine::Pause::clock_jump))
+        return "The clock has jumped ahead, and nobody has confirmed the new time.";
     return "The node has stopped mining and voting. `jotchain status` says why.";
 }
 

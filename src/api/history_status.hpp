@@ -10,7 +10,7 @@ namespace api {
 
 /// Why a node may refuse to read private values, whatever roles the caller has.
 inline constexpr const char* kNoPrivateValuesYet =
-    "This node has started from a snapshot. It keeps no private values until it has validated the "
+    "This node has started from a snapshot. It shows no private values until it has validated the "
     "history. Wait, or ask another node.";
 
 /// Requires: `info.history` is set.

@@ -39,6 +39,7 @@ Samples read_pauses(Sources in) {
     return {labelled(pauses.has(Pause::low_disk), "low_disk"),
             labelled(pauses.has(Pause::saving_behind), "saving_behind"),
             labelled(pauses.has(Pause::unvalidated_history), "unvalidated_history"),
+            labelled(pauses.has(Pause::clock_jump), "clock_jump"),
             labelled(pauses.has(Pause::second_copy), "second_copy"),
             labelled(pauses.has(Pause::vote_recovery), "vote_recovery")};
 }
@@ -101,7 +102,7 @@ std::vector<Metric> node_metrics() {
          [](Sources in) { return sample(in.loop_step_age_seconds); }},
         {"jotchain_paused", gauge,
          "1 while the node neither mines nor votes for this reason: `low_disk`, `saving_behind`, "
-         "`unvalidated_history`, `second_copy` or `vote_recovery`.",
+         "`unvalidated_history`, `clock_jump`, `second_copy` or `vote_recovery`.",
          read_pauses, {"reason"}},
         {"jotchain_time_seconds", gauge,
          "The clock of the node, as Unix time.",
@@ -184,6 +185,12 @@ std::vector<Metric> finality_metrics() {
          "1 if two thirds of the witnesses have voted for a chain without the last final block "
          "of this node.",
          [](Sources in) { return sample(in.view.has_conflict); }},
+        {"jotchain_conflicting_peers", gauge,
+         "Connections to peers that have other final blocks than this node.",
+         [](Sources in) { return sample(in.view.conflicts.size()); }},
+        {"jotchain_unfinal_bytes", gauge,
+         "Estimated memory of the blocks that are not final. See `--unfinal-limit`.",
+         [](Sources in) { return sample(in.view.unfinal_bytes); }},
         {"jotchain_equivocating_witnesses", gauge,
          "Witnesses that have voted for two conflicting chains and still have their role.",
          [](Sources in) { return sample(in.view.equivocations.size()); }},
@@ -263,7 +270,8 @@ std::vector<Metric> storage_metrics() {
          "keeps none.",
          read_private<&private_data::Snapshot::missing>},
         {"jotchain_private_values_only_here", gauge,
-         "Private values that no other node has confirmed. Absent on a node that keeps none.",
+         "Private values of which no other node has confirmed a recoverable copy within a day. "
+         "Absent on a node that keeps none.",
          read_private<&private_data::Snapshot::only_here>},
     };
 }

@@ -120,9 +120,10 @@ std::string clock_advice(const engine::View& view) {
            duration_text(last.seconds - view.now.seconds) +
            " in the future. Either the clock of this machine was ahead when the node got it, or "
            "the clock is behind now. Check it with `timedatectl`. If it is right, " +
-           (final.seconds <= limit
-                ? "restart the node."
-                : "wait until " + utc_text(final) + ", the time of the last final block.");
+           (final.seconds <= limit ? "restart the node."
+                                   : "wait until " + utc_text(final) +
+                                         ", the time of the last final block, or see \"Final "
+                                         "blocks from the future\" in OPERATIONS.md.");
 }
 
 }  // namespace api

@@ -23,8 +23,6 @@ Response private_response(const Json& json) {
 }
 
 std::optional<Response> refuse_unready(const engine::View& view) {
-    if (view.private_values == nullptr && view.tip->first_height().value > 0)
-        return problem(403, "Forbidden", kNoPrivateValuesYet);
     if (view.private_values == nullptr)
         return problem(403, "Forbidden",
                        "This node has no private values, because it runs without a wallet. Start "
@@ -40,8 +38,9 @@ std::optional<Response> refuse_unready(const engine::View& view) {
 /// Returns the stored value unless it must be deleted.
 const private_data::StoredValue* find_stored(const engine::View& view, const ledger::ValueId& id) {
     const auto* stored = view.private_values->values.find(id.hash);
-    if (stored && must_delete(id, stored->origin, *view.tip, *view.final, view.now)) return nullptr;
-    return stored;
+    if (stored == nullptr || view.private_values->circumstances.keeps(id, *view.tip)) return stored;
+    const base::Time clock{view.now.seconds + view.clock_jump};
+    return must_delete(id, stored->origin, *view.tip, *view.final, clock) ? nullptr : stored;
 }
 
 std::vector<const private_data::StoredValue*> values_of_token(const engine::View& view,
@@ -94,6 +93,8 @@ PrivateReader::PrivateReader(const engine::View& view, const Caller& caller, std
 std::optional<Response> PrivateReader::refuse() const {
     if (!contract::is_name(collection_))
         return problem(404, "Not Found", "There is no such collection.");
+    // The node cannot tell which values belong to records from before its snapshot.
+    if (view_.tip->first_height().value > 0) return problem(403, "Forbidden", kNoPrivateValuesYet);
     if (auto refusal = refuse_unready(view_)) return refusal;
     const auto forbid = [&](const std::string& who) {
         return problem(403, "Forbidden",
@@ -197,8 +198,15 @@ std::optional<std::string> copies_of(const engine::View& view, const std::string
     if (view.private_values == nullptr) return std::nullopt;
     const auto values = values_of_token(view, token);
     if (values.empty()) return std::nullopt;
-    return std::ranges::any_of(values, &private_data::StoredValue::is_only_here) ? "only_here"
-                                                                                 : "saved";
+    const auto lacks_copy = [&](const private_data::StoredValue* stored) {
+        if (!stored->is_only_here) return false;
+        // No node accepts a copy of a replaced value, so nobody should wait for one.
+        const auto digest = contract::parse_disclosure(stored->disclosure)->digest;
+        const auto* value =
+            view.final->digests.find(ledger::value_id(stored->origin.transaction, digest));
+        return value == nullptr || !value->removed;
+    };
+    return std::ranges::any_of(values, lacks_copy) ? "only_here" : "saved";
 }
 
 Json private_status(const engine::View& view) {

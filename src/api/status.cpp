@@ -49,6 +49,8 @@ std::string witness_state(const engine::View& view) {
         return "does not vote until `jotchain resume`, because another node has the same wallet";
     if (view.pauses.has(engine::Pause::vote_recovery))
         return "does not vote until it has asked its peers, because it was restored from a backup";
+    if (view.witness != engine::WitnessStatus::none && view.clock_jump > 0)
+        return "does not vote until its clock is set or confirmed";
     switch (view.witness) {
         case engine::WitnessStatus::none: return "none";
         case engine::WitnessStatus::not_active: return "not in the list of witnesses";
@@ -163,6 +165,9 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.pauses.has(engine::Pause::second_copy))
         document.set("second_copy", second_copy_document(view, info));
+    if (view.clock_jump > 0)
+        document.set("clock_jump", Json::object({{"clock", view.now.seconds + view.clock_jump},
+                                                 {"seconds", view.clock_jump}}));
     if (view.private_values) document.set("private", private_status(view));
     if (info.read_model.is_on)
         document.set("read_model", Json::object({{"height", info.read_model.height.value}}));

@@ -132,6 +132,11 @@ constexpr std::array kRules{
          "This node cannot store private values"),
     RULE(low_disk_space, "4.11", transactions, entry, 503,
          "The disk of this node is nearly full. Try again later, or use another node"),
+    RULE(clock_jumped, "4.12", transactions, entry, 503,
+         "The clock of this node has jumped ahead, and nobody has confirmed the new time"),
+    RULE(finality_stalled, "4.13", transactions, entry, 503,
+         "Too many changes are not final, so the node takes no new ones until the witnesses vote "
+         "again. `jotchain status` says what to do"),
 
     // 5 actions
     RULE(unknown_action, "5.01", actions, entry, 422, "Unknown action"),

@@ -74,6 +74,8 @@ enum class Fault : std::uint8_t {
     pool_wallet_full,
     no_private_store,
     low_disk_space,
+    clock_jumped,
+    finality_stalled,
     // 5 actions and contracts
     unknown_action,
     missing_role,

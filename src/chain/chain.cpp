@@ -39,14 +39,17 @@ bool has_more_work(const ValidBlock& a, const ValidBlock& b) {
 }
 
 Chain::Chain(ValidBlockPtr genesis, std::optional<ledger::Checkpoint> pinned)
-    : genesis_{std::move(genesis)},
-      pinned_{pinned},
-      tip_{genesis_},
-      final_{genesis_},
-      justified_{genesis_} {
+    : genesis_{std::move(genesis)}, tip_{genesis_}, final_{genesis_}, justified_{genesis_} {
     JOT_ASSERT(genesis_->height().value == 0);
     blocks_ = blocks_.put(genesis_->id().hash, genesis_);
     leaves_.emplace(genesis_->id(), genesis_);
+    if (pinned) pin(*pinned);
+}
+
+std::optional<ledger::Checkpoint> Chain::missing_pin() const {
+    for (const auto& block : pinned_)
+        if (block.height > tip_->height()) return block;
+    return std::nullopt;
 }
 
 void Chain::resume_at(const ValidBlockPtr& saved) {
@@ -111,8 +114,9 @@ base::RuleResult<ValidBlockPtr> Chain::add(Block block, base::Time now,
     if (header.height.value == 0) return Fault::wrong_chain;
     const auto parent = find(header.prev);
     if (parent == nullptr && !find_height(header.prev)) return Fault::unknown_parent;
-    const bool replaces_pinned =
-        pinned_ && header.height == pinned_->height && block.token.id != pinned_->id;
+    const bool replaces_pinned = std::ranges::any_of(pinned_, [&](const auto& pinned) {
+        return header.height == pinned.height && block.token.id != pinned.id;
+    });
     if (replaces_pinned || parent == nullptr || !parent->contains(*final_))
         return Refusal{Fault::below_final, "block " + std::to_string(header.height.value)};
     const auto id = block.token.id;

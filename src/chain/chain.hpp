@@ -32,6 +32,11 @@ class Chain {
     /// are accepted.
     explicit Chain(ValidBlockPtr genesis, std::optional<ledger::Checkpoint> pinned = std::nullopt);
 
+    /// Pins a further block.  Requires: no block of its height was added yet.
+    void pin(const ledger::Checkpoint& block) { pinned_.push_back(block); }
+    /// Returns the first of the pinned blocks that the best chain has not reached, if there is one.
+    [[nodiscard]] std::optional<ledger::Checkpoint> missing_pin() const;
+
     /// Continues after a final block that was read from the disk, or that belongs to a snapshot.
     /// Requires: nothing was added yet, and the block has an archive and no parent.
     void resume_at(const ValidBlockPtr& saved);
@@ -103,7 +108,7 @@ class Chain {
     [[nodiscard]] bool is_preferred(const ValidBlock& a, const ValidBlock& b) const;
 
     ValidBlockPtr genesis_;
-    std::optional<ledger::Checkpoint> pinned_;
+    std::vector<ledger::Checkpoint> pinned_;
     ValidBlockPtr tip_;
     ValidBlockPtr final_;
     ValidBlockPtr justified_;

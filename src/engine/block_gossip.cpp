@@ -67,7 +67,7 @@ bool BlockGossip::check_clock(wire::PeerId from, const chain::BlockToken& block)
     const auto& miner = block.jws.kid;
     const auto& header = block.header;
     if (own_miner_ == miner || sync_.is_catching_up(now_) || !clock_.is_new(miner, header.iat) ||
-        !may_show_clock_error(block, chain_, now_))
+        !may_show_clock_error(block, chain_, clock_now()))
         return true;
     const auto& tip = *chain_.tip();
     const auto wallet = cache_.wallets.find_by_key(tip.state, miner);
@@ -156,8 +156,9 @@ bool BlockGossip::begin_entries(wire::PeerId from) {
 Relay::Next BlockGossip::begin_block(wire::PeerId from, chain::BlockToken token,
                                      std::vector<base::EntryId> ids, Relay::Claim claim) {
     const auto height = token.header.height;
-    const auto [next, refusal] =
-        relay_.receive_head(from, std::move(token), std::move(ids), chain_, now_, cache_, claim);
+    const auto [next, refusal] = relay_.receive_head(from, std::move(token), std::move(ids), chain_,
+                                                     clock_now(), cache_, claim);
+    if (clock_guard_.jump() > 0) relay_.receive_progress(from, now_);  // timeouts use the held time
     if (refusal && refusal->fault == Fault::time_in_future)
         outbox_.remember_refusal(*refusal, "block " + std::to_string(height.value));
     if (refusal && !chain::may_pass_later(refusal->fault)) connections_.disconnect(from, *refusal);

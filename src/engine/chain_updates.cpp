@@ -103,8 +103,8 @@ base::RuleResult<void> ChainUpdates::add_single_block(chain::Block block, bool f
     if (is_known(chain_, block.token)) return {};
     if (chain_.was_refused(id)) return Refusal{Fault::block_shape, "the block was refused before"};
     const auto name = name_of(block.token);
-    auto added =
-        refuse_before_snapshot([&] { return writable_chain_.add(std::move(block), now_, cache_); });
+    auto added = refuse_before_snapshot(
+        [&] { return writable_chain_.add(std::move(block), clock_now(), cache_); });
     if (!added) {
         outbox_.remember_refusal(added.error(), name);
         return added.error();
@@ -212,6 +212,7 @@ void ChainUpdates::describe(View& view) const {
     view.voters = chain::voters_of(checkpoint).size();
     view.votes = chain_.count_votes(checkpoint);
     view.has_conflict = chain_.has_conflict();
+    view.missing_pin = chain_.missing_pin();
     for (const auto& [key, votes] : chain_.equivocations()) {
         const auto signer = ledger::find_voting_key(chain_.tip()->state, key, cache_);
         if (signer && signer->has_role) view.equivocations.push_back(votes);

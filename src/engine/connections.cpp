@@ -74,7 +74,7 @@ void Connections::update_wallets() {
 }
 
 void Connections::update_wallet(wire::PeerId peer) {
-    const auto has_changed = wallets_.update(peer, chain_.tip()->state, now_, cache_);
+    const auto has_changed = wallets_.update(peer, chain_.tip()->state, clock_now(), cache_);
     if (!has_changed) return disconnect(peer, has_changed.fault());
     if (!*has_changed) return;
     const auto wallet = wallets_.wallet_of(peer);
@@ -174,7 +174,8 @@ void Connections::describe(View& view) {
     // Nobody has proved these heights.  A chain that continues ours has at most one block per
     // second.
     const auto& tip = *chain_.tip();
-    const auto seconds = now_.seconds + tip.params().future_seconds_max - tip.header().iat.seconds;
+    const auto seconds =
+        clock_now().seconds + tip.params().future_seconds_max - tip.header().iat.seconds;
     const base::Height possible{tip.height().value + std::max<std::int64_t>(seconds, 0)};
     view.best_peer_height = std::min(view.members.empty() ? of_strangers : of_members, possible);
     view.peers_stuck_since =

@@ -8,7 +8,8 @@
 namespace engine {
 
 void Downloads::receive(wire::PeerId from, const wire::Headers& message) {
-    auto result = sync_.receive_headers(from, message, chain_, now_, cache_);
+    auto result = sync_.receive_headers(from, message, chain_, clock_now(), cache_);
+    if (result.way_to_pin) outbox_.add(PinFork{*result.way_to_pin});
     if (result.refusal) outbox_.remember_refusal(*result.refusal, "headers");
     if (result.fault) connections_.punish(from, std::move(*result.fault));
 }

@@ -15,6 +15,7 @@ class Downloads : public Handler {
     void receive(wire::PeerId from, const wire::Headers& message);
     void receive(wire::PeerId from, wire::Blocks message);
     void tick() { sync_.check_speed(now_); }
+    void describe(View& view) const { view.conflicts = sync_.conflicts(); }
 
     // Call these two after each event, in this order.  The next request depends on whether the
     // blocks were valid.

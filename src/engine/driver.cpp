@@ -14,7 +14,8 @@ namespace {
 /// Returns true if neither a peer nor a client can learn of a block through this effect.
 bool is_internal(const Effect& effect) {
     return std::holds_alternative<LogLine>(effect) || std::holds_alternative<StopMining>(effect) ||
-           std::holds_alternative<RequestDraft>(effect);
+           std::holds_alternative<RequestDraft>(effect) ||
+           std::holds_alternative<StorePending>(effect);
 }
 
 /// Lets consecutive blocks share the sync of the last one.
@@ -31,7 +32,7 @@ void combine_syncs(Effects& effects) {
 }  // namespace
 
 void Driver::handle(Event event) {
-    apply(engine_.step(std::move(event), host_.now()));
+    apply(step(std::move(event)));
     if (engine_.has_forwarded_block()) handle(BlockForwarded{});
     send_due_gossip();
 }
@@ -40,7 +41,7 @@ void Driver::handle_all(std::vector<Event> events) {
     Effects all;
     for (auto& event : events) {
         if (!all.empty() && std::holds_alternative<PublishView>(all.back())) all.pop_back();
-        std::ranges::move(engine_.step(std::move(event), host_.now()), std::back_inserter(all));
+        std::ranges::move(step(std::move(event)), std::back_inserter(all));
         host_.note_progress();
     }
     apply(std::move(all));
@@ -71,8 +72,7 @@ std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from
     const auto peer = received->peer;
     auto message = wire::decode(received->bytes);
     auto effects =
-        engine_.step(message ? Event{PeerMessage{peer, std::move(*message)}} : InvalidMessage{peer},
-                     host_.now());
+        step(message ? Event{PeerMessage{peer, std::move(*message)}} : InvalidMessage{peer});
     auto work = engine_.last_work();
     work.received_bytes = std::ssize(received->bytes);
     for (const auto& effect : effects)
@@ -87,7 +87,7 @@ std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from
 
 void Driver::execute_forwarded_block(Work& work) {
     if (!engine_.has_forwarded_block()) return;
-    auto effects = engine_.step(BlockForwarded{}, host_.now());
+    auto effects = step(BlockForwarded{});
     work.signatures += engine_.last_work().signatures;
     work.useful_bytes += engine_.last_work().useful_bytes;
     apply(std::move(effects));

@@ -21,6 +21,9 @@ class Host {
     [[nodiscard]] virtual base::Time now() const = 0;
     /// Milliseconds of a clock that is never set, for the budgets of peers.
     [[nodiscard]] virtual std::int64_t steady_ms() const = 0;
+    /// Seconds of such a clock that also runs while the machine sleeps, for the ClockGuard.  With
+    /// nullopt, the engine believes every jump of `now`.
+    [[nodiscard]] virtual std::optional<std::int64_t> uptime() const { return std::nullopt; }
 
     virtual void apply(Reply effect) = 0;
     virtual void apply(SendMessage effect) = 0;
@@ -34,6 +37,10 @@ class Host {
     virtual void apply(const StopMining& effect) = 0;
     virtual void apply(const StoreBlock& effect) = 0;
     virtual void apply(StorePrivate effect) = 0;
+    /// Only a host that keeps pending transactions over a restart needs this effect.
+    virtual void apply(StorePending) {}
+    /// Only a host that sets Options::pinned needs this effect.
+    virtual void apply(const PinFork&) {}
     /// Only a host that sets Options::wallet_key needs this effect.
     virtual void apply(const StoreSecondCopy&) {}
     /// Only a host that can start from a snapshot needs this effect.
@@ -84,6 +91,9 @@ class Driver {
     [[nodiscard]] const Scheduler& scheduler() const { return scheduler_; }
 
   private:
+    Effects step(Event event) {
+        return engine_.step(std::move(event), host_.now(), host_.uptime());
+    }
     void apply(Effects effects);
     /// Executes the block that the last step has forwarded, if any, and adds the cost to `work`.
     void execute_forwarded_block(Work& work);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/engine.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/overloaded.hpp"
@@ -11,26 +12,24 @@ namespace {
 
 chain::Chain open_chain(const Options& options, chain::ValidBlockPtr genesis) {
     chain::Chain chain{std::move(genesis), options.pinned};
+    if (options.pinned_fork) chain.pin(*options.pinned_fork);
     if (options.saved) chain.resume_at(options.saved);
     return chain;
-}
-
-std::optional<VoteRecovery> make_recovery(const Options& options) {
-    if (!options.restored) return std::nullopt;
-    return VoteRecovery{*options.restored, options.is_only_member};
 }
 
 }  // namespace
 
 Engine::Engine(Options options, chain::ValidBlockPtr genesis)
     : chain_{open_chain(options, std::move(genesis))},
+      clock_guard_{options.held_time},
       pauses_{std::move(options.pauses)},
       files_{options.saved ? Files{*options.saved} : Files{}},
       connections_{context_, sync_, relay_, files_, options.wallet_key},
-      transactions_{context_, connections_},
+      transactions_{context_, connections_, options.unfinal_bytes_max},
       private_values_{context_, connections_, transactions_.pool(), clock_, options.exchange},
       submissions_{context_, transactions_, private_values_, clock_},
-      voting_{context_, connections_, sync_, options.witnesses, make_recovery(options)},
+      voting_(context_, connections_, private_values_, sync_, options.witnesses, options.restored,
+              options.is_only_member),
       mining_(context_, connections_.peers(), transactions_.pool(), voting_, sync_, clock_,
               MinerPolicy{options.miner, options.alone}),
       updates_{context_, chain_, connections_, transactions_, voting_, mining_},
@@ -43,11 +42,22 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
     cache_.verifiers = options.verifiers;
 }
 
-Effects Engine::step(Event event, base::Time now) {
+void Engine::set_time(const Event& event, base::Time clock, std::optional<std::int64_t> uptime) {
+    now_ = clock;
+    if (!uptime) return;
+    if (std::holds_alternative<ClockConfirmed>(event)) clock_guard_.confirm();
+    if (const auto* restored = std::get_if<TransactionRestored>(&event))
+        if (const auto tx = ledger::parse_tx(restored->token)) clock_guard_.recall(tx->iat);
+    const auto attested = std::max(chain_.tip()->header().iat, connections_.wallets().attested());
+    now_ = clock_guard_.update(clock, *uptime, attested);
+    pauses_.set(Pause::clock_jump, clock_guard_.jump() > 0);
+}
+
+Effects Engine::step(Event event, base::Time now, std::optional<std::int64_t> uptime) {
     const auto signatures = cache_.verifier.count();
     const auto old_tip = chain_.tip()->id();
-    now_ = now;
-    outbox_.begin_step(now);
+    set_time(event, now, uptime);
+    outbox_.begin_step(now_);
     clock_.begin_step(now);
     voting_.begin_step();
     updates_.begin_step(event);
@@ -109,6 +119,7 @@ void Engine::dispatch(Event event) {
             pauses_.set(change.reason, change.applies);
             file_transfers_.pauses_changed();
         },
+        [](ClockConfirmed&) {},  // see `set_time`
         [this](Tick&) { tick(); },
     };
     std::visit(handlers, event);
@@ -167,6 +178,7 @@ void Engine::tick() {
 void Engine::publish_view() {
     auto view = std::make_shared<View>();
     view->now = now_;
+    view->clock_jump = clock_guard_.jump();
     view->pauses = pauses_;
     view->clock_error = clock_.error();
     view->last_refusal = outbox_.last_refusal();
@@ -175,6 +187,7 @@ void Engine::publish_view() {
     connections_.describe(*view);
     voting_.describe(*view);
     mining_.describe(*view);
+    downloads_.describe(*view);
     file_transfers_.describe(*view);
     private_values_.describe(*view);
     outbox_.add(PublishView{std::move(view)});

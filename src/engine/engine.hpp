@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstdint>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -37,7 +39,10 @@ struct Options {
     std::optional<base::KeyId> wallet_key = std::nullopt;
     /// Set after a restore from a backup: the votes that earlier starts have found since then.
     std::optional<VoteMemory> restored = std::nullopt;
-    bool is_only_member = false;  // see VoteRecovery
+    bool is_only_member = false;                                                // see VoteRecovery
+    std::optional<ledger::Checkpoint> pinned_fork = std::nullopt;               // see PinFork
+    std::optional<base::Time> held_time = std::nullopt;                         // see ClockGuard
+    std::int64_t unfinal_bytes_max = std::numeric_limits<std::int64_t>::max();  // see UnfinalMemory
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,
@@ -54,13 +59,16 @@ class Engine {
     ///
     /// Throws ledger::DamagedFile if the state or the index of blocks is damaged.  The engine must
     /// not be used after that.  A damaged block that a peer asks for is only left out.
-    Effects step(Event event, base::Time now);
+    ///
+    /// For `uptime`, see Host.
+    Effects step(Event event, base::Time now, std::optional<std::int64_t> uptime = std::nullopt);
     /// The signatures, failed gas and useful bytes of the last step.
     [[nodiscard]] const Work& last_work() const { return outbox_.work(); }
     /// The memory for headers and blocks of peers that are not in the chain yet.
     [[nodiscard]] std::int64_t download_bytes() const { return sync_.bytes() + relay_.bytes(); }
     [[nodiscard]] const chain::Chain& chain() const { return chain_; }
-    /// Set if the node was restored from a backup, even after the recovery has ended.
+    [[nodiscard]] const ClockGuard& clock_guard() const { return clock_guard_; }
+    /// Set if the node was restored or lacks its last vote, even after the recovery has ended.
     [[nodiscard]] const std::optional<VoteRecovery>& vote_recovery() const {
         return voting_.recovery();
     }
@@ -75,6 +83,7 @@ class Engine {
     Effects take_gossip();
 
   private:
+    void set_time(const Event& event, base::Time clock, std::optional<std::int64_t> uptime);
     void dispatch(Event event);
     void dispatch_message(wire::PeerId from, wire::Message message);
     void dispatch_history(wire::PeerId from, wire::HistoryMessage message);
@@ -85,9 +94,10 @@ class Engine {
     chain::Chain chain_;
     ledger::ValidationCache cache_;
     base::Time now_;
+    ClockGuard clock_guard_;
     Pauses pauses_;
     Outbox outbox_;
-    Handler::Context context_{chain_, cache_, now_, pauses_, outbox_};
+    Handler::Context context_{chain_, cache_, now_, clock_guard_, pauses_, outbox_};
 
     // Parts that several handlers use.
     Sync sync_;

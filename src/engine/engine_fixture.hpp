@@ -181,6 +181,7 @@ class TestNode final : public Host {
     static Options options(TestNetwork& net, const Setup& setup) {
         Options options;
         options.alone = setup.alone;
+        options.is_only_member = true;  // these nodes prove no wallets
         options.saved = setup.saved;
         if (setup.miner.empty()) return options;
         options.miner = net.key(setup.miner).id();

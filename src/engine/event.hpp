@@ -92,6 +92,7 @@ struct TransactionRestored {
     std::string token;
     bool was_lost = false;
     std::optional<base::Height> height = std::nullopt;  // see LostTransaction::height
+    bool is_abandoned = false;  // its chain was left for a pinned one, so its age does not matter
 };
 /// The node seeds these segments, which were finished at Options::saved.  The engine offers them
 /// to peers without reading them.  The event may come at any time, and more than once.
@@ -122,13 +123,16 @@ struct DraftAllowed {
 struct SnapshotsShared {
     std::vector<chain::SnapshotFile> files;
 };
+/// The operator says that the clock is right (see ClockGuard).
+struct ClockConfirmed {};
 /// Happens once per second.
 struct Tick {};
-using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
-                           wire::MessageProgress, InvalidMessage, PeerUp, PeerDown,
-                           DownloadProgress, DownloadFailed, FileBlock, FileEnd, BlockRestored,
-                           TransactionRestored, SegmentsRestored, BlockSaved, PauseChanged,
-                           ExportRequested, DraftAllowed, SnapshotsShared, BlockForwarded, Tick>;
+using Event =
+    std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
+                 wire::MessageProgress, InvalidMessage, PeerUp, PeerDown, DownloadProgress,
+                 DownloadFailed, FileBlock, FileEnd, BlockRestored, TransactionRestored,
+                 SegmentsRestored, BlockSaved, PauseChanged, ExportRequested, DraftAllowed,
+                 SnapshotsShared, BlockForwarded, ClockConfirmed, Tick>;
 
 // Answers to requests.
 
@@ -235,6 +239,16 @@ struct StoreBlock {
 struct StorePrivate {
     std::vector<std::pair<base::Hash, std::optional<std::string>>> writes;
 };
+/// Add a transaction that has entered the pool to the pending ones on the disk.  It must be there
+/// before a later Reply with an Acceptance is sent.
+struct StorePending {
+    std::string token;
+};
+/// The pinned block descends from this one, which the best chain lacks.  Pin it too, and start the
+/// engine again.
+struct PinFork {
+    ledger::Checkpoint block;
+};
 /// Give this answer of a peer to the HistoryDownload, if the node has one.
 struct ForwardHistory {
     wire::PeerId from;
@@ -249,9 +263,10 @@ struct LogLine {
     std::string text;
     bool is_debug = false;  // the line is too frequent for the normal log
 };
-using Effect = std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile,
-                            ShareFile, RequestDraft, StartMining, StopMining, SignVote, StoreBlock,
-                            StorePrivate, StoreSecondCopy, ForwardHistory, PublishView, LogLine>;
+using Effect =
+    std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile, ShareFile,
+                 RequestDraft, StartMining, StopMining, SignVote, StoreBlock, StorePrivate,
+                 StorePending, PinFork, StoreSecondCopy, ForwardHistory, PublishView, LogLine>;
 /// The node performs effects in order.
 using Effects = std::vector<Effect>;
 

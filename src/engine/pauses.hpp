@@ -17,6 +17,8 @@ enum class Pause {
     unvalidated_history,
     /// Another node has proved the wallet of this node, and no operator has resumed this one since.
     second_copy,
+    /// See ClockGuard.  The node also refuses submits.
+    clock_jump,
 };
 
 /// The reasons that apply now.  They begin and end independently.

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/peer_wallets.hpp"
 
+#include <algorithm>
 #include <utility>
+
+#include "engine/clock_guard.hpp"
 
 namespace engine {
 
@@ -9,6 +12,8 @@ namespace {
 
 /// A peer whose clock is wrong by less than this accepts our token at all times.
 constexpr std::int64_t kClockMarginSeconds = 90 * 60;
+constexpr std::int64_t kRenewSeconds = 10 * 60;
+static_assert(kRenewSeconds < kJumpSecondsMax);
 
 }  // namespace
 
@@ -33,6 +38,7 @@ base::Result<bool> PeerWallets::update(wire::PeerId id, const ledger::State& sta
             return base::Fault::bad_signature;
         peer.is_verified = true;
         wallet = signer->id;
+        attested_ = std::max(attested_, {peer.token->iat.seconds + kClockMarginSeconds});
     }
     return std::exchange(peer.wallet, wallet) != wallet;
 }
@@ -40,7 +46,7 @@ base::Result<bool> PeerWallets::update(wire::PeerId id, const ledger::State& sta
 std::optional<std::string> LinkSigner::renew(base::Time now) {
     if (iat_) {
         const auto age = now.seconds - iat_->seconds;
-        if (age >= kClockMarginSeconds && age <= ledger::kLinkLifetimeMax - kClockMarginSeconds)
+        if (age >= kClockMarginSeconds && age < kClockMarginSeconds + kRenewSeconds)
             return std::nullopt;
     }
     iat_ = {now.seconds - kClockMarginSeconds};

@@ -35,6 +35,8 @@ class PeerWallets {
     [[nodiscard]] const base::KeyId& key_of(wire::PeerId peer) const {
         return peers_.at(peer).token->jws.kid;
     }
+    /// The latest time at which a member has signed its token, by its own clock.
+    [[nodiscard]] base::Time attested() const { return attested_; }
 
   private:
     struct Peer {
@@ -44,6 +46,7 @@ class PeerWallets {
         std::optional<base::WalletId> wallet = {};
     };
     std::map<wire::PeerId, Peer> peers_;
+    base::Time attested_;
 };
 
 /// Signs the link tokens of this node.
@@ -52,8 +55,8 @@ class LinkSigner {
     LinkSigner(jose::Signer& key, const base::NetworkId& network, const base::Hash& tls_key)
         : key_{key}, network_{network}, tls_key_{tls_key} {}
 
-    /// Returns a new token if the last one is not valid for much longer, or if the clock was set
-    /// back.
+    /// Returns a new token every ten minutes, and if the clock was set back.  Peers learn from it
+    /// what our clock shows (ClockGuard).
     std::optional<std::string> renew(base::Time now);
 
   private:

@@ -68,14 +68,15 @@ TEST_F(PeerWalletsTest, refuses_a_copied_token_and_a_forged_one_after_a_valid_on
     EXPECT_EQ(update().fault(), Fault::bad_signature);
 }
 
-TEST_F(PeerWalletsTest, a_member_renews_its_token_about_once_a_day_or_becomes_a_stranger) {
+TEST_F(PeerWalletsTest, a_member_renews_its_token_every_ten_minutes_or_becomes_a_stranger) {
     LinkSigner signer{net.signer("bob"), net.network(), tls_key};
     int tokens = 0;
-    for (int hour = 0; hour < 7 * 24; ++hour, now.seconds += 3'600) {
+    for (int minute = 0; minute < 80; ++minute, now.seconds += 60) {
         if (const auto token = signer.renew(now)) tokens += receive(*token) ? 1 : 0;
         ASSERT_TRUE(is_member());
     }
     EXPECT_EQ(tokens, 8);
+    EXPECT_EQ(wallets.attested().seconds, now.seconds - 600);
     now.seconds += ledger::kLinkLifetimeMax;
     EXPECT_FALSE(is_member());
     EXPECT_TRUE(signer.renew(net.now)) << "the clock was set back";

@@ -162,6 +162,7 @@ void Pool::remove_newest(const base::WalletId& wallet) {
     const auto newest = std::prev(queue.end());
     const auto& removed = *pending_.find(newest->second.hash);
     bytes_.remove(wallet, removed.token.size());
+    displaced_.push_back({removed.token, Refusal{Fault::pool_full}});
     gas_ -= removed.gas;
     arrivals_.erase(removed.arrival);
     next_seq_ =
@@ -170,6 +171,14 @@ void Pool::remove_newest(const base::WalletId& wallet) {
     queue.erase(newest);
     if (queue.empty()) wallets_.erase(wallet);
     blocked_wallets_.insert(wallet);
+}
+
+std::vector<RemovedTransaction> Pool::take_displaced() {
+    std::erase_if(displaced_, [this](const RemovedTransaction& removed) {
+        const base::EntryId id{base::sha256(removed.token)};
+        return find(id) != nullptr || tip_->find_entry(id) != nullptr;
+    });
+    return std::exchange(displaced_, {});
 }
 
 void Pool::clear() {

@@ -84,6 +84,9 @@ class Pool {
     }
     /// Returns the gas of the transactions that were executed and not kept since the last call.
     std::int64_t take_failed_gas() { return std::exchange(failed_gas_, 0); }
+    /// Returns the transactions that have had to make space for others since the last call, and
+    /// have not come back.
+    std::vector<RemovedTransaction> take_displaced();
     /// Returns null if the transaction is not pending.
     [[nodiscard]] const PendingTransaction* find(const base::EntryId& id) const;
     [[nodiscard]] const ledger::Trie<PendingTransaction>& all() const { return pending_; }
@@ -144,6 +147,7 @@ class Pool {
     /// Wallets of which `remove_newest` has removed transactions.  They cannot send until the next
     /// block.
     std::set<base::WalletId> blocked_wallets_;
+    std::vector<RemovedTransaction> displaced_;
     base::Time pending_since_;
 };
 

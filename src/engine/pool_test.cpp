@@ -124,6 +124,7 @@ TEST(Pool, removes_transactions_of_the_largest_wallet_when_it_is_full) {
     for (std::int64_t seq = 1; seq <= 3; ++seq) ASSERT_TRUE(is_added(add("bob", seq)));
     EXPECT_TRUE(is_added(add("alice", 1)));
     EXPECT_EQ(pool.size(), 3U);
+    EXPECT_EQ(pool.take_displaced().at(0).token, net.tx("bob", 3, {note("x")}));
     EXPECT_EQ(fault_of(add("bob", 3)), Fault::pool_wallet_full) << "bob must wait for a block";
     EXPECT_EQ(fault_of(add("alice", 2)), Fault::pool_full) << "alice would have as much as bob";
     EXPECT_TRUE(pool.has_failed({base::sha256(net.tx("alice", 2, {note("x")}))}, now))

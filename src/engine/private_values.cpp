@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/private_values.hpp"
 
+#include <ranges>
+
 #include "private_data/exchange.hpp"
 #include "private_data/submission.hpp"
 
@@ -12,10 +14,6 @@ using base::Refusal;
 base::RuleResult<void> PrivateValues::check(const TokenSubmitted& event,
                                             const ledger::Transaction& tx,
                                             const ledger::DigestIndex& written) const {
-    if (!event.disclosures.empty() && chain_.tip()->first_height().value > 0)
-        return Refusal{Fault::no_private_store,
-                       "it has started from a snapshot; wait until it has validated the "
-                       "history, or use another node with --node"};
     if (!event.disclosures.empty() && exchange_ == nullptr)
         return Refusal{Fault::no_private_store, "start it with a wallet and --member"};
     return private_data::check_submission(tx, event.disclosures, written, chain_.tip()->state,
@@ -41,9 +39,18 @@ void PrivateValues::set_reader_token(std::string token) {
 }
 
 void PrivateValues::tick() {
-    // A chain that is only partly restored must not decide which private values are deleted.
-    if (exchange_ && !pauses_.has(Pause::unvalidated_history))
-        add_effects(exchange_->tick(situation()));
+    // A chain that is only partly restored must not decide which private values are deleted.  One
+    // that begins with a snapshot deletes none.
+    const bool is_partial =
+        pauses_.has(Pause::unvalidated_history) && chain_.tip()->first_height().value == 0;
+    if (exchange_ && !is_partial) add_effects(exchange_->tick(situation()));
+}
+
+std::vector<base::WalletId> PrivateValues::known_members() const {
+    const auto snapshot = exchange_ ? exchange_->snapshot() : nullptr;
+    if (snapshot == nullptr) return {};
+    const auto wallets = std::views::keys(snapshot->deleted_by_members);
+    return {wallets.begin(), wallets.end()};
 }
 
 void PrivateValues::describe(View& view) const {
@@ -55,7 +62,8 @@ private_data::Situation PrivateValues::situation() const {
         const auto* pending = pool_.find(id);
         return pending ? &pending->digests : nullptr;
     };
-    private_data::Situation result{chain_.tip(), chain_.final(), now_, cache_, {}, find_pending};
+    private_data::Situation result{chain_.tip(), chain_.final(),     now_, cache_, {},
+                                   find_pending, clock_guard_.jump()};
     for (const auto peer : connections_.peers().ready()) {
         if (!connections_.is_member(peer)) continue;
         // If `disconnect` has kept a peer with a forged token, the key is not that of the wallet.

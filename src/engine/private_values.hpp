@@ -3,6 +3,7 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "engine/clock_check.hpp"
 #include "engine/connections.hpp"
@@ -38,6 +39,8 @@ class PrivateValues : public Handler {
     void receive(wire::PeerId from, const wire::PrivateMessage& message);
     void set_reader_token(std::string token);
     void tick();
+    /// Returns the wallets of which this node knows that they have run a node.
+    [[nodiscard]] std::vector<base::WalletId> known_members() const;
     void describe(View& view) const;
 
   private:

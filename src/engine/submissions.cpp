@@ -13,6 +13,10 @@ using base::Refusal;
 void Submissions::on(const TokenSubmitted& event) {
     if (pauses_.has(Pause::low_disk))
         return outbox_.reply(event.ticket, Refusal{Fault::low_disk_space});
+    if (pauses_.has(Pause::clock_jump))
+        return refuse(event.ticket,
+                      {Fault::clock_jumped, "its operator must set the clock, or confirm it with "
+                                            "`jotchain resume`"});
     if (!ledger::supports_protocol(chain_.tip()->rules.version))
         return outbox_.reply(
             event.ticket,

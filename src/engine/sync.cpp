@@ -34,7 +34,12 @@ std::vector<base::BlockId> locator_of(const chain::Chain& chain) {
         ids.push_back(tip.ancestor({height})->id());
         if (ids.size() > 10) step *= 2;
     }
-    if (final > 0) ids.push_back(chain.final()->id());
+    // A peer that lacks our final block would otherwise answer from block 1 on.
+    height = final;
+    for (std::int64_t step = 1;
+         height > 0 && ids.size() + 1 < wire::kLocatorMax && !is_before_snapshot(chain, {height});
+         height -= std::exchange(step, step * 4))
+        ids.push_back(tip.id_at({height}));
     ids.push_back(chain.genesis()->id());
     return ids;
 }
@@ -83,6 +88,7 @@ void Sync::stop(wire::PeerId peer) {
     download.open.reset();
     download.chain.reset();
     download.locator.clear();
+    download.search.reset();
     download.is_leader = false;
     download.lacks_blocks = true;
     blocks_.remove_peer(peer);
@@ -123,9 +129,11 @@ Sync::HeadersResult Sync::receive_headers(wire::PeerId peer, const wire::Headers
         return {packet_loss("headers that this node did not ask for"), {}};
     download.open.reset();
     has_changed_ = true;
+    if (download.search) return continue_search(download, message, chain, cache);
     auto& headers = download.chain;
     if (headers) headers->has_more = false;
     const auto refuse = [&](const Refusal& why) -> HeadersResult {
+        if (why.fault == Fault::below_final) download.reasons.fork = true;
         // The headers before this one are valid.
         if (why.fault == Fault::time_in_future || why.fault == Fault::below_final) return {{}, why};
         // The peer may have changed its chain since its last answer.
@@ -158,7 +166,27 @@ Sync::HeadersResult Sync::receive_headers(wire::PeerId peer, const wire::Headers
         return {};
     }
     download.locator = {{base::sha256(message.tokens.back())}};
+    download.reasons.fork = true;
     return {packet_loss("headers that this node has"), {}};
+}
+
+Sync::HeadersResult Sync::continue_search(Download& download, const wire::Headers& message,
+                                          const chain::Chain& chain,
+                                          ledger::ValidationCache& cache) {
+    if (const auto last = download.search->read(message, chain, cache)) {
+        download.locator = {*last};
+        return {};
+    }
+    const auto search = *std::exchange(download.search, std::nullopt);
+    if (!download.conflict) download.conflict = search.conflict(chain, download.is_member);
+    return {{}, {}, search.way_to_pin()};
+}
+
+std::map<wire::PeerId, ledger::Checkpoint> Sync::conflicts() const {
+    std::map<wire::PeerId, ledger::Checkpoint> found;
+    for (const auto& [peer, download] : downloads_)
+        if (download.conflict) found.emplace(peer, *download.conflict);
+    return found;
 }
 
 std::optional<PeerFault> Sync::receive_blocks(wire::PeerId peer, wire::Blocks message) {
@@ -229,12 +257,34 @@ Sync::Step Sync::next_step(wire::PeerId peer, const wire::Hello& hello, const ch
     return step;
 }
 
+bool Sync::begin_search(const Turn& turn) {
+    const auto& [peer, download, hello, chain, now] = turn;
+    const bool has_forked = std::exchange(download.reasons.fork, false);
+    if (download.search || now < download.next_search) return false;
+    const bool has_head = is_known(chain, hello.head, hello.height);
+    // Otherwise the ordinary download shows where the chains part.
+    if (!has_forked && !has_head && !download.conflict && may_be_better(hello, chain)) return false;
+    const auto pin = chain.missing_pin();
+    const bool may_have_pin = pin && hello.height >= pin->height;
+    const bool may_conflict =
+        !download.conflict && !has_head && std::min(hello.final, chain.final()->height()).value > 0;
+    if (!may_have_pin && !may_conflict) return false;
+    download.search.emplace(hello.final);
+    download.next_search = {now.seconds + kForkSearchSeconds};
+    return true;
+}
+
 Sync::Step Sync::begin(const Turn& turn) {
     const auto& [peer, download, hello, chain, now] = turn;
+    if (begin_search(turn)) {
+        // If headers of this peer were known, more of them may follow.
+        if (!download.locator.empty()) download.reasons.hello = true;
+        download.locator = locator_of(chain);
+    }
     if (!download.locator.empty()) return ask_headers(turn, std::exchange(download.locator, {}));
     auto& reasons = download.reasons;
     if (!may_be_better(hello, chain)) reasons.hello = false;
-    if (is_known(chain, hello.head, hello.height)) reasons = {};
+    if (download.conflict || is_known(chain, hello.head, hello.height)) reasons = {};
     if (!reasons.any() || (!reasons.incomplete_block && waits_for_file(turn))) return {};
     // If there are members to ask, a stranger must show headers before its file is downloaded.
     const auto is_member = [](const auto& other) { return other.second.is_member; };

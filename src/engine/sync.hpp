@@ -12,6 +12,7 @@
 #include "chain/chain.hpp"
 #include "engine/block_downloads.hpp"
 #include "engine/file_download.hpp"
+#include "engine/fork_search.hpp"
 #include "engine/peer_fault.hpp"
 #include "wire/messages.hpp"
 
@@ -26,6 +27,7 @@ inline constexpr std::int64_t kSlowSeconds = 5;
 inline constexpr std::int64_t kSlowBytesPerSecond = 4 * 1'024;
 /// A peer that is ahead by at most this number of blocks is asked for its own headers at once.
 inline constexpr std::int64_t kFewBlocks = 8;
+inline constexpr std::int64_t kForkSearchSeconds = 60;  // between two searches with one peer
 
 /// Downloads chains that may be better than ours.
 ///
@@ -63,6 +65,7 @@ class Sync {
     struct HeadersResult {
         std::optional<PeerFault> fault;
         std::optional<base::Refusal> refusal;  // no fault of the peer, but `status` shows it
+        std::optional<ledger::Checkpoint> way_to_pin = {};  // see ForkSearch
     };
     HeadersResult receive_headers(wire::PeerId peer, const wire::Headers& message,
                                   const chain::Chain& chain, base::Time now,
@@ -98,6 +101,9 @@ class Sync {
     [[nodiscard]] bool is_catching_up(base::Time now) const;
     [[nodiscard]] bool is_late(wire::PeerId peer, base::Time now) const;
 
+    /// For each peer with another final chain, the first block in which that differs from ours.
+    [[nodiscard]] std::map<wire::PeerId, ledger::Checkpoint> conflicts() const;
+
     /// The file that is being downloaded, or null.
     [[nodiscard]] FileDownload* file() { return file_ ? &*file_ : nullptr; }
     [[nodiscard]] bool is_downloading_file() const { return file_.has_value(); }
@@ -126,7 +132,10 @@ class Sync {
         bool hello = false;
         bool unknown_parent = false;
         bool incomplete_block = false;
-        [[nodiscard]] bool any() const { return hello || unknown_parent || incomplete_block; }
+        bool fork = false;  // its headers do not continue our final or pinned block
+        [[nodiscard]] bool any() const {
+            return hello || unknown_parent || incomplete_block || fork;
+        }
     };
     struct Question {
         enum class Kind { headers, blocks };
@@ -145,6 +154,9 @@ class Sync {
         bool is_member = false;
         bool is_slow = false;  // until one of its blocks has become our tip
         bool file_failed = false;
+        std::optional<ForkSearch> search;  // gets the answer to the open question
+        base::Time next_search;
+        std::optional<ledger::Checkpoint> conflict;  // see `conflicts`
     };
     /// The arguments of `next_step`.
     struct Turn {
@@ -163,6 +175,9 @@ class Sync {
                                                      const chain::Chain& chain, base::Time now,
                                                      ledger::ValidationCache& cache);
     Step begin(const Turn& turn);
+    static bool begin_search(const Turn& turn);
+    static HeadersResult continue_search(Download& download, const wire::Headers& message,
+                                         const chain::Chain& chain, ledger::ValidationCache& cache);
     Step continue_chain(const Turn& turn);
     Download* find_leader(const Download& follower);
     [[nodiscard]] bool waits_for_file(const Turn& turn) const;

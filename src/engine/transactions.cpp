@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/answers.hpp"
+#include "ledger/actions.hpp"
 
 namespace engine {
 
@@ -56,7 +57,28 @@ std::vector<std::string> reverted_transactions(const chain::ValidBlock& tip,
 
 }  // namespace
 
+bool Transactions::exceeds_memory(const std::string& token, bool is_submitted) const {
+    if (!unfinal_.is_full()) return false;
+    const auto tx = ledger::parse_tx(token);
+    const auto& tip = *chain_.tip();
+    if (!tx || pool_.find(tx->id) != nullptr || tip.find_entry(tx->id) != nullptr) return false;
+    const auto sender = cache_.wallets.find_by_key(tip.state, tx->jws.kid);
+    if (sender == nullptr || !sender->has_role("admin")) return true;
+    // Admins restore finality with actions of the protocol.  A peer may have accepted other
+    // transactions of the admin, which must enter a block before these.
+    return is_submitted && std::ranges::any_of(tx->actions, [](const base::Json& action) {
+               return ledger::find_protocol_action(*action.find("action")->string()) == nullptr;
+           });
+}
+
+Pool::Outcome Transactions::add_submitted(const std::string& token,
+                                          const Pool::Condition& condition) {
+    if (exceeds_memory(token, true)) return Refusal{Fault::finality_stalled};
+    return pool_.add(token, now_, cache_, condition);
+}
+
 void Transactions::publish_submitted(const base::EntryId& id, const TokenSubmitted& event) {
+    outbox_.add(StorePending{event.token});
     const auto& pending = *pool_.find(id);
     if (lost_.has_wallet(pending.wallet))
         if (const auto tx = ledger::verify_tx(event.token, chain_.tip()->state, cache_))
@@ -70,6 +92,7 @@ void Transactions::publish_submitted(const base::EntryId& id, const TokenSubmitt
 }
 
 base::RuleResult<void> Transactions::add_from_peer(const std::string& token, wire::PeerId from) {
+    if (exceeds_memory(token, false)) return {};
     const auto outcome = pool_.add(token, now_, cache_);
     if (const auto* why = std::get_if<Refusal>(&outcome)) {
         if (is_hostile(why->fault)) return *why;
@@ -80,6 +103,7 @@ base::RuleResult<void> Transactions::add_from_peer(const std::string& token, wir
             early_transactions_.drop_after(receipt->sender, (*tx)->seq, now_);
     const auto* added = std::get_if<Pool::Admission>(&outcome);
     if (added == nullptr || !added->is_new) return {};
+    outbox_.add(StorePending{token});  // a transaction of our clients may come to depend on it
     batch_.announce(added->id, from);
     outbox_.work().useful_bytes += std::ssize(token);
     const auto& pending = *pool_.find(added->id);
@@ -96,7 +120,8 @@ void Transactions::on(const TransactionRestored& event) {
     if (std::ranges::count(*lost_.all(), id, &LostTransaction::id) > 0) return;
     // Otherwise each start would keep it for another week.
     const auto tx = ledger::parse_tx(event.token);
-    if (event.height && tx && tx->exp.seconds + kLostSeconds < now_.seconds) return;
+    if (event.height && !event.is_abandoned && tx && tx->exp.seconds + kLostSeconds < now_.seconds)
+        return;
     if (event.height) lost_.block_reverted(id, *event.height);
     auto outcome = pool_.add(event.token, now_, cache_);
     std::vector<RemovedTransaction> removed;
@@ -104,10 +129,13 @@ void Transactions::on(const TransactionRestored& event) {
         removed.push_back({event.token, std::move(*refusal)});
     else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
         removed.push_back({event.token, std::move(*receipt)});
+    else if (event.is_abandoned)
+        batch_.announce(id, std::nullopt);
     keep_lost(std::move(removed));
 }
 
 void Transactions::tick() {
+    keep_lost(pool_.take_displaced());
     keep_lost(pool_.expire(now_, cache_));
     lost_.clean_up(*chain_.tip(), now_);
     early_transactions_.expire(now_);
@@ -116,7 +144,11 @@ void Transactions::tick() {
 std::vector<std::string> Transactions::tip_changed(const chain::ValidBlock& old_tip,
                                                    const chain::ValidBlock& common) {
     const auto& tip = chain_.tip();
-    auto removed = pool_.set_tip(tip, reverted_transactions(old_tip, common, lost_), now_, cache_);
+    unfinal_.tip_changed(common, chain_);
+    const auto reverted = reverted_transactions(old_tip, common, lost_);
+    auto removed = pool_.set_tip(tip, reverted, now_, cache_);
+    for (const auto& token : reverted)
+        if (pool_.find({base::sha256(token)}) != nullptr) outbox_.add(StorePending{token});
     auto lines = lost_.add_removed(std::move(removed), old_tip, *tip, cache_);
     lost_.chain_changed(common, *tip, now_, cache_);
     return lines;
@@ -149,6 +181,8 @@ void Transactions::describe(View& view) const {
         pool_.empty() ? now_ : std::max(chain_.tip()->header().iat, pool_.pending_since());
     view.next_seq = pool_.next_seq_by_wallet();
     view.lost = lost_.all();
+    view.unfinal_bytes = unfinal_.bytes();
+    view.is_unfinal_memory_full = unfinal_.is_full();
 }
 
 void Transactions::keep_early_transaction(const std::string& token, wire::PeerId from) {
@@ -164,7 +198,9 @@ void Transactions::add_early_transactions(base::WalletId wallet, std::int64_t se
         const auto outcome = pool_.add(next->token, now_, cache_);
         const auto* added = std::get_if<Pool::Admission>(&outcome);
         if (added == nullptr) return early_transactions_.drop_after(wallet, seq - 1, now_);
-        if (added->is_new) batch_.announce(added->id, next->from);
+        if (!added->is_new) continue;
+        outbox_.add(StorePending{next->token});
+        batch_.announce(added->id, next->from);
     }
 }
 

@@ -9,6 +9,7 @@
 #include "engine/gossip_batch.hpp"
 #include "engine/lost_transactions.hpp"
 #include "engine/pool.hpp"
+#include "engine/unfinal_memory.hpp"
 
 namespace engine {
 
@@ -19,13 +20,15 @@ namespace engine {
 /// the node only announces its id.  Both wait in a GossipBatch until Driver asks for them.
 class Transactions : public Handler {
   public:
-    Transactions(const Context& context, const Connections& connections)
-        : Handler{context}, connections_{connections}, pool_{chain_.tip()} {}
+    Transactions(const Context& context, const Connections& connections,
+                 std::int64_t unfinal_bytes_max)
+        : Handler{context},
+          connections_{connections},
+          pool_{chain_.tip()},
+          unfinal_{unfinal_bytes_max} {}
 
     /// If the transaction is new, call `publish_submitted` afterwards.
-    Pool::Outcome add_submitted(const std::string& token, const Pool::Condition& condition) {
-        return pool_.add(token, now_, cache_, condition);
-    }
+    Pool::Outcome add_submitted(const std::string& token, const Pool::Condition& condition);
     void publish_submitted(const base::EntryId& id, const TokenSubmitted& event);
     /// Returns a refusal only if the peer is to blame.
     base::RuleResult<void> add_from_peer(const std::string& token, wire::PeerId from);
@@ -49,6 +52,8 @@ class Transactions : public Handler {
     void describe(View& view) const;
 
   private:
+    /// Returns true if the transaction is new, and UnfinalMemory has no space for it.
+    [[nodiscard]] bool exceeds_memory(const std::string& token, bool is_submitted) const;
     void keep_early_transaction(const std::string& token, wire::PeerId from);
     /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
     void add_early_transactions(base::WalletId wallet, std::int64_t seq);
@@ -57,6 +62,7 @@ class Transactions : public Handler {
 
     const Connections& connections_;
     Pool pool_;
+    UnfinalMemory unfinal_;
     LostTransactions lost_;
     EarlyTransactions early_transactions_;
     GossipBatch batch_;

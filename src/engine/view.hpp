@@ -50,7 +50,8 @@ enum class WitnessStatus {
 
 /// A snapshot of the engine.  It is immutable, so all threads may read it.
 struct View {
-    base::Time now;  // when the snapshot was made
+    base::Time now;               // when the snapshot was made
+    std::int64_t clock_jump = 0;  // by which the clock is ahead of `now`: see ClockGuard
 
     chain::ValidBlockPtr genesis;
     chain::ValidBlockPtr tip;
@@ -64,6 +65,8 @@ struct View {
     base::Time pending_since;
     ledger::Trie<std::int64_t> next_seq;  // of wallets with pending transactions, by wallet id
     std::shared_ptr<const LostList> lost = std::make_shared<const LostList>();
+    std::int64_t unfinal_bytes = 0;  // see UnfinalMemory
+    bool is_unfinal_memory_full = false;
 
     std::size_t ready_peers = 0;  // peers that have sent `hello`
     /// The greatest height that one of them has announced, but at most what is possible by now.  If
@@ -86,10 +89,13 @@ struct View {
     std::size_t votes = 0;            // of these voters for `checkpoint`
     bool finality_pending = false;    // further blocks could make something final
     bool has_conflict = false;        // see chain::Chain::has_conflict
+    std::map<wire::PeerId, ledger::Checkpoint> conflicts;  // see Sync::conflicts
+    std::optional<ledger::Checkpoint> missing_pin;         // see chain::Chain::missing_pin
     /// For each witness that has equivocated and still has its role, the two votes that prove it.
     std::vector<std::pair<std::string, std::string>> equivocations;
     WitnessStatus witness = WitnessStatus::none;
-    base::Height last_voted_height;  // of the last checkpoint for which this node voted
+    base::Height last_voted_height;       // of the last checkpoint for which this node voted
+    std::vector<base::WalletId> awaited;  // see VoteRecovery::awaited
 
     std::optional<base::KeyId> miner;  // the key with which this node mines
     bool may_mine = false;             // the rules allow this node to sign the next block

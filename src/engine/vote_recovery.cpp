@@ -15,7 +15,7 @@ void VoteRecovery::vote_found(const ledger::Vote& vote) {
 bool VoteRecovery::update_peer(const Peer& peer, const chain::Chain& chain) {
     if (peer.hello == nullptr) return false;
     const auto& hello = *peer.hello;
-    auto& claimed = peer.is_member ? claimed_by_members_ : claimed_by_strangers_;
+    auto& claimed = peer.wallet ? claimed_by_members_ : claimed_by_strangers_;
     claimed = std::max(claimed, hello.justified);
     // The node does not download a chain with less work.  The peer lists the votes in it.
     auto& seconds = seconds_in_sync_[peer.id];
@@ -23,7 +23,8 @@ bool VoteRecovery::update_peer(const Peer& peer, const chain::Chain& chain) {
     return seconds > kRecoveryListSeconds;
 }
 
-void VoteRecovery::tick(const std::vector<Peer>& peers, const chain::Chain& chain, bool is_busy) {
+void VoteRecovery::tick(const std::vector<Peer>& peers, const std::set<base::WalletId>& members,
+                        const chain::Chain& chain, bool is_busy) {
     ++seconds_;
     idle_seconds_ = is_busy ? 0 : idle_seconds_ + 1;
     std::erase_if(seconds_in_sync_, [&](const auto& known) {
@@ -32,22 +33,29 @@ void VoteRecovery::tick(const std::vector<Peer>& peers, const chain::Chain& chai
     bool waits_for_member = false;
     bool waits_for_stranger = false;
     for (const auto& peer : peers) {
-        if (update_peer(peer, chain))
-            has_asked_member_ |= peer.is_member;
-        else
-            (peer.is_member ? waits_for_member : waits_for_stranger) = true;
+        if (!update_peer(peer, chain))
+            (peer.wallet ? waits_for_member : waits_for_stranger) = true;
+        else if (peer.wallet)
+            asked_.insert(*peer.wallet);
     }
     // An earlier key of the wallet may have justified this checkpoint.
     const auto justified = chain.justified()->height();
     found_.target = std::max(found_.target, justified);
     if (seconds_ < kRecoveryConnectSeconds) return;
+    awaited_.clear();
+    for (const auto& member : members)
+        if (!is_only_member_ && !asked_.contains(member) &&
+            std::ranges::count(peers, member, &Peer::wallet) == 0)
+            awaited_.push_back(member);
     if (waits_for_member || claimed_by_members_ > justified)
         state_ = State::waits_for_member;
     else if ((waits_for_stranger || claimed_by_strangers_ > justified) &&
              idle_seconds_ < kRecoveryStrangerSeconds)
         state_ = State::waits_for_stranger;
-    else if (!has_asked_member_ && !is_only_member_)
+    else if (asked_.empty() && !is_only_member_)
         state_ = State::no_member;
+    else if (!awaited_.empty())
+        state_ = State::waits_for_absent;
     else if (!is_busy)
         state_ = State::done;
 }
@@ -60,6 +68,9 @@ std::string VoteRecovery::describe() const {
             return waits + "has reached the node of a member. Pass the address of one with --peer. "
                            "If no other node runs with a wallet, start this one once with "
                            "--only-member.";
+        case State::waits_for_absent:
+            return waits + "has reached the nodes of all members. `jotchain status` names those "
+                           "that are missing.";
         case State::waits_for_member: return waits + "has the blocks and votes of a member";
         case State::waits_for_stranger:
             return waits + "has the blocks and votes of a peer without a wallet, or none has "

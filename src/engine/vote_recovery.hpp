@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,13 +16,15 @@ inline constexpr std::int64_t kRecoveryConnectSeconds = 20;    // for peers to c
 inline constexpr std::int64_t kRecoveryListSeconds = 3;        // for the pending votes of a peer
 inline constexpr std::int64_t kRecoveryStrangerSeconds = 600;  // without a downloaded block
 
-/// Finds the last vote of a witness that was restored from a backup.
+/// Finds the last vote of a witness that was restored from a backup, or has lost `votes.json`.
 ///
-/// A witness without `votes.json` normally waits for a new final block (see Voter).  The only
-/// witness of a network would wait permanently.  It must not vote at once either: it would make the
-/// old chain of its backup final, beside the chain that it has made final since.  So it first gets
-/// the blocks and the pending votes of every peer that it can reach, and neither mines nor votes
-/// meanwhile.  The operator has confirmed that the old node signs no further votes.
+/// The lost node may have voted on any branch that it could reach.  So the witness first gets the
+/// blocks and the pending votes of every peer, and waits for each member that is known to run a
+/// node: one that is missing may be in another part of a split network, and have such votes.
+///
+/// After that, it normally still waits for a new final block (see Voter).  The only witness of a
+/// network would wait permanently.  So after a restore, when the operator has confirmed that the
+/// old node signs no further votes, it continues above the votes that it has found.
 ///
 /// A peer says in `hello` which checkpoint is justified.  The recovery waits for this checkpoint
 /// even if the peer disconnects.  Anyone can claim one, so the recovery gives up on strangers after
@@ -34,25 +37,35 @@ class VoteRecovery {
   public:
     struct Peer {
         wire::PeerId id;
-        const wire::Hello* hello = nullptr;  // null if it has not arrived
-        bool is_member = false;
+        const wire::Hello* hello = nullptr;         // null if it has not arrived
+        std::optional<base::WalletId> wallet = {};  // nullopt for a stranger
     };
-    enum class State { starting, no_member, waits_for_member, waits_for_stranger, done };
+    enum class State {
+        starting,
+        no_member,
+        waits_for_absent,
+        waits_for_member,
+        waits_for_stranger,
+        done
+    };
 
     /// `found` is the result of earlier starts.  With `is_only_member`, the operator has
-    /// confirmed that there is no member to ask.
+    /// confirmed that members who are not connected have no later votes.
     VoteRecovery(VoteMemory found, bool is_only_member)
         : found_{found}, is_only_member_{is_only_member} {}
 
     /// Requires: a key of this node has signed the vote.
     void vote_found(const ledger::Vote& vote);
     /// Call this once per second.  `is_busy` says that blocks arrive, or that the node cannot take
-    /// any now.
-    void tick(const std::vector<Peer>& peers, const chain::Chain& chain, bool is_busy);
+    /// any now.  `members` are the wallets whose nodes must answer.
+    void tick(const std::vector<Peer>& peers, const std::set<base::WalletId>& members,
+              const chain::Chain& chain, bool is_busy);
 
     [[nodiscard]] State state() const { return state_; }
     /// The highest source and the highest target of the votes so far.
     [[nodiscard]] const VoteMemory& found() const { return found_; }
+    /// The members whose nodes the recovery has not reached in its first seconds.
+    [[nodiscard]] const std::vector<base::WalletId>& awaited() const { return awaited_; }
     /// Returns a line for the log.
     [[nodiscard]] std::string describe() const;
 
@@ -67,7 +80,8 @@ class VoteRecovery {
     std::int64_t idle_seconds_ = 0;  // since the node was last busy
     /// For each connected peer: for how long the node has had its blocks.
     std::map<wire::PeerId, std::int64_t> seconds_in_sync_;
-    bool has_asked_member_ = false;
+    std::set<base::WalletId> asked_;
+    std::vector<base::WalletId> awaited_;
     base::Height claimed_by_members_;
     base::Height claimed_by_strangers_;
 };

@@ -112,9 +112,27 @@ TEST_F(VoteRecoveryTest, never_gives_up_on_the_claim_of_a_member) {
     VoteRecovery recovery{{}, true};
     auto hello = hello_of(net);
     hello.justified = {400};
-    recovery.tick({{kPeer, &hello, true}}, *net.chain, false);
-    for (int i = 0; i < 10 * kRecoveryStrangerSeconds; ++i) recovery.tick({}, *net.chain, false);
+    recovery.tick({{kPeer, &hello, base::WalletId{}}}, {}, *net.chain, false);
+    for (int i = 0; i < 10 * kRecoveryStrangerSeconds; ++i)
+        recovery.tick({}, {}, *net.chain, false);
     EXPECT_EQ(recovery.state(), State::waits_for_member);
+}
+
+// Threat: old-backup
+TEST_F(VoteRecoveryTest, waits_for_each_member_that_may_have_a_forgotten_vote) {
+    const base::WalletId near{base::sha256("near")};
+    const base::WalletId far{base::sha256("far")};
+    const auto hello = hello_of(net);
+    VoteRecovery recovery{{}, false};
+    const auto meet = [&](const base::WalletId& member, wire::PeerId peer) {
+        for (int i = 0; i < 2 * kRecoveryStrangerSeconds; ++i)
+            recovery.tick({{peer, &hello, member}}, {near, far}, *net.chain, false);
+    };
+    meet(near, {1});
+    EXPECT_EQ(recovery.state(), State::waits_for_absent);
+    EXPECT_EQ(recovery.awaited(), std::vector{far});
+    meet(far, {2});
+    EXPECT_EQ(recovery.state(), State::done);
 }
 
 TEST_F(VoteRecoveryTest, the_votes_of_a_key_are_needed_only_if_it_is_a_voter) {

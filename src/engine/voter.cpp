@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "engine/clock_guard.hpp"
+
 namespace engine {
 
 namespace {
@@ -21,8 +23,10 @@ const chain::ValidBlock& newest_checkpoint(const chain::Chain& chain) {
     return *tip.ancestor(std::max(height, chain.final()->height()));
 }
 
-void Voter::begin_step(const chain::ValidBlock& tip, base::Time now) {
-    if (!started_) started_ = now;
+void Voter::begin_step(const chain::ValidBlock& tip, base::Time now, std::int64_t clock_jump) {
+    const base::Time clock{now.seconds + clock_jump};
+    // A clock that was far ahead at the start must not make the witness wait for that time.
+    if (!started_ || clock.seconds + kJumpSecondsMax < started_->seconds) started_ = clock;
     if (now != now_) height_before_ = tip.height();
     now_ = now;
 }
@@ -51,8 +55,9 @@ std::optional<SignVote> Voter::next_vote(const chain::Chain& chain, bool is_catc
     const auto& final = *chain.final();
     if (target.height() <= final.height()) return std::nullopt;
     if (!last_vote_) {
-        if (final.header().iat <= *started_) return std::nullopt;
+        if (!found_ || final.header().iat <= *started_) return std::nullopt;
         last_vote_ = VoteMemory{final.height(), final.height()};
+        continue_after(*found_);
     }
     if (target.height() <= last_vote_->target) return std::nullopt;
     const auto source = chain::source_of(target);

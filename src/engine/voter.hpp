@@ -28,19 +28,21 @@ struct Witness {
 ///
 /// A witness that contradicts itself loses its role.  So the voter never signs a vote that an
 /// earlier one forbids, even after a crash.  If the memory of the last vote was lost, the witness
-/// does not vote until a block that is younger than this start is final.  By then its old votes are
-/// below the final block, except for one on a branch that this node cannot see (docs/FINALITY.md).
+/// does not vote until a VoteRecovery has ended and a block that is younger than this start is
+/// final.  It then votes only above that block and above all votes that the recovery has found.
 class Voter {
   public:
     explicit Voter(const Witness& witness) : key_{witness.key}, last_vote_{witness.last_vote} {}
 
-    /// Call this first in each step of the engine.
-    void begin_step(const chain::ValidBlock& tip, base::Time now);
+    /// Call this first in each step of the engine.  For `clock_jump`, see ClockGuard.
+    void begin_step(const chain::ValidBlock& tip, base::Time now, std::int64_t clock_jump = 0);
     void tip_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip);
     /// Remembers a vote that another process signed with our key, such as one before a crash.
     void vote_seen(const ledger::Vote& vote);
     /// Takes the result of a VoteRecovery as the last vote, unless a higher one is known.
     void continue_after(const VoteMemory& found);
+    /// Does the same when a block that is younger than this start is final.
+    void continue_later_after(const VoteMemory& found) { found_ = found; }
 
     /// Returns the vote that should be signed now, if there is one.
     std::optional<SignVote> next_vote(const chain::Chain& chain, bool is_catching_up,
@@ -53,6 +55,7 @@ class Voter {
   private:
     base::KeyId key_;
     std::optional<VoteMemory> last_vote_;
+    std::optional<VoteMemory> found_;
     std::optional<base::Time> started_;
     base::Time now_;
     base::Height height_before_;  // of the tip when this second began

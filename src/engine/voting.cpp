@@ -1,20 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/voting.hpp"
 
+#include <algorithm>
+
+#include "ledger/members.hpp"
+
 namespace engine {
 
-Voting::Voting(const Context& context, const Connections& connections, const Sync& sync,
-               const std::vector<Witness>& witnesses, std::optional<VoteRecovery> recovery)
+Voting::Voting(const Context& context, const Connections& connections,
+               const PrivateValues& private_values, const Sync& sync,
+               const std::vector<Witness>& witnesses, const std::optional<VoteMemory>& restored,
+               bool is_only_member)
     : Handler{context},
       connections_{connections},
+      private_values_{private_values},
       sync_{sync},
-      voters_{witnesses.begin(), witnesses.end()},
-      recovery_{std::move(recovery)} {
-    pauses_.set(Pause::vote_recovery, recovery_.has_value());
+      voters_{witnesses.begin(), witnesses.end()} {
+    const auto lacks_last_vote = [](const Witness& witness) { return !witness.last_vote; };
+    if (restored || std::ranges::any_of(witnesses, lacks_last_vote))
+        recovery_.emplace(restored.value_or(VoteMemory{}), is_only_member);
+    pauses_.set(Pause::vote_recovery, restored.has_value());
 }
 
 void Voting::begin_step() {
-    for (auto& voter : voters_) voter.begin_step(*chain_.tip(), now_);
+    for (auto& voter : voters_) voter.begin_step(*chain_.tip(), now_, clock_guard_.jump());
 }
 
 void Voting::request_votes() {
@@ -38,22 +47,47 @@ void Voting::tip_changed(const chain::ValidBlock& common) {
     for (auto& voter : voters_) voter.tip_changed(common, *chain_.tip());
 }
 
+std::set<base::WalletId> Voting::members_to_ask() const {
+    const auto& tip = *chain_.tip();
+    const auto can_vote = [&](const Voter& voter) {
+        const auto own = ledger::find_voting_key(tip.state, voter.key(), cache_);
+        return (own && own->has_role) ||
+               std::ranges::binary_search(tip.finality.voters, voter.key());
+    };
+    if (std::ranges::none_of(voters_, can_vote)) return {};
+    std::set<base::WalletId> members;
+    for (const auto& id : private_values_.known_members())
+        if (const auto wallet = ledger::find_wallet(tip.state, id); wallet && !wallet->revoked)
+            members.insert(id);
+    for (const char* role : {"miner", "witness"})
+        for (const auto& id : ledger::wallets_with_role(tip.state, role)) members.insert(id);
+    for (const auto& voter : voters_)
+        if (const auto own = cache_.wallets.find_by_key(tip.state, voter.key()))
+            members.erase(own->id);
+    return members;
+}
+
 void Voting::tick() {
-    if (!pauses_.has(Pause::vote_recovery)) return;
+    if (!recovery_ || recovery_->state() == VoteRecovery::State::done) return;
     std::vector<VoteRecovery::Peer> peers;
     for (const auto peer : connections_.peers().all())
-        peers.push_back({peer, connections_.peers().hello(peer), connections_.is_member(peer)});
+        peers.push_back(
+            {peer, connections_.peers().hello(peer), connections_.wallets().wallet_of(peer)});
+    const bool is_restored = pauses_.has(Pause::vote_recovery);
     auto other_pauses = pauses_;
     other_pauses.set(Pause::vote_recovery, false);
     const auto before = recovery_->state();
-    recovery_->tick(peers, chain_, other_pauses.any() || sync_.is_catching_up(now_));
-    if (recovery_->state() != before) outbox_.log(recovery_->describe());
+    recovery_->tick(peers, members_to_ask(), chain_,
+                    other_pauses.any() || sync_.is_catching_up(now_));
+    if (is_restored && recovery_->state() != before) outbox_.log(recovery_->describe());
     if (recovery_->state() != VoteRecovery::State::done) return;
     pauses_.set(Pause::vote_recovery, false);
     // If the other witnesses can make a block final, it is safer to wait for that block.
     for (auto& voter : voters_)
-        if (voter.last_vote() || are_votes_needed(keys(), chain_))
+        if (voter.last_vote() || (is_restored && are_votes_needed(keys(), chain_)))
             voter.continue_after(recovery_->found());
+        else
+            voter.continue_later_after(recovery_->found());
 }
 
 std::vector<base::KeyId> Voting::keys() const {
@@ -66,6 +100,7 @@ void Voting::describe(View& view) const {
     if (voters_.empty()) return;
     const auto& voter = voters_.front();
     view.witness = voter.status(chain_);
+    if (recovery_) view.awaited = recovery_->awaited();
     if (voter.last_vote()) view.last_voted_height = voter.last_vote()->target;
 }
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "engine/connections.hpp"
+#include "engine/private_values.hpp"
 #include "engine/sync.hpp"
 #include "engine/vote_recovery.hpp"
 #include "engine/voter.hpp"
@@ -14,9 +16,12 @@ namespace engine {
 /// Handles the votes of this node's witness keys.
 class Voting : public Handler {
   public:
-    /// With a `recovery`, the node pauses until that has ended.
-    Voting(const Context& context, const Connections& connections, const Sync& sync,
-           const std::vector<Witness>& witnesses, std::optional<VoteRecovery> recovery);
+    /// For the last three arguments, see Options.  A node that was restored pauses until its
+    /// recovery has ended.
+    Voting(const Context& context, const Connections& connections,
+           const PrivateValues& private_values, const Sync& sync,
+           const std::vector<Witness>& witnesses, const std::optional<VoteMemory>& restored,
+           bool is_only_member);
 
     void begin_step();
     /// Asks the node to sign the votes that are due.  Call this at the end of each step.
@@ -34,7 +39,11 @@ class Voting : public Handler {
     void describe(View& view) const;
 
   private:
+    /// Returns the wallets whose nodes could have a vote that this node has forgotten.
+    [[nodiscard]] std::set<base::WalletId> members_to_ask() const;
+
     const Connections& connections_;
+    const PrivateValues& private_values_;
     const Sync& sync_;
     std::vector<Voter> voters_;  // the current key of our wallet first
     std::optional<VoteRecovery> recovery_;

@@ -160,7 +160,7 @@ void HistoryValidation::use_report(HistoryWorker::Report report) {
             "history_started",
             "validating the history from block " +
                 std::to_string(report.last->height().next().value) +
-                " on. Until that is done, this node does not mine, vote or keep private values.",
+                " on. Until that is done, this node does not mine, vote or show private values.",
             Json::object({{"validated", report.last->height().value}}));
     if (!report.problem.empty()) wait_ticks_ = kHistoryRetryTicks;
     if (!report.problem.empty() && report.problem != report_.problem)

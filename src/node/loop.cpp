@@ -8,8 +8,6 @@
 #include "api/protocol_advice.hpp"
 #include "node/mining_log.hpp"
 #include "node/no_space.hpp"
-#include "node/pending_file.hpp"
-#include "node/pinned_block.hpp"
 
 namespace node {
 
@@ -60,16 +58,22 @@ engine::Options Loop::engine_options() {
     to.verifiers = &verifiers_;
     to.alone = options.alone;
     to.is_only_member = options.only_member;
-    to.pinned = PinnedBlock{node_.dir, network}.read();
-    if (to.saved != nullptr && to.saved->first_height().value > 0) {
-        begin_history(to);
-        return to;  // without keys for mining, voting and private values
+    to.held_time = clock_jump_.read_held_time(wall_clock());
+    to.unfinal_bytes_max = options.unfinal_limit << 20;
+    if (!pinned_.is_new()) {
+        to.pinned = pinned_.read();
+        to.pinned_fork = pinned_.read_fork();
     }
     if (key && options.data_keys != nullptr) {
-        to.exchange = std::make_shared<private_data::Exchange>(*key, options.data_keys,
-                                                               node_.random_bytes, options.alone);
+        to.exchange = exchange_ = std::make_shared<private_data::Exchange>(
+            *key, options.data_keys, node_.random_bytes, options.alone);
         private_file_ = std::make_unique<PrivateFile>(options.home, options.data_keys,
-                                                      node_.random_bytes, *to.exchange, node_.log);
+                                                      node_.random_bytes, *exchange_, node_.log);
+        update_circumstances();
+    }
+    if (to.saved != nullptr && to.saved->first_height().value > 0) {
+        begin_history(to);
+        return to;  // without keys for mining and voting
     }
     if (options.mine) to.miner = key;
     to.witnesses = node_.signers.read_witnesses(node_.dir, network);
@@ -80,7 +84,7 @@ engine::Options Loop::engine_options() {
 void Loop::begin_history(const engine::Options& start) {
     const auto& options = node_.options;
     const HistoryWorker::Options worker{first_blocks_.genesis,
-                                        {start.pinned, options.base_changes},
+                                        {pinned_.read_for_store(), options.base_changes},
                                         options.disk_reserve << 20,
                                         [&queue = node_.queue] { queue.push(WakeUp{}); }};
     history_.emplace(options.home, node_.disk, network_.torrents(), node_.log, *start.saved,
@@ -90,10 +94,40 @@ void Loop::begin_history(const engine::Options& start) {
 void Loop::run() {
     try {
         restore();
-        if (!is_ending()) serve();
+        if (is_ending()) return;
+        if (pinned_.is_new()) {
+            if (const auto block = pinned_.read()) leave_chain(*block);
+            return pinned_.end_change();
+        }
+        serve();
+        if (!fork_) return;
+        leave_chain(*fork_);
+        write_when_possible([this] { pinned_.write_fork(*fork_); });
     } catch (const StoppedOnFullDisk&) {
         // Nobody has learnt of what the node could not write.
     }
+}
+
+/// Prepares a start at which this block is pinned.
+void Loop::leave_chain(const ledger::Checkpoint& block) {
+    const auto& tip = *driver_.engine().chain().tip();
+    if (block.height > tip.height() || block.height < tip.first_height() ||
+        tip.id_at(block.height) == block.id)
+        return;
+    std::size_t count = 0;
+    write_when_possible([&] {
+        count = abandoned_file_.add_blocks(tip, std::max(block.height, tip.first_height().next()));
+        node_.signers.forget_left_votes(driver_.engine(), block.height,
+                                        pinned_.read().value_or(block).height);
+    });
+    node_.log.write("chain_left",
+                    "The node leaves its blocks from " + std::to_string(block.height.value) +
+                        " on, because they conflict with the pinned block. Their transactions are "
+                        "in abandoned.txt: " +
+                        std::to_string(count) + '.',
+                    Json::object({{"height", block.height.value},
+                                  {"transactions", static_cast<std::int64_t>(count)}}),
+                    Level::warning);
 }
 
 /// Gives the engine the blocks above the saved state.  It is paused meanwhile.
@@ -122,8 +156,10 @@ void Loop::serve() {
         note_progress();
     };
     lost_file_.load(restore_transaction);
-    load_pending(node_.dir, restore_transaction);
+    pending_file_.load(restore_transaction);
     try {
+        pending_file_.update(node_.api.view());
+        check_clock();
         set_pause(Pause::unvalidated_history, !has_whole_chain());
         node_.signers.reset_link();
         renew_link_token();
@@ -142,9 +178,8 @@ void Loop::serve() {
 }
 
 void Loop::keep_pending() {
-    if (!write_if_space([this] { save_pending(node_.dir, *node_.api.view()); }))
-        node_.log.write("disk_full",
-                        "The disk is full, so the node cannot keep its pending transactions.",
+    if (!pending_file_.close(node_.api.view()))
+        node_.log.write("disk_full", "The disk is full, so the node cannot update pending.txt.",
                         Json::object(), Level::warning);
 }
 
@@ -217,9 +252,24 @@ void Loop::tick() {
     for (auto& vote : node_.signers.take_late_votes())
         driver_.handle(engine::VoteSigned{std::move(vote)});
     renew_link_token();
+    update_circumstances();
     driver_.handle(engine::Tick{});
+    check_clock();
+    for (auto& transaction : abandoned_file_.take_due(*node_.api.view()))
+        driver_.handle(std::move(transaction));
+    pending_file_.flush();
     write_if_space([this] { node_.signers.save_recovery(node_.dir, driver_.engine()); });
     refresh_info();
+}
+
+void Loop::check_clock() {
+    if (clock_jump_.update(driver_.engine().clock_guard(), node_.api.view()->now))
+        driver_.handle(engine::ClockConfirmed{});
+}
+
+void Loop::update_circumstances() {
+    if (exchange_)
+        exchange_->set_circumstances({node_.disk.exists(kBackedUpFile), !abandoned_file_.empty()});
 }
 
 void Loop::share_bases() {
@@ -251,8 +301,8 @@ void Loop::refresh_info() {
     api::NodeInfo info;
     info.second_copy = second_copy_.read_address();
     info.alone = node_.options.alone;
-    info.has_locked_values = !history_ && private_file_ == nullptr &&
-                             std::filesystem::exists(node_.options.home + "/private.log");
+    info.has_locked_values =
+        private_file_ == nullptr && std::filesystem::exists(node_.options.home + "/private.log");
     if (history_) info.history = history_->info();
     info.storage = storage_.info();
     info.storage.is_disk_full = is_disk_full_;
@@ -329,7 +379,11 @@ void Loop::apply(engine::Reply reply) {
     if (std::holds_alternative<engine::ExportResult>(reply.answer) && has_export_failed_)
         reply.answer = base::Refusal{base::Fault::low_disk_space};
     auto ticket = tickets_.extract(reply.ticket);
-    if (ticket) ticket.mapped()(std::move(reply.answer));
+    if (!ticket) return;
+    if (!std::holds_alternative<engine::Acceptance>(reply.answer))
+        return ticket.mapped()(std::move(reply.answer));
+    pending_file_.when_saved([respond = std::move(ticket.mapped()),
+                              answer = std::move(reply.answer)] { respond(answer); });
 }
 
 void Loop::apply(engine::SendMessage message) {
@@ -383,7 +437,9 @@ void Loop::apply(engine::ForwardHistory answer) {
 }
 
 void Loop::apply(engine::PublishView what) {
+    pending_file_.update(what.view);
     lost_file_.update(what.view->lost);
+    abandoned_file_.update(what.view->lost);
     storage_.set_final(what.view->final);
     node_.api.publish(std::move(what.view));
 }

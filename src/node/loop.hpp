@@ -7,8 +7,10 @@
 
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
+#include "node/abandoned_file.hpp"
 #include "node/api_server.hpp"
 #include "node/base_seeds.hpp"
+#include "node/clock_jump_file.hpp"
 #include "node/draft_budget.hpp"
 #include "node/file_versions.hpp"
 #include "node/genesis_file.hpp"
@@ -17,6 +19,8 @@
 #include "node/lost_file.hpp"
 #include "node/miner_jobs.hpp"
 #include "node/network.hpp"
+#include "node/pending_file.hpp"
+#include "node/pinned_block.hpp"
 #include "node/private_file.hpp"
 #include "node/repair_limit.hpp"
 #include "node/replay.hpp"
@@ -61,6 +65,7 @@ class Loop final : engine::Host {
   private:
     [[nodiscard]] base::Time now() const override { return wall_clock(); }
     [[nodiscard]] std::int64_t steady_ms() const override;
+    [[nodiscard]] std::optional<std::int64_t> uptime() const override { return machine_uptime(); }
     void apply(engine::Reply reply) override;
     void apply(engine::SendMessage message) override;
     void apply(const engine::Disconnect& what) override { network_.disconnect(what); }
@@ -73,12 +78,14 @@ class Loop final : engine::Host {
     void apply(const engine::StopMining& what) override;
     void apply(const engine::StoreBlock& block) override;
     void apply(engine::StorePrivate what) override;
+    void apply(engine::StorePending what) override { pending_file_.add(what.token); }
+    void apply(const engine::PinFork& what) override { fork_ = what.block; }
     void apply(const engine::StoreSecondCopy& what) override;
     void apply(engine::ForwardHistory answer) override;
     void apply(engine::PublishView what) override;
     void apply(const engine::LogLine& line) override;
     std::string sign(const engine::SignVote& vote) override;
-    void note_progress() override { node_.heartbeat.beat(); }
+    void note_progress() override { node_.heartbeat.beat(storage_.is_saver_stalled()); }
 
     void handle(ApiCommand command);
     void handle(const WakeUp&) {}  // it only wakes the loop
@@ -92,6 +99,9 @@ class Loop final : engine::Host {
     void restore();
     void serve();
     void keep_pending();
+    void leave_chain(const ledger::Checkpoint& block);
+    void check_clock();
+    void update_circumstances();
     void use_store_results();
     void set_pause(engine::Pause reason, bool applies);
     void write_when_possible(const std::function<void()>& write);
@@ -103,7 +113,7 @@ class Loop final : engine::Host {
     void log_protocol_advice();
     void refresh_info();
     [[nodiscard]] bool has_whole_chain() const { return !history_ && !replay_.lacks_blocks(); }
-    [[nodiscard]] bool is_ending() const { return reopen_ || node_.queue.is_stopped(); }
+    [[nodiscard]] bool is_ending() const { return reopen_ || fork_ || node_.queue.is_stopped(); }
 
     LastingParts node_;
     Network& network_;
@@ -112,9 +122,15 @@ class Loop final : engine::Host {
     Storage& storage_;
     SegmentRepair segment_repair_;
     BaseSeeds base_seeds_{node_.options.home, network_.torrents(), node_.log};
-    std::optional<HistoryValidation> history_;   // set if the store is provisional
-    std::unique_ptr<PrivateFile> private_file_;  // null if the node keeps no private values
+    std::optional<HistoryValidation> history_;          // set if the store is provisional
+    std::shared_ptr<private_data::Exchange> exchange_;  // null if the node keeps no private values
+    std::unique_ptr<PrivateFile> private_file_;         // likewise
+    PendingFile pending_file_{node_.dir, node_.disk};
     LostFile lost_file_{node_.dir};
+    AbandonedFile abandoned_file_{node_.dir, [this] { note_progress(); }};
+    PinnedBlock pinned_{node_.dir, first_blocks_.genesis->id()};
+    std::optional<ledger::Checkpoint> fork_;  // set when the node must leave its chain
+    ClockJumpFile clock_jump_{node_.options.home, node_.log};
     SecondCopyFile second_copy_{node_.options.home};
     ProtocolVersionFile protocol_version_{node_.options.home};
     std::string logged_protocol_advice_;

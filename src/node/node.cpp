@@ -86,7 +86,10 @@ struct Node::Impl {
         const auto& genesis = first_blocks.genesis;
         const std::string folder = disk.exists(kSnapshotFolder) ? kSnapshotFolder : "";
         chain_store::ChainStore store{
-            disk, folder, genesis, {PinnedBlock{dir, genesis->id()}.read(), options.base_changes}};
+            disk,
+            folder,
+            genesis,
+            {PinnedBlock{dir, genesis->id()}.read_for_store(), options.base_changes}};
         if (!folder.empty() && !store.saved_height())
             return LoopDamage{"The snapshot is damaged, or does not contain the pinned block."};
         try {

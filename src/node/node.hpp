@@ -63,6 +63,9 @@ struct Options {
     std::int64_t base_changes = 100'000;
     /// With fewer free MiB, the node does not mine, vote or accept transactions.
     std::int64_t disk_reserve = 128;
+    /// With more MiB of blocks that are not final, the node takes no transactions while finality is
+    /// late.
+    std::int64_t unfinal_limit = 512;
     /// May be null.  Called whenever the node has opened its files.  The node destroys the observer
     /// before it closes them, and no view may be read afterwards.
     std::function<ViewObserver(const Logger&)> make_view_observer;

@@ -13,6 +13,8 @@ namespace {
 
 constexpr const char* kPinnedFile = "pinned.json";
 constexpr const char* kPinnedCopy = "pinned.copy.json";
+constexpr const char* kPinnedFork = "pinned.fork.json";
+constexpr const char* kPinnedMark = "pinned.new";
 constexpr std::size_t kPinnedBytesMax = 4'096;
 
 std::optional<ledger::Checkpoint> parse_block(const Json& json) {
@@ -55,9 +57,40 @@ std::optional<ledger::Checkpoint> PinnedBlock::read() const {
     return block;
 }
 
-void PinnedBlock::write(const ledger::Checkpoint& block) const {
-    const auto text = write_checked_json(Json::object(
+std::string PinnedBlock::text_of(const ledger::Checkpoint& block) const {
+    return write_checked_json(Json::object(
         {{"height", block.height.value}, {"id", block.id.hex()}, {"network", network_.hex()}}));
+}
+
+void PinnedBlock::change(const ledger::Checkpoint& block) const {
+    dir_.write_file(kPinnedMark, "", 0600);
+    write(block);
+}
+
+bool PinnedBlock::is_new() const {
+    return dir_.read_file(kPinnedMark, kPinnedBytesMax).has_value();
+}
+
+void PinnedBlock::end_change() const { dir_.remove_file(kPinnedMark); }
+
+std::optional<ledger::Checkpoint> PinnedBlock::read_fork() const {
+    const auto json = parse_checked_json(dir_.read_file(kPinnedFork, kPinnedBytesMax).value_or(""));
+    return json && read() ? parse_block(*json) : std::nullopt;
+}
+
+void PinnedBlock::write_fork(const ledger::Checkpoint& block) const {
+    dir_.write_file(kPinnedFork, text_of(block), 0600);
+}
+
+std::optional<ledger::Checkpoint> PinnedBlock::read_for_store() const {
+    if (is_new()) return std::nullopt;
+    const auto fork = read_fork();
+    return fork ? fork : read();
+}
+
+void PinnedBlock::write(const ledger::Checkpoint& block) const {
+    const auto text = text_of(block);
+    dir_.remove_file(kPinnedFork);
     // The copy is first, so that a repair after a crash cannot bring back an older block.
     dir_.write_file(kPinnedCopy, text, 0600);
     dir_.write_file(kPinnedFile, text, 0600);

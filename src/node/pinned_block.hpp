@@ -24,11 +24,24 @@ class PinnedBlock {
     /// file stays missing, because the operator deletes it to remove the pin.
     [[nodiscard]] bool repair() const;
     void write(const ledger::Checkpoint& block) const;
+    /// Pins a block for the operator.  The next start first opens the old chain once more, to list
+    /// the transactions that it leaves.  `is_new` is true until it has called `end_change`.
+    void change(const ledger::Checkpoint& block) const;
+    [[nodiscard]] bool is_new() const;
+    void end_change() const;
+    /// The ancestor of the pinned block from engine::PinFork.  If its file is damaged, the node
+    /// finds it again.
+    [[nodiscard]] std::optional<ledger::Checkpoint> read_fork() const;
+    void write_fork(const ledger::Checkpoint& block) const;
+    /// Returns the block with which the stored chain must agree at this start.
+    [[nodiscard]] std::optional<ledger::Checkpoint> read_for_store() const;
     /// Pins the final block in the magnet link, if there is one and no block is pinned yet.  A node
     /// that joins cannot know which of several chains is the right one, so it trusts the link.
     void set_from_link(const wire::Magnet& link) const;
 
   private:
+    [[nodiscard]] std::string text_of(const ledger::Checkpoint& block) const;
+
     const store::DataDir& dir_;
     base::NetworkId network_;
 };

@@ -9,6 +9,9 @@
 
 namespace node {
 
+/// This empty file says that a backup has `private.jwe`, which opens the deposits for this node.
+inline constexpr const char* kBackedUpFile = "private.backed_up";
+
 /// The file `private.log`, with one JWE for each private value, deposit and reader token.
 class PrivateFile {
   public:

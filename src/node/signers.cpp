@@ -2,6 +2,7 @@
 #include "node/signers.hpp"
 
 #include <filesystem>
+#include <ranges>
 
 #include "node/restore_mark.hpp"
 #include "node/tick.hpp"
@@ -67,6 +68,15 @@ void Signers::save_recovery(const store::DataDir& dir, const engine::Engine& eng
         if (voter.last_vote()) voting_keys_.at(voter.key()).last_vote.write(*voter.last_vote());
     std::filesystem::remove(options_.home + '/' + kRestoreMarkFile);
     restore_mark_.reset();
+}
+
+void Signers::forget_left_votes(const engine::Engine& engine, base::Height left,
+                                base::Height pinned) {
+    const auto keys = std::views::keys(voting_keys_);
+    if (!engine::are_votes_needed({keys.begin(), keys.end()}, engine.chain())) return;
+    for (const auto& voter : engine.voters())
+        if (voter.last_vote() && voter.last_vote()->source >= left)
+            voting_keys_.at(voter.key()).last_vote.write({{}, {pinned.value - 1}});
 }
 
 std::string Signers::sign_vote(const engine::SignVote& vote) {

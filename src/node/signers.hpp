@@ -31,6 +31,11 @@ class Signers {
     /// Saves what the recovery of the votes has found.  At its end, deletes `restored.json`.
     void save_recovery(const store::DataDir& dir, const engine::Engine& engine);
 
+    /// The node leaves its chain from the block `left` on, for one with the block `pinned`.  A vote
+    /// whose source it leaves would forbid all votes on the new chain.  So if finality needs this
+    /// witness, it forgets that vote.
+    void forget_left_votes(const engine::Engine& engine, base::Height left, base::Height pinned);
+
     /// Writes to the disk what the vote is for, then signs it.  If the HSM fails, returns an empty
     /// text, and `take_late_votes` returns the vote later.
     std::string sign_vote(const engine::SignVote& vote);

@@ -16,6 +16,13 @@ inline constexpr std::chrono::milliseconds kEventWaitMax{200};
 
 inline base::Time wall_clock() { return {static_cast<std::int64_t>(std::time(nullptr))}; }
 
+/// Seconds since the machine has started, including the time for which it has slept.
+inline std::int64_t machine_uptime() {
+    timespec time{};
+    clock_gettime(CLOCK_BOOTTIME, &time);
+    return time.tv_sec;
+}
+
 /// Returns the time until the next tick of the engine.  There is one tick in each second of the
 /// clock.
 ///

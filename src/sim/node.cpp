@@ -32,6 +32,7 @@ void Node::start() {
     options.pauses.set(engine::Pause::unvalidated_history, true);
     options.miner = signer_.key().id();
     options.witnesses = {{signer_.key().id(), last_vote}};
+    if (std::exchange(is_restored, false)) options.restored = engine::VoteMemory{};
     options.alone = alone;
     driver_ = std::make_unique<engine::Driver>(options, genesis_.genesis, *this);
     swarm_ = std::make_unique<wire::MemorySwarm>(

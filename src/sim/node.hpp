@@ -93,6 +93,7 @@ class Node final : public engine::Host {
     // These two survive a crash.
     Storage storage;
     std::optional<engine::VoteMemory> last_vote;  // none: `votes.json` is missing
+    bool is_restored = false;                     // `restored.json` exists at the next start
     bool alone = false;  // mine without peers too; takes effect at the next start
     /// The processor is slower than a real one by this factor.  Budgets fill more slowly by the
     /// same factor, so they remain the same share of the processor.

@@ -103,7 +103,8 @@ void votes_for_both(ScenarioRun& run) {
     run.measurements().attacks = attacker.pairs();
 }
 
-/// Odd seeds restore a backup without `votes.json`.
+/// The seeds take turns with the three procedures of OPERATIONS.md: `jotchain restore`, a machine
+/// that was rolled back with its old `votes.json`, and a node that has only lost this file.
 void from_backup(ScenarioRun& run) {
     constexpr NodeIndex kRestored = 3;
     run.start();
@@ -115,13 +116,8 @@ void from_backup(ScenarioRun& run) {
     run.split({0, 0, 0, 1, 1});
     run.run_for(2 * kMinutes);
     run.crash(kRestored);
-    // Without the file, the witness waits until the next checkpoint of the others is final.  That
-    // does not protect it if it has voted for a higher one (SPEC, "When a witness votes").
-    const auto& tip = *run.network().node(0).view().tip;
-    const bool has_voted_higher =
-        node.last_vote->target.value > tip.height().value + tip.params().checkpoint_interval;
-    if (run.seed() % 2 == 1) old_vote.reset();
-    if (old_vote || has_voted_higher) run.network().allow_equivocation(kRestored);
+    if (run.seed() % 3 != 1) old_vote.reset();
+    node.is_restored = run.seed() % 3 != 2;
     node.storage.restore(backup);
     node.last_vote = old_vote;
     run.network().split({0, 0, 0, 0, 1});

@@ -40,6 +40,11 @@ void write_all(int fd, std::string_view text, const std::string& path) {
     }
 }
 
+void sync_directory(const std::string& folder) {
+    const File directory{::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_CLOEXEC)};
+    if (directory.fd < 0 || ::fsync(directory.fd) != 0) throw_errno(folder);
+}
+
 }  // namespace
 
 void write_file(const std::string& path, std::string_view text, unsigned mode) {
@@ -61,9 +66,7 @@ void write_file(const std::string& path, const NextPart& next_part, unsigned mod
         ::unlink(temporary.c_str());
         throw;
     }
-    const auto folder = std::filesystem::path{path}.parent_path().string();
-    const File directory{::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_CLOEXEC)};
-    if (directory.fd < 0 || ::fsync(directory.fd) != 0) throw_errno(folder);
+    sync_directory(std::filesystem::path{path}.parent_path());
 }
 
 std::optional<std::string> read_file(const std::string& path, std::size_t bytes_max) {
@@ -122,6 +125,10 @@ DataDir::DataDir(std::string folder) : folder_{std::move(folder)} {
 
 DataDir::~DataDir() {
     if (lock_ >= 0) ::close(lock_);
+}
+
+void DataDir::remove_file(const std::string& name) const {
+    if (std::filesystem::remove(folder_ + '/' + name)) sync_directory(folder_);
 }
 
 std::optional<int> find_lock_owner(const std::string& folder) {

@@ -34,6 +34,8 @@ class DataDir {
     void write_file(const std::string& name, std::string_view text, unsigned mode) const;
     /// Does the same for a text that is too large for one string.
     void write_file(const std::string& name, const NextPart& next_part, unsigned mode) const;
+    /// Removes a file if it exists.  Returns when that is on the disk.  Throws std::system_error.
+    void remove_file(const std::string& name) const;
     /// Returns the content of a file, or nullopt if it does not exist.  Throws std::system_error,
     /// including when the file has more than `bytes_max` bytes.
     [[nodiscard]] std::optional<std::string> read_file(const std::string& name,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // For LD_PRELOAD: the process kills itself when it is about to sync a block that it has written, if
 // the file that DIE_AT_SYNC names exists.  It removes this file first, so that it can be started again.
+// With DIE_AT_SYNC_OF, it kills itself when any thread is about to sync the file with that name.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <signal.h>
@@ -15,6 +16,8 @@ int fdatasync(int file) {
     snprintf(link, sizeof link, "/proc/self/fd/%d", file);
     char* path = realpath(link, NULL);
     const int is_block = path != NULL && strcmp(basename(path), "blocks.log") == 0 && gettid() == getpid();
+    const char* name = getenv("DIE_AT_SYNC_OF");
+    if (name != NULL && path != NULL && strcmp(basename(path), name) == 0) raise(SIGKILL);
     free(path);
     if (is_block && order != NULL && unlink(order) == 0) raise(SIGKILL);
     int (*sync)(int) = (int (*)(int))dlsym(RTLD_NEXT, "fdatasync");

@@ -21,10 +21,12 @@ write_blocks(node, build_final_chain(2)).start(
 
 
 def use_in_three_hours(size):
+    age = node.status()["head_age"]
     for path, count in (node.home / "ballast", size), (skipped, 3 * 3_600):
-        age = node.status()["head_age"]
         with open(path, "ab") as file:
             file.write(bytes(count))
+    wait_for("the jump", lambda: "clock_jump" in node.status())
+    node.cli("resume")
     age = wait_for("the new time", lambda: (now := node.status()["head_age"]) >= age + 3 * 3_600 and now)
     wait_for("the next measurement", lambda: node.status()["head_age"] > age)
 

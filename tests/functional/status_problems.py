@@ -88,10 +88,10 @@ for node in miner, reader:
     stranger.close()
 wait_for("the claim to be forgotten", lambda: miner.status()["best_peer_height"] == height)
 
-set_clock_ahead(3_600)
+set_clock_ahead(800)  # a larger jump pauses the miner: see clock_jump.py
 miner.cli("submit", course(2), "--no-wait")
 wait_for("a block with a wrong time", lambda: miner.status()["height"] > height)
-set_clock_ahead(3_670)
+set_clock_ahead(870)
 advice = wait_for_advice(miner, f"no peer has accepted block {height + 1}, which this node has mined")
 assert "The clock of this machine may be ahead" in advice, advice
 wait_for_advice(reader, "the clock of a miner is ahead")

@@ -53,6 +53,7 @@ node = start_node("open", [first.url, second.url, *errors])
 wait_for("both trackers to get an announce", lambda: first.announces and second.announces)
 wait_for("the errors", lambda: texts(node, "tracker_failed").keys() >= errors.keys())
 assert all(error in texts(node, "tracker_failed")[url] for url, error in errors.items()), node.events()
+wait_for("the status to name the cause", lambda: "A tracker fails" in str(node.status()["advice"]))
 refusing.answer = NO_PEERS
 wait_for("the tracker to work again", lambda: refusing.url in texts(node, "tracker_recovered"))
 assert texts(node, "tracker_failed").keys() == errors.keys() and not node.event("listens_locally")

@@ -3,11 +3,14 @@
 #include <system_error>
 
 #include "node/genesis_file.hpp"
+#include "node/private_file.hpp"
 #include "programs/jotchain/backup_writer.hpp"
 #include "programs/jotchain/common_options.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
 #include "programs/jotchain/output_folder.hpp"
+#include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 
 namespace programs {
@@ -53,6 +56,17 @@ void print_backup(const BackupOptions& options, const BackupResult& result) {
         print("Keep the passphrase and the recovery sheet in another place.");
 }
 
+/// From now on, the node counts the deposits for its own key as copies.
+void note_backup_of_data_keys(const std::string& home) {
+    const auto path = home + '/' + node::kBackedUpFile;
+    try {
+        if (!std::filesystem::exists(path)) store::write_file(path, "", 0600);
+    } catch (const std::system_error& error) {
+        print_error(std::string{"warning: The node does not learn of this backup: "} +
+                    error.what());
+    }
+}
+
 void make_backup(const BackupOptions& options) {
     const auto& home = options.common.home;
     require_keys_or_network(home);
@@ -65,6 +79,7 @@ void make_backup(const BackupOptions& options) {
                                           "it. Choose a directory on another disk."};
     require_empty_folder(options.folder, {}, "Choose a new directory for each backup.");
     const auto result = write_backup(home, options.folder, !options.without_segments);
+    if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home);
     print_backup(options, result);
     for (const auto& name : result.damaged_files)
         print_error("error: " + home + '/' + name +

@@ -80,12 +80,11 @@ void pin_block(const ChainPinOptions& options) {
     if (height && *height != block->height.value)
         throw UsageError{"This is the id of block " + std::to_string(*height) + ", not block " +
                          wanted + '.'};
-    node::PinnedBlock{dir, network}.write({block->height, block->id});
+    node::PinnedBlock{dir, network}.change({block->height, block->id});
     print("After its next start, the node accepts only chains that contain block " + wanted + '.' +
           (height ? "" : " It does not have this block yet and will request it from its peers."));
-    if (!height)
-        print("To leave a wrong final chain, the pinned block must not be higher than the last "
-              "final block of this node. See \"Two final chains\" in OPERATIONS.md.");
+    print("If it leaves blocks for this, it submits their transactions again. `jotchain status` "
+          "lists those that are no longer valid, and `jotchain resubmit` signs them again.");
 }
 
 }  // namespace
@@ -96,8 +95,7 @@ void add_chain_pin(CommandLine& line) {
          .summary = "Make a node accept only chains that contain this block.",
          .details =
              "Use this if nodes have different final blocks, and the operators have agreed on one "
-             "chain. Pin the block of that chain at the height of the last final block of this "
-             "node. The node must not be running.",
+             "chain. Pin the last final block of that chain. The node must not be running.",
          .example = "jotchain chain pin 812.0000003f…"});
     auto& options = command.make_options<ChainPinOptions>();
     command

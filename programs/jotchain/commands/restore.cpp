@@ -9,11 +9,13 @@
 
 #include "base/blocks_file.hpp"
 #include "node/genesis_file.hpp"
+#include "node/private_file.hpp"
 #include "node/restore_mark.hpp"
 #include "programs/jotchain/common_options.hpp"
 #include "programs/jotchain/config_file.hpp"
 #include "programs/jotchain/errors.hpp"
 #include "programs/jotchain/io.hpp"
+#include "programs/jotchain/key_files.hpp"
 #include "programs/jotchain/output_folder.hpp"
 #include "store/system_disk.hpp"
 
@@ -117,6 +119,7 @@ void restore_files(const RestoreOptions& options, const BackupManifest& manifest
         });
     output.sync();
     if (has_node_wallet) node::write_restore_mark(dir, {});
+    if (manifest.contains(kDataKeysFile)) dir.write_file(node::kBackedUpFile, "", 0600);
     output.keep();
     move_restored_files(home);
     give_files_to_owner(home);
@@ -148,7 +151,9 @@ void restore_backup(const RestoreOptions& options) {
           std::string{manifest.has_all_blocks ? "newer" : "older and the newer"} +
           " blocks from them.");
     if (has_wallet)
-        print("It mines and votes only after that. If no other node runs with a wallet, start "
+        print("It mines and votes only after that. A witness waits for the nodes of all members, "
+              "and `jotchain status` names those that are missing. If no other node runs with a "
+              "wallet, start "
               "it once with --only-member.");
 }
 

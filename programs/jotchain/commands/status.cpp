@@ -122,6 +122,7 @@ std::string describe_mining(const Json& status) {
     if (status.find("history") != nullptr) return "off: the history is not validated";
     if (!flag_of(status, "mine_option")) return "off";
     if (status.find("second_copy") != nullptr) return "off until `jotchain resume`";
+    if (status.find("clock_jump") != nullptr) return "off until the clock is set or confirmed";
     if (!flag_of(status, "may_mine")) return "off: the wallet may not mine the next block";
     if (flag_of(status, "mining"))
         return fmt::format("{} attempts/s at difficulty {}",
@@ -140,6 +141,8 @@ std::string describe_difficulty(const Json& status) {
 }
 
 std::string describe_clock(const Json& status) {
+    if (const Json* jump = status.find("clock_jump"))
+        return api::duration_text(number_of(*jump, "seconds")) + " ahead of the expected time";
     const auto error = number_of(status, "clock_error");
     if (error == 0) return "no difference from the other miners is known";
     return fmt::format("{} s {} the other miners", std::abs(error),
@@ -182,10 +185,11 @@ std::vector<std::string> describe_private_values(const Json& status) {
                                    "; this node may read " + (reads.empty() ? "none" : reads)};
     if (!flag_of(*held, "is_current"))
         lines.emplace_back("not shown until this node has caught up with the network");
-    for (const auto& [member, text] : {std::pair{"missing", "not delivered yet"},
-                                       {"only_here", "only on this node"},
-                                       {"cleared", "cleared, but not deleted yet"},
-                                       {"held_for_others", "kept encrypted for other members"}})
+    for (const auto& [member, text] :
+         {std::pair{"missing", "not delivered yet"},
+          {"only_here", "only on this node, or without a recoverable copy confirmed within a day"},
+          {"cleared", "cleared, but not deleted yet"},
+          {"held_for_others", "kept encrypted for other members"}})
         if (const auto number = number_of(*held, member); number > 0)
             lines.push_back(fmt::format("{} {}", number, text));
     lines.push_back(fmt::format("this node has deleted the values that were cleared up to block {}",

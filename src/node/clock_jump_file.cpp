@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/clock_jump_file.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+#include "api/time_text.hpp"
+#include "node/no_space.hpp"
+#include "store/data_dir.hpp"
+
+namespace node {
+
+std::optional<base::Time> ClockJumpFile::read_held_time(base::Time clock) const {
+    base::Time held;
+    base::Time shown;
+    if (!(std::ifstream{path_} >> held.seconds >> shown.seconds)) return std::nullopt;
+    return clock.seconds + engine::kJumpSecondsMax < shown.seconds ? std::nullopt
+                                                                   : std::optional{held};
+}
+
+bool ClockJumpFile::update(const engine::ClockGuard& guard, base::Time now) {
+    if (guard.jump() == 0) {
+        std::filesystem::remove(path_);
+        if (std::exchange(is_written_, false))
+            log_.write("clock_accepted", "The node relies on its clock again.");
+        return false;
+    }
+    if (is_written_) return !std::filesystem::exists(path_);
+    const base::Time clock{now.seconds + guard.jump()};
+    const auto text = guard.is_starting() ? ""
+                                          : std::to_string(now.seconds) + ' ' +
+                                                std::to_string(clock.seconds) + '\n';
+    is_written_ = write_if_space([&] { store::write_file(path_, text, 0600); });
+    if (is_written_)
+        log_.write("clock_jump",
+                   "The clock shows " + api::utc_text(clock) + ", but the node has expected " +
+                       api::utc_text(now) +
+                       ". It neither mines nor votes until the clock is set, or is confirmed by "
+                       "another member or with `jotchain resume`.",
+                   base::Json::object(), Level::warning);
+    return false;
+}
+
+}  // namespace node
