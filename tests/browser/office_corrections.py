@@ -69,6 +69,8 @@ submit_final(node, {"action": "set_roles", "wallet": WEN.id, "give": ["teacher"]
 page.go("#issue/17")
 page.click("Issue")
 wait_for_issued(page)
+page.go("#students/17")
+page.see("Valid", "aside")
 published = json.loads(node.cli("site", FOLDER / "site", "--json", "--no-record"))
 assert (published["issued"], published["outdated"]) == (1, 0), published
 

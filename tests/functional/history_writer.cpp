@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // jotchain_history_writer HOME [receipts|segment] writes a data directory with 62 blocks in
 // segments of 16, and with a base at block 40 or shortly before.  Each block from 3 to 50 changes
-// notes/k.
+// notes/k.  The last block is an hour old, so that nodes believe their clocks.
 //
 // With a second argument, the witness makes an invalid block final: block 21 has a wrong
 // `receipts_root`, or block 45 a wrong `segment`.  A node serves this chain, because it does not
 // validate saved blocks again.
+#include <ctime>
 #include <string_view>
 
 #include "chain/test_network.hpp"
@@ -42,7 +43,10 @@ class HistoryWriter {
             entries.push_back(net_.vote("founder", *tip_));
         if (height <= 50)
             entries.push_back(net_.tx("bob", height - 2, {chain::note(std::to_string(height))}));
-        tip_ = *chain::validate_block(tip_, net_.block_on(tip_, entries), net_.now, net_.cache);
+        const base::Time now{std::time(nullptr)};
+        const auto gap = height == 62 ? now.seconds - 3'600 - tip_->header().iat.seconds : 1;
+        tip_ = *chain::validate_block(tip_, net_.block_on(tip_, entries, "founder", gap), now,
+                                      net_.cache);
         auto header = tip_->header();
         if (fault_ == "receipts" && height == 21)
             header.receipts_root = {};

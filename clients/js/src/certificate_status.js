@@ -18,8 +18,24 @@ async function readRows(client, collection, keys) {
   return rows;
 }
 
-/** @param {T.CertificateRecord} record */
-const gradeKeys = ({courses, student}) => courses.map((course) => `${course}/${student}`);
+/**
+ * Returns a function that finds the grades of these certificates.  If an id contains a slash, the
+ * key COURSE/STUDENT can belong to another pair, so the node searches for such a grade.
+ * @param {Client} client @param {T.CertificateRecord[]} records
+ */
+async function readGrades(client, records) {
+  const pairs = records.flatMap(({courses, student}) => courses.map((course) => [course, student]));
+  const rows = [...(await readRows(client, "grades", pairs.map((pair) => pair.join("/")))).values()];
+  const unclear = pairs.filter((pair) => pair.join("").includes("/"));
+  for (const student of new Set(unclear.map(([, student]) => student)))
+    for await (const row of client.records("grades", {where: {student}, private: true}))
+      rows.push(row);
+  const byPair =
+    new Map(rows.map((row) => [JSON.stringify([row.value.course, row.value.student]), row]));
+  /** @param {T.CertificateRecord} record */
+  return ({courses, student}) =>
+    courses.map((course) => byPair.get(JSON.stringify([course, student])));
+}
 
 /**
  * Compares values, not digests: a corrected department gives the same name a new digest.
@@ -44,10 +60,9 @@ function compare({courses, shows}, [student, ...grades]) {
 export async function findOutdated(client, records) {
   const issued = records.filter(({state}) => state === "issued");
   const students = await readRows(client, "students", issued.map(({student}) => student));
-  const grades = await readRows(client, "grades", issued.flatMap(gradeKeys));
+  const gradesOf = await readGrades(client, issued);
   /** @param {T.CertificateRecord} record */
-  const rowsOf = (record) =>
-    [students.get(record.student), ...gradeKeys(record).map((key) => grades.get(key))];
+  const rowsOf = (record) => [students.get(record.student), ...gradesOf(record)];
   const changed =
     issued.filter((one) => rowsOf(one).some((row) => !row || row.height > one.proven));
   /** @type {Map<string, T.Correction[]>} */

@@ -167,7 +167,10 @@ export interface OpenTransaction extends Person {
 export interface OpenChange {
   id: string; actions: Action[]; height: number; iat: number; expires: number; needed: number;
   missing: number; proposer: Person; approvals: Person[]; waiting_for: Person[];
-  can_approve?: boolean; would_apply?: boolean; reason?: string;
+  can_approve?: boolean; would_apply?: boolean; reason?: string; warnings?: ChangeWarning[];
+}
+export interface ChangeWarning {
+  code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number;
 }
 export interface Attention {
   height: number; truncated?: boolean; changes: OpenChange[];

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node computes the warnings about a change (src/api/change_warnings.hpp).
-import type {OpenChange} from "jotchain/types";
+import type {ChangeWarning, OpenChange} from "jotchain/types";
 import {findChange, save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {linkTo} from "../state/router";
@@ -12,15 +12,12 @@ import {Sheet, showDialog} from "../ui/sheet";
 import {mayAdminister, nameMember} from "./common";
 import {showInvisible} from "./names";
 
-type Warning =
-  {code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number};
-
-const warningsOf = (change: OpenChange) => (change as {warnings?: Warning[]}).warnings ?? [];
+const warningsOf = (change: OpenChange) => change.warnings ?? [];
 
 export const isForbidden = (change: OpenChange) =>
   warningsOf(change).some((warning) => warning.forbids_approval);
 
-function translate({code, message, wallet = "", from = 0}: Warning) {
+function translate({code, message, wallet = "", from = 0}: ChangeWarning) {
   const texts = t.members.warnings;
   return Object.hasOwn(texts, code) ? texts[code](nameMember(wallet), formatDay(from))
     : ["", showInvisible(message)];
