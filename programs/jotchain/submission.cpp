@@ -72,28 +72,35 @@ class Submitter {
     }
     [[nodiscard]] bool has_time() const { return std::chrono::steady_clock::now() < deadline_; }
 
-    /// `name` is an id or WALLET@SEQ.  Returns nothing if the transaction is lost, or if the node
-    /// does not know it or cannot search for it.
-    [[nodiscard]] std::optional<Json> find_valid(const std::string& name) const {
+    /// `name` is an id or WALLET@SEQ.  Returns nothing if the node does not know the transaction,
+    /// or cannot search for it.
+    [[nodiscard]] std::optional<Json> find_known(const std::string& name) const {
         const auto reply = get_with_retries(full_url(url_, "/v1/transactions/" + name));
         if (is_absent(reply) || has_code(reply, "not_indexed") || has_code(reply, "bad_hex"))
             return std::nullopt;
-        auto found = read_reply(reply);
-        if (text_of(found, "status") == "lost") return std::nullopt;
-        return found;
+        return read_reply(reply);
     }
 
     std::optional<Submission> find_accepted(const std::vector<SignedAttempt>& attempts) const {
-        for (const auto& attempt : attempts)
-            if (!excluded_.contains(attempt.id))
-                if (const auto found = find_valid(attempt.id))
-                    return describe(acceptance_of(*found), attempt);
+        std::set<std::string> copies;  // of lost attempts, which `jotchain resubmit` may have made
+        for (const auto& attempt : attempts) {
+            const auto found =
+                excluded_.contains(attempt.id) ? std::nullopt : find_known(attempt.id);
+            if (!found) continue;
+            if (text_of(*found, "status") != "lost")
+                return describe(acceptance_of(*found), attempt);
+            if (found->find("sent_again")) copies.insert(text_of(*found, "sent_again"));
+        }
+        for (const auto& attempt : attempts) copies.erase(attempt.id);
+        if (!copies.empty())
+            throw_unconfirmed(*copies.begin(),
+                              "The actions were submitted again without this key.");
         return std::nullopt;
     }
 
     /// Returns another transaction that this key has signed with the number of the attempt.
     [[nodiscard]] std::optional<Json> find_rival(const SignedAttempt& attempt) const {
-        auto found = find_valid(wallet_ + '@' + std::to_string(attempt.seq));
+        auto found = find_known(wallet_ + '@' + std::to_string(attempt.seq));
         const auto tx = ledger::parse_tx(found ? text_of(*found, "token") : "");
         jose::Verifier verifier;
         const bool is_rival = tx && tx->seq == attempt.seq && tx->network == network_ &&

@@ -135,6 +135,12 @@ def a_repeat_applies_once(caller, other):
     waiting = {"action": changed, "key": f"{caller.name} waiting"}
     assert id_of(crash(caller, arrives=False, skip=50, **waiting)) in caller.run(node.api, fails=True, **waiting)
 
+    # The node reports that the attempt is lost, and that somebody has submitted its actions again.
+    resubmitted = {"action": changed, "key": f"{caller.name} resubmitted"}
+    lost = f"/v1/transactions/{id_of(crash(caller, arrives=False, **resubmitted))}"
+    proxy.answers[lost] = 200, json.dumps({"status": "lost", "sent_again": first}).encode()
+    assert first in caller.run(proxy.api, fails=True, **resubmitted)
+
     assert len(race(caller, other, **task("together"))) == 1
 
 

@@ -146,27 +146,30 @@ export class Submission {
   }
 
   /**
-   * Returns nothing if it is lost, or if the node does not know it or cannot search for it.
+   * Returns nothing if the node does not know the transaction, or cannot search for it.
    * @param {string} name @returns {Promise<Transaction | undefined>}
    */
-  async #findValid(name) {
-    const found = await this.#client.request(apiPath("transactions", name)).catch((error) => {
+  #findKnown(name) {
+    return this.#client.request(apiPath("transactions", name)).catch((error) => {
       if (!isAbsent(error) && !["not_indexed", "bad_hex"].includes(error.code)) throw error;
     });
-    return found?.status === "lost" ? undefined : found;
   }
 
   /** @param {Attempt[]} attempts @returns {Promise<Accepted | undefined>} */
   async #findAccepted(attempts) {
+    let copy;  // of a lost attempt, which `jotchain resubmit` may have made
     for (const {id, proposed} of attempts) {
-      const found = await this.#findValid(id);
-      if (found) return {id, private: found.private, ...proposed && {proposed}};
+      const found = await this.#findKnown(id);
+      if (found && found.status !== "lost")
+        return {id, private: found.private, ...proposed && {proposed}};
+      if (!attempts.some((own) => own.id === found?.sent_again)) copy ??= found?.sent_again;
     }
+    if (copy) throw new UnconfirmedError(copy);
   }
 
   /** Returns another transaction that this key has signed with the number. @param {Attempt} own */
   async #findRival({id, seq}) {
-    const found = await this.#findValid(`${(await this.#member()).id}@${seq}`);
+    const found = await this.#findKnown(`${(await this.#member()).id}@${seq}`);
     if (!found || await hashText(found.token) === id) return;
     const {payload, input, signature} = readToken(found.token, "transaction+jwt");
     if (payload.seq === seq && payload.aud === await this.#client.networkId() &&

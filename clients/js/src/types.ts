@@ -91,7 +91,7 @@ export interface Receipt {
 export interface Transaction {
   id: string; token: string; status: "pending" | "in_block" | "lost"; final: boolean;
   block?: string; height?: number; shared?: boolean; receipt?: Receipt; failure?: Failure;
-  reason?: string; private?: "saved" | "only_here";
+  reason?: string; sent_again?: string; private?: "saved" | "only_here";
 }
 export interface FollowOptions extends Abortable {
   /** The default is "final".  "block" waits for a block that is not only on this node. */

@@ -44,9 +44,8 @@ class Submission:
             attempts = [one for one in self._log.read() if one["id"] not in self._excluded] if self._log else []
             # An attempt that arrives after this request has this number, or the search finds it.
             member = self._member()
-            for attempt in attempts:
-                if found := self._find_valid(attempt["id"]):
-                    return {name: found[name] for name in ("id", "status", "private") if name in found}
+            if accepted := self._find_accepted(attempts):
+                return accepted
             if all(self._is_excluded(attempt, member) for attempt in attempts) and (answer := self._send(member)):
                 return answer
 
@@ -57,19 +56,29 @@ class Submission:
     def _has_time(self) -> bool:
         return time.monotonic() < self._deadline
 
-    def _find_valid(self, name: str) -> Document | None:
-        """Returns None if the transaction is lost, or if the node does not know it or cannot search for it."""
+    def _find_known(self, name: str) -> Document | None:
+        """Returns None if the node does not know the transaction, or cannot search for it."""
         try:
             found: Document = self._client.request(api_path("transactions", name))
         except ApiError as error:
             if error.is_absent or error.code in ("not_indexed", "bad_hex"):
                 return None
             raise
-        return None if found["status"] == "lost" else found
+        return found
+
+    def _find_accepted(self, attempts: list[Attempt]) -> Document | None:
+        copies = set()  # of lost attempts, which `jotchain resubmit` may have made
+        for found in filter(None, (self._find_known(attempt["id"]) for attempt in attempts)):
+            if found["status"] != "lost":
+                return {name: found[name] for name in ("id", "status", "private") if name in found}
+            copies.add(found.get("sent_again"))
+        if others := copies - {None, *(attempt["id"] for attempt in attempts)}:
+            raise UnconfirmedError(others.pop())
+        return None
 
     def _find_rival(self, attempt: Attempt, member: Document) -> Document | None:
         """Returns another transaction that this key has signed with the number of the attempt."""
-        found = self._find_valid(f"{member['id']}@{attempt['seq']}")
+        found = self._find_known(f"{member['id']}@{attempt['seq']}")
         if not found or sha256(found["token"]).hex() == attempt["id"]:
             return None
         claims, (text, _, signature) = read_token(found["token"], "transaction+jwt")[1], found["token"].rpartition(".")
