@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Signs and sends actions so that they apply once.  docs/API.md, "Exactly once", has the rules.
-/** @import {Attempt} from "./attempts.js" */
 /** @import {Client} from "./client.js" */
 /** @import {Wallet} from "./wallet.js" */
-/** @import {Accepted, Action, SubmitOptions, Transaction} from "./types.js" */
+/** @import {Accepted, Action, SubmitOptions} from "./types.js" */
 import {isProtocolAction, proposeChange} from "./actions.js";
-import {openAttemptLog} from "./attempts.js";
+import {AttemptLog} from "./attempts.js";
 import {joinSdJwt} from "./disclosures.js";
 import {hashText, randomBytes} from "./encoding.js";
 import {
   ApiError, ArgumentError, FunctionChangedError, InputError, NetworkError, RefusedError,
   UnconfirmedError, VerificationError, isAbsent,
 } from "./errors.js";
+import {findRival} from "./rivals.js";
 import {Sealer} from "./schema.js";
-import {CLOCK_TOLERANCE_SECONDS, nowSeconds, sleep} from "./time.js";
-import {isSignedBy, readToken, signingInput} from "./tokens.js";
+import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
+import {signingInput} from "./tokens.js";
 import {apiPath} from "./transport.js";
 
 const ACTIONS_MAX = 64;
@@ -22,7 +22,6 @@ const LIFETIME_SECONDS = 86_400;
 const NONCE_CHARACTERS = 24;  // of two bits each
 /** For how long a submission competes for a number, or waits until an attempt is excluded. */
 const SUBMISSION_MS = 120_000;
-const POLL_SECONDS = 0.5;
 
 /** Nothing would seal the action of a contract inside a change. @param {Action} proposal */
 function checkProposal(proposal) {
@@ -105,128 +104,47 @@ async function signUnique(wallet, payload) {
   return `${input}.${await wallet.signText(input)}`;
 }
 
-/** One call of `Wallet.submit`. */
-export class Submission {
-  #client;
-  #wallet;
-  #options;
-  #deadline = Date.now() + SUBMISSION_MS;
-  /** The ids of attempts that can never apply. */
-  #excluded = new Set();
-  /** @type {Awaited<ReturnType<typeof openAttemptLog>> | undefined} */
-  #log;
-
-  /** @param {Client} client @param {Wallet} wallet @param {SubmitOptions} options */
-  constructor(client, wallet, options) {
-    this.#client = client;
-    this.#wallet = wallet;
-    this.#options = options;
-  }
-
-  /** @param {Action[]} actions @returns {Promise<Accepted>} */
-  async run(actions) {
-    const {idempotencyKey: key, attemptStore, seq} = this.#options;
-    if (key !== undefined) {
-      if (seq !== undefined) throw new InputError("Pass either `seq` or `idempotencyKey`.");
-      const network = await this.#client.networkId(), wallet = (await this.#member()).id;
-      this.#log = await openAttemptLog({network, wallet, key, actions}, attemptStore);
-    }
-    for (;;) {
-      const attempts = (await this.#log?.read() ?? []).filter(({id}) => !this.#excluded.has(id));
-      // An attempt that arrives after this request has this number, or the search finds it.
-      const next = seq ?? (await this.#member()).next_seq;
-      const accepted = await this.#findAccepted(attempts) ??
-        (await this.#areExcluded(attempts, next) && await this.#sealAndSend(actions, next));
-      if (accepted) return accepted;
-    }
-  }
-
-  #member() {
-    return this.#client.member(this.#wallet.keyId);
-  }
-
-  /**
-   * Returns nothing if the node does not know the transaction, or cannot search for it.
-   * @param {string} name @returns {Promise<Transaction | undefined>}
-   */
-  #findKnown(name) {
-    return this.#client.request(apiPath("transactions", name)).catch((error) => {
-      if (!isAbsent(error) && !["not_indexed", "bad_hex"].includes(error.code)) throw error;
-    });
-  }
-
-  /** @param {Attempt[]} attempts @returns {Promise<Accepted | undefined>} */
-  async #findAccepted(attempts) {
-    let copy;  // of a lost attempt, which `jotchain resubmit` may have made
-    for (const {id, proposed} of attempts) {
-      const found = await this.#findKnown(id);
-      if (found && found.status !== "lost")
-        return {id, private: found.private, ...proposed && {proposed}};
-      if (!attempts.some((own) => own.id === found?.sent_again)) copy ??= found?.sent_again;
-    }
-    if (copy) throw new UnconfirmedError(copy);
-  }
-
-  /** Returns another transaction that this key has signed with the number. @param {Attempt} own */
-  async #findRival({id, seq}) {
-    const found = await this.#findKnown(`${(await this.#member()).id}@${seq}`);
-    if (!found || await hashText(found.token) === id) return;
-    const {payload, input, signature} = readToken(found.token, "transaction+jwt");
-    if (payload.seq === seq && payload.aud === await this.#client.networkId() &&
-      await isSignedBy(this.#wallet.jwk, input, signature)) return found;
-  }
-
-  /**
-   * Returns whether no attempt can apply together with a transaction with the number `next`, or
-   * false if that will be known soon.  An attempt may be waiting on another node.
-   * @param {Attempt[]} attempts @param {number} next
-   */
-  async #areExcluded(attempts, next) {
-    for (const attempt of attempts) {
-      if (attempt.seq === next || (attempt.seq > next && attempt.exp < nowSeconds())) continue;
-      const rival = attempt.seq < next ? await this.#findRival(attempt) : undefined;
-      if (!rival || (!rival.final && Date.now() > this.#deadline))
-        throw new UnconfirmedError(attempt.id);
-      if (!rival.final) return sleep(POLL_SECONDS, this.#options.signal).then(() => false);
-      this.#excluded.add(attempt.id);
-    }
-    return true;
-  }
-
-  /** @param {Action[]} actions @param {number} seq @returns {Promise<Accepted | undefined>} */
-  async #sealAndSend(actions, seq) {
-    const {orPropose, signal, functions} = this.#options;
-    const {sealed, disclosures} = await sealActions(this.#client, actions, functions);
-    const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS;
-    const claims = {aud: await this.#client.networkId(), seq, iat, exp: iat + LIFETIME_SECONDS};
-    signal?.throwIfAborted();  // A transaction that was sent cannot be cancelled.
-    try {
-      return await this.#send({...claims, actions: sealed}, disclosures, false);
-    } catch (error) {
-      if (!(orPropose && error instanceof ApiError && error.code === "needs_approval")) throw error;
-      const proposal = checkProposal(proposeChange(sealed));
-      return this.#send({...claims, actions: [proposal]}, disclosures, true);
-    }
-  }
+/**
+ * @param {Client} client @param {Wallet} wallet @param {Action[]} actions
+ * @param {SubmitOptions} options @returns {Promise<Accepted>}
+ */
+export async function signAndSubmit(client, wallet, actions, options) {
+  const {orPropose, signal, onSigned, functions, idempotencyKey} = options;
+  const deadline = Date.now() + SUBMISSION_MS;
+  const log = idempotencyKey === undefined ? undefined
+    : await AttemptLog.open(client, wallet, actions, options);
 
   /**
    * Returns nothing if another program was faster.
-   * @param {{seq: number, exp: number, actions: Action[]}} payload @param {string[]} disclosures
-   * @param {boolean} proposed @returns {Promise<Accepted | undefined>}
+   * @param {Action[]} actions @param {string[]} disclosures @param {number} seq
+   * @returns {Promise<Accepted | undefined>}
    */
-  async #send(payload, disclosures, proposed) {
-    const token = await signUnique(this.#wallet, payload);
-    const attempt = {id: await hashText(token), seq: payload.seq, exp: payload.exp, proposed};
-    if (await this.#log?.add(attempt) === false) return;
-    await this.#options.onSigned?.(attempt.id);
+  const send = async (actions, disclosures, seq, proposed = false) => {
+    const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS, exp = iat + LIFETIME_SECONDS;
+    const token = await signUnique(wallet, {aud: await client.networkId(), seq, iat, exp, actions});
+    signal?.throwIfAborted();  // A transaction that was sent cannot be cancelled.
+    const attempt = {id: await hashText(token), seq, exp, proposed};
+    if (await log?.add(attempt) === false) return;
+    await onSigned?.(attempt.id);
     try {
-      return {...await sendTransaction(this.#client, token, disclosures), ...proposed && {proposed}};
+      return {...await sendTransaction(client, token, disclosures), ...proposed && {proposed}};
     } catch (error) {
       const {code} = Object(error instanceof UnconfirmedError ? error.cause : error);
-      const mayMoveOn = this.#options.seq === undefined && Date.now() < this.#deadline;
-      if (code !== "seq_used" || !mayMoveOn || !await this.#findRival(attempt).catch(() => {}))
-        throw error;
-      this.#excluded.add(attempt.id);
+      if (code !== "seq_used" || options.seq !== undefined || Date.now() > deadline ||
+        !await findRival(client, wallet, attempt).catch(() => {})) throw error;
+      log?.excluded.add(attempt.id);
     }
+  };
+
+  for (;;) {
+    const earlier = await log?.review(deadline, signal);
+    if (typeof earlier === "object") return earlier;
+    const {sealed, disclosures} = await sealActions(client, actions, functions);
+    const seq = options.seq ?? earlier ?? (await client.member(wallet.keyId)).next_seq;
+    const accepted = await send(sealed, disclosures, seq).catch((error) => {
+      if (!(orPropose && error instanceof ApiError && error.code === "needs_approval")) throw error;
+      return send([checkProposal(proposeChange(sealed))], disclosures, seq, true);
+    });
+    if (accepted) return accepted;
   }
 }

@@ -3,7 +3,7 @@
 /** @import {Action, Login, PublicKey, Signer, SubmitOptions} from "./types.js" */
 import {toBase64url, toBytes} from "./encoding.js";
 import {InputError} from "./errors.js";
-import {Submission} from "./submit.js";
+import {signAndSubmit} from "./submit.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
 import {RS256, signingInput} from "./tokens.js";
 
@@ -63,6 +63,6 @@ export class Wallet {
 
   /** @param {Client} client @param {Action[]} actions @param {SubmitOptions} options */
   submit(client, actions, options = {}) {
-    return new Submission(client, this, options).run(actions);
+    return signAndSubmit(client, this, actions, options);
   }
 }
