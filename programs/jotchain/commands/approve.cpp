@@ -35,7 +35,7 @@ void approve(const ApproveOptions& options) {
                          change.id + "`."};
     const auto signer = open_wallet(common);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
-    const auto accepted = submit_token(url, sign_transaction(*signer, url, {action}));
+    const auto accepted = submit_transaction(*signer, url, {action});
     wait_for_block(url, text_of(accepted, "id"), WaitOptions{}.block_seconds);
     report_change(url, change.id, "Approved.", common.json);
 }
