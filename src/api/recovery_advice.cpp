@@ -33,7 +33,8 @@ std::string block_text(base::Height height, const base::BlockId& id) {
 }  // namespace
 
 std::string clock_jump_advice(const engine::View& view) {
-    if (view.clock_jump == 0) return {};
+    // Newer blocks are likely to confirm the time.
+    if (view.clock_jump == 0 || view.is_catching_up || view.is_downloading) return {};
     return "The clock of this machine shows " + utc_text({view.now.seconds + view.clock_jump}) +
            ", which is " + duration_text(view.clock_jump) +
            " later than this node has expected. Either the clock has jumped, or the node was off "

@@ -277,7 +277,7 @@ bool Sync::begin_search(const Turn& turn) {
 Sync::Step Sync::begin(const Turn& turn) {
     const auto& [peer, download, hello, chain, now] = turn;
     if (begin_search(turn)) {
-        // If headers of this peer were known, more of them may follow.
+        // The download that the search interrupts begins again afterwards.
         if (!download.locator.empty()) download.reasons.hello = true;
         download.locator = locator_of(chain);
     }

@@ -32,13 +32,14 @@ bool ClockJumpFile::update(const engine::ClockGuard& guard, base::Time now) {
                                           : std::to_string(now.seconds) + ' ' +
                                                 std::to_string(clock.seconds) + '\n';
     is_written_ = write_if_space([&] { store::write_file(path_, text, 0600); });
-    if (is_written_)
-        log_.write("clock_jump",
-                   "The clock shows " + api::utc_text(clock) + ", but the node has expected " +
-                       api::utc_text(now) +
-                       ". It neither mines nor votes until the clock is set, or is confirmed by "
-                       "another member or with `jotchain resume`.",
-                   base::Json::object(), Level::warning);
+    if (!is_written_) return false;
+    const auto cause = guard.is_starting()
+                           ? "The last block is " + api::duration_text(guard.jump()) + " old."
+                           : "The clock has jumped to " + api::utc_text(clock) + '.';
+    log_.write("clock_jump",
+               cause + " The node neither mines nor votes until a newer block, another member or "
+                       "`jotchain resume` confirms the time, or the clock is set back.",
+               base::Json::object(), guard.is_starting() ? Level::info : Level::warning);
     return false;
 }
 

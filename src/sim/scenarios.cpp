@@ -226,8 +226,7 @@ const std::vector<Scenario>& scenarios() {
          four,
          votes_for_both},
         {"from_backup",
-         "the network splits, and 1 of 4 witnesses restarts in the other part with an old "
-         "`votes.json` or none",
+         "the network splits, and 1 of 4 witnesses is restored or rolled back in the other part",
          {0, 1, 2, 3, 4},
          four,
          from_backup},
