@@ -48,7 +48,9 @@ class ChainApi {
     }
     std::string read_attention() {
         ledger::ValidationCache cache;
-        return api::answer_attention("", *view_, view_->tip->header().iat, {}, cache, refusals_)
+        api::KeyReplacements replacements;
+        return api::answer_attention("", *view_, view_->tip->header().iat, {}, cache, refusals_,
+                                     replacements)
             .body;
     }
 
