@@ -65,6 +65,13 @@ bool is_without_use(const lt::error_code& why) {
            why == lt::errors::timed_out_no_interest || why == lt::errors::timed_out_no_request;
 }
 
+/// Renames the member `p` in libtorrent's receive buffer, which libtorrent reads after its plugins.
+void hide_port(const lt::bdecode_node& handshake) {
+    for (int index = 0; index < handshake.dict_size(); ++index)
+        if (const auto key = handshake.dict_at(index).first; key == "p")
+            *const_cast<char*>(key.data()) = '_';
+}
+
 }  // namespace
 
 /// A connection of the genesis torrent.  It is up as soon as the TLS handshake is complete.
@@ -199,7 +206,8 @@ bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
 ///
 /// libtorrent closes an incoming connection if there is another one with the same address and port.
 /// But all nodes behind one NAT may name the same port, and a malicious node can name any port.
-/// libtorrent does not compare the port if it is already set.
+/// So libtorrent must not learn a port that is already known.  Two entries of its peer list must
+/// not get the same port either: it would free the wrong one when a connection ends.
 void GossipPeer::set_listening_address(const lt::bdecode_node& handshake) {
     auto listening = connection_.remote();
     const auto port = handshake.dict_find_int_value("p", 0);
@@ -207,9 +215,7 @@ void GossipPeer::set_listening_address(const lt::bdecode_node& handshake) {
     const bool is_known = std::ranges::any_of(
         state_->listening, [&](const auto& other) { return other.second == listening; });
     state_->listening[id_] = listening;
-    const auto native = connection_.native_handle();
-    if (is_known && native && native->peer_info_struct() != nullptr)
-        native->peer_info_struct()->port = listening.port();
+    if (is_known) hide_port(handshake);
 }
 
 void GossipPeer::go_up() {
