@@ -64,6 +64,8 @@ def run_faults(members: list[Member], writers: Writers, seed: int, count: int) -
 def keep_files(members: list[Member]) -> None:
     """The harness would delete them."""
     for member in members:
+        if (status := member.node.process.poll()) is not None:
+            print(f"{member.name} has ended with the status {status}.")
         with contextlib.suppress(AssertionError, OSError):
             for advice in member.node.status()["advice"]:
                 print(f"{member.name} says: {advice}")
@@ -83,13 +85,14 @@ def run_series(seed: int, count: int) -> bool:
     except (AssertionError, OSError) as error:
         print(f"FAILED: The network has not recovered: {error}")
         has_recovered = False
-        with contextlib.suppress(AssertionError, OSError):  # pending writes would count as lost
-            wait_until_idle([member.node for member in members], seconds=6)
-    result = audit((member for member in members if member.node.process.poll() is None), writers.acknowledged)
+    running = [member for member in members if member.node.process.poll() is None]
+    with contextlib.suppress(AssertionError):  # pending writes would count as lost
+        wait_until_idle([member.node for member in running], seconds=6)
+    result = audit(running, writers.acknowledged)
     for title, keys in ("Lost", result.lost), ("Applied twice", result.twice):
         if keys:
             print(f"{title}: {', '.join(sorted(keys)[:KEYS_SHOWN_MAX])}")
-    has_passed = has_recovered and not result.lost and not result.twice
+    has_passed = has_recovered and running == members and not result.lost and not result.twice
     if not has_passed:
         keep_files(members)
     print(f"acknowledged writes: {len(writers.acknowledged)}, lost: {len(result.lost)}, "
