@@ -107,7 +107,7 @@ TEST(Advice, names_each_problem) {
          [](TestNode& n) {
              n.view.members[{1}] = {};
              n.view.best_peer_height.value += 5;
-             n.refuse(base::Fault::below_final, 5);
+             n.view.conflicts[{1}] = {{0}, {base::sha256("another block")}};
          },
          "may have two final chains"},
         {"replication",

@@ -24,8 +24,9 @@ bool ForkSearch::read_header(const chain::BlockToken& token, const chain::Chain&
     const ledger::Checkpoint block{token.header.height, token.id};
     const ledger::Checkpoint parent{{block.height.value - 1}, token.header.prev};
     const auto is_ours = [&](const ledger::Checkpoint& other) {
-        return other.height.value >= 0 && other.height <= tip.height() &&
-               !is_before_snapshot(chain, other.height) && tip.id_at(other.height) == other.id;
+        if (other.height.value <= 0) return other == ledger::Checkpoint{{0}, chain.genesis()->id()};
+        return other.height <= tip.height() && !is_before_snapshot(chain, other.height) &&
+               tip.id_at(other.height) == other.id;
     };
     if (last_ ? *last_ != parent : !is_ours(parent)) return false;
     last_ = block;

@@ -267,7 +267,8 @@ TEST_F(PrivateData, a_member_without_the_role_forwards_the_request_of_a_new_read
     connect(founder, bob);
     connect(alice, bob);
     EXPECT_EQ(alice->count, 1);
-    EXPECT_EQ(bob->deposits, 0);
+    // Alice cannot know who has answered, so she deposits the value for both readers.
+    EXPECT_EQ(bob->deposits, 2);
     EXPECT_FALSE(have_seen.contains("bob"));
 }
 

@@ -27,7 +27,7 @@ constexpr RulesWithoutVector kRulesWithoutVector[]{
     {"1.01", "invalid hex in a token breaks the rule of its member (2.06, 3.02)"},
     {"1.09 1.10 1.11 1.12", "torrents, links and messages are neither tokens nor blocks"},
     {"2.11 2.12", "the encryption of key files uses random numbers"},
-    {"2.15 4.08 4.09 4.10 4.11 6.05", "policy of a node"},
+    {"2.15 4.08 4.09 4.10 4.11 4.12 4.13 6.05", "policy of a node"},
 };
 
 void check_rules(VectorFiles& out) {
