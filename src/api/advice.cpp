@@ -260,7 +260,8 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.has_locked_values)
         add("This node has run with a wallet before, and may have private values. Without the "
             "wallet, it can neither serve nor delete them. Restart it with --member, --vote or "
-            "--mine. If it is no longer the node of a member, delete its file private.log.");
+            "--mine. If it is no longer the node of a member, delete private.log, private.jwe and "
+            "their backups.");
     add(view.clock_jump > 0 ? clock_jump_advice(view) : clock_advice(view));
     if (!info.tls.problem.empty())
         add("Repair the files of the API's certificate: " + info.tls.problem +
@@ -284,8 +285,12 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     const auto peers = peer_advice(view, info);
     add(peers);
     const bool has_conflict = !view.conflicts.empty() && !view.is_catching_up;
+    if (const auto pin = missing_pin_advice(view); !pin.empty()) {
+        add(pin);
+        return sentences;
+    }
     const auto sync = has_conflict ? "" : sync_advice(view, info);
-    add(sync.empty() ? missing_pin_advice(view) : sync);
+    add(sync);
     // Right after the start and during synchronisation, the votes may just not have arrived.
     const bool is_connecting = view.ready_peers == 0 && !info.alone && peers.empty();
     if (sync.empty() && !is_connecting) add(finality_advice(view, info));
@@ -294,7 +299,8 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (!view.equivocations.empty())
         add("A witness has voted for two conflicting chains. To remove it from the witnesses, take "
             "the two votes from `finality.evidence` in the output of `jotchain status --json`, and "
-            "run `jotchain submit` with {\"action\":\"evidence\",\"votes\":[VOTE,VOTE]}.");
+            "run `jotchain submit` with {\"action\":\"evidence\",\"votes\":[VOTE,VOTE]}. "
+            "If you have resolved two final chains with a pin, restart this node instead.");
     add(pending_advice(view, info));
     add(copies_advice(view));
     return sentences;

@@ -77,10 +77,11 @@ std::string why_not_ready(const engine::View& view, const NodeInfo& info) {
         return "The witnesses have voted for a chain without the last final block of this node.";
     if (view.clock_error != 0) return engine::describe_clock_error(view.clock_error);
     if (view.ready_peers == 0 && !needs_no_peer(view, info)) return "No peer is connected.";
-    if (is_behind_peers(view, info))
-        return "The node is catching up: it has block " + std::to_string(view.tip->height().value) +
-               " of " + std::to_string(view.best_peer_height.value) + '.';
-    return {};
+    if (!is_behind_peers(view, info)) return {};
+    if (!view.conflicts.empty() && !view.is_catching_up)
+        return "The peers have a longer chain with other final blocks.";
+    return "The node is catching up: it has block " + std::to_string(view.tip->height().value) +
+           " of " + std::to_string(view.best_peer_height.value) + '.';
 }
 
 }  // namespace
@@ -97,7 +98,9 @@ Response health_response(const NodeInfo& info) {
 Response readiness_response(const engine::View& view, const NodeInfo& info) {
     if (const auto reason = why_not_ready(view, info); !reason.empty()) return check_fails(reason);
     return check_passes("The node has block " + std::to_string(view.tip->height().value) +
-                        " and takes transactions.");
+                        (view.is_unfinal_memory_full
+                             ? ", and takes only transactions that restore finality."
+                             : " and takes transactions."));
 }
 
 }  // namespace api

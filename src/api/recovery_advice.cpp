@@ -60,7 +60,8 @@ std::string missing_pin_advice(const engine::View& view) {
     if (!view.missing_pin || view.is_catching_up || view.is_downloading) return {};
     return "This node has not got its pinned block " +
            block_text(view.missing_pin->height, view.missing_pin->id) +
-           " yet. Make sure that a node with this block is connected. If the pin is wrong, pin "
+           " yet, and does not mine. Make sure that a node with this block is connected. If the "
+           "pin is wrong, pin "
            "another block, or stop the node and delete pinned.json.";
 }
 

@@ -12,7 +12,7 @@ namespace {
 
 chain::Chain open_chain(const Options& options, chain::ValidBlockPtr genesis) {
     chain::Chain chain{std::move(genesis), options.pinned};
-    if (options.pinned_fork) chain.pin(*options.pinned_fork);
+    for (const auto& block : options.further_pins) chain.pin(block);
     if (options.saved) chain.resume_at(options.saved);
     return chain;
 }

@@ -40,7 +40,7 @@ struct Options {
     /// Set after a restore from a backup: the votes that earlier starts have found since then.
     std::optional<VoteMemory> restored = std::nullopt;
     bool is_only_member = false;                                                // see VoteRecovery
-    std::optional<ledger::Checkpoint> pinned_fork = std::nullopt;               // see PinFork
+    std::vector<ledger::Checkpoint> further_pins = {};                          // see PinFork
     std::optional<base::Time> held_time = std::nullopt;                         // see ClockGuard
     std::int64_t unfinal_bytes_max = std::numeric_limits<std::int64_t>::max();  // see UnfinalMemory
 };

@@ -39,7 +39,8 @@ MinerPolicy::Situation Mining::read_situation() const {
             .finality_pending = is_finality_pending(chain_, voting_.keys(), cache_),
             .pending_gas = pool_.gas(),
             .revision = {pool_.revision(), chain_.votes().size()},
-            .is_paused = pauses_.any()};
+            // No new block can lead to a pinned one.
+            .is_paused = pauses_.any() || chain_.missing_pin().has_value()};
 }
 
 }  // namespace engine

@@ -30,6 +30,11 @@ engine::Event event_of(engine::Ticket ticket, const api::ExportBlocks& request) 
     return engine::ExportRequested{ticket, request.from, request.to};
 }
 
+bool has_other_block(const chain::ValidBlock& tip, const ledger::Checkpoint& block) {
+    return block.height <= tip.height() && block.height >= tip.first_height() &&
+           tip.id_at(block.height) != block.id;
+}
+
 }  // namespace
 
 Loop::Loop(LastingParts node, Network& network, Storage& storage, const GenesisBlocks& first_blocks)
@@ -60,9 +65,10 @@ engine::Options Loop::engine_options() {
     to.is_only_member = options.only_member;
     to.held_time = clock_jump_.read_held_time(wall_clock());
     to.unfinal_bytes_max = options.unfinal_limit << 20;
+    to.further_pins = pinned_.read_earlier();
     if (!pinned_.is_new()) {
         to.pinned = pinned_.read();
-        to.pinned_fork = pinned_.read_fork();
+        if (const auto fork = pinned_.read_fork()) to.further_pins.push_back(*fork);
     }
     if (key && options.data_keys != nullptr) {
         to.exchange = exchange_ = std::make_shared<private_data::Exchange>(
@@ -95,10 +101,7 @@ void Loop::run() {
     try {
         restore();
         if (is_ending()) return;
-        if (pinned_.is_new()) {
-            if (const auto block = pinned_.read()) leave_chain(*block);
-            return pinned_.end_change();
-        }
+        if (pinned_.is_new()) return take_new_pin();
         serve();
         if (!fork_) return;
         leave_chain(*fork_);
@@ -108,12 +111,25 @@ void Loop::run() {
     }
 }
 
+void Loop::take_new_pin() {
+    const auto& tip = *driver_.engine().chain().tip();
+    auto last_kept = tip.height();
+    if (const auto block = pinned_.read(); block && has_other_block(tip, *block)) {
+        leave_chain(*block);
+        last_kept = {block->height.value - 1};
+    }
+    auto earlier = pinned_.read_earlier();
+    std::erase_if(earlier, [&](const ledger::Checkpoint& block) {
+        return block.height > last_kept || has_other_block(tip, block);
+    });
+    write_when_possible([&] { pinned_.write_earlier(earlier); });
+    pinned_.end_change();
+}
+
 /// Prepares a start at which this block is pinned.
 void Loop::leave_chain(const ledger::Checkpoint& block) {
     const auto& tip = *driver_.engine().chain().tip();
-    if (block.height > tip.height() || block.height < tip.first_height() ||
-        tip.id_at(block.height) == block.id)
-        return;
+    if (!has_other_block(tip, block)) return;
     std::size_t count = 0;
     write_when_possible([&] {
         count = abandoned_file_.add_blocks(tip, std::max(block.height, tip.first_height().next()));

@@ -99,6 +99,7 @@ class Loop final : engine::Host {
     void restore();
     void serve();
     void keep_pending();
+    void take_new_pin();
     void leave_chain(const ledger::Checkpoint& block);
     void check_clock();
     void update_circumstances();

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/pinned_block.hpp"
 
+#include <algorithm>
+#include <span>
+#include <sstream>
 #include <stdexcept>
 
 #include "node/checked_json.hpp"
@@ -14,8 +17,10 @@ namespace {
 constexpr const char* kPinnedFile = "pinned.json";
 constexpr const char* kPinnedCopy = "pinned.copy.json";
 constexpr const char* kPinnedFork = "pinned.fork.json";
+constexpr const char* kPinnedEarlier = "pinned.earlier.txt";
 constexpr const char* kPinnedMark = "pinned.new";
 constexpr std::size_t kPinnedBytesMax = 4'096;
+constexpr std::size_t kEarlierPinsMax = 256;
 
 std::optional<ledger::Checkpoint> parse_block(const Json& json) {
     if (!base::has_members(json, {"height", "id", "network"})) return std::nullopt;
@@ -62,7 +67,40 @@ std::string PinnedBlock::text_of(const ledger::Checkpoint& block) const {
         {{"height", block.height.value}, {"id", block.id.hex()}, {"network", network_.hex()}}));
 }
 
+std::optional<ledger::Checkpoint> PinnedBlock::block_in(std::string_view text) const {
+    const auto json = parse_checked_json(text);
+    const auto block = json ? parse_block(*json) : std::nullopt;
+    return block && *json->find("network") == Json{network_.hex()} ? block : std::nullopt;
+}
+
+std::optional<ledger::Checkpoint> PinnedBlock::read_if_intact(const char* file) const {
+    return block_in(dir_.read_file(file, kPinnedBytesMax).value_or(""));
+}
+
+std::vector<ledger::Checkpoint> PinnedBlock::read_earlier() const {
+    std::vector<ledger::Checkpoint> blocks;
+    std::istringstream lines{
+        dir_.read_file(kPinnedEarlier, kEarlierPinsMax * kPinnedBytesMax).value_or("")};
+    for (std::string line; std::getline(lines, line);)
+        if (const auto block = block_in(line)) blocks.push_back(*block);
+    return blocks;
+}
+
+void PinnedBlock::write_earlier(const std::vector<ledger::Checkpoint>& blocks) const {
+    if (blocks.empty()) return dir_.remove_file(kPinnedEarlier);
+    std::string text;
+    for (const auto& block : std::span{blocks}.last(std::min(blocks.size(), kEarlierPinsMax)))
+        text += text_of(block) + '\n';
+    dir_.write_file(kPinnedEarlier, text, 0600);
+}
+
 void PinnedBlock::change(const ledger::Checkpoint& block) const {
+    if (const auto old = read_if_intact(kPinnedFile); old && !is_new()) {
+        auto earlier = read_earlier();
+        if (const auto fork = read_fork()) earlier.push_back(*fork);
+        earlier.push_back(*old);
+        write_earlier(earlier);
+    }
     dir_.write_file(kPinnedMark, "", 0600);
     write(block);
 }
@@ -74,11 +112,14 @@ bool PinnedBlock::is_new() const {
 void PinnedBlock::end_change() const { dir_.remove_file(kPinnedMark); }
 
 std::optional<ledger::Checkpoint> PinnedBlock::read_fork() const {
-    const auto json = parse_checked_json(dir_.read_file(kPinnedFork, kPinnedBytesMax).value_or(""));
-    return json && read() ? parse_block(*json) : std::nullopt;
+    return read() ? read_if_intact(kPinnedFork) : std::nullopt;
 }
 
 void PinnedBlock::write_fork(const ledger::Checkpoint& block) const {
+    auto earlier = read_earlier();
+    if (const auto fork = read_fork()) earlier.push_back(*fork);
+    std::erase_if(earlier, [&](const auto& other) { return other.height >= block.height; });
+    write_earlier(earlier);
     dir_.write_file(kPinnedFork, text_of(block), 0600);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <optional>
+#include <vector>
 
 #include "base/id.hpp"
 #include "ledger/vote.hpp"
@@ -33,6 +34,10 @@ class PinnedBlock {
     /// finds it again.
     [[nodiscard]] std::optional<ledger::Checkpoint> read_fork() const;
     void write_fork(const ledger::Checkpoint& block) const;
+    /// Earlier pins and forks that are still in the chain.  blocks.log keeps the branches that the
+    /// node has left, so without these a rebuild would return to one of them.
+    [[nodiscard]] std::vector<ledger::Checkpoint> read_earlier() const;
+    void write_earlier(const std::vector<ledger::Checkpoint>& blocks) const;
     /// Returns the block with which the stored chain must agree at this start.
     [[nodiscard]] std::optional<ledger::Checkpoint> read_for_store() const;
     /// Pins the final block in the magnet link, if there is one and no block is pinned yet.  A node
@@ -40,6 +45,9 @@ class PinnedBlock {
     void set_from_link(const wire::Magnet& link) const;
 
   private:
+    /// Returns nullopt if the text is damaged or belongs to another network.
+    [[nodiscard]] std::optional<ledger::Checkpoint> block_in(std::string_view text) const;
+    [[nodiscard]] std::optional<ledger::Checkpoint> read_if_intact(const char* file) const;
     [[nodiscard]] std::string text_of(const ledger::Checkpoint& block) const;
 
     const store::DataDir& dir_;

@@ -84,7 +84,8 @@ void pin_block(const ChainPinOptions& options) {
     print("After its next start, the node accepts only chains that contain block " + wanted + '.' +
           (height ? "" : " It does not have this block yet and will request it from its peers."));
     print("If it leaves blocks for this, it submits their transactions again. `jotchain status` "
-          "lists those that are no longer valid, and `jotchain resubmit` signs them again.");
+          "lists those that are no longer valid, and `jotchain resubmit` signs them again. They "
+          "then apply after the others, so check that they overwrite no newer values.");
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 // If its actions were also signed again, they could be executed twice.  So the command submits the
 // same token as long as it is valid, and signs the actions again only when the token can never
 // enter a block any more.
+#include <map>
 #include <utility>
 
 #include "api/request.hpp"
@@ -44,13 +45,20 @@ std::vector<contract::Disclosure> request_disclosures(const CommonOptions& commo
     return disclosures;
 }
 
-/// Submits the transaction, or a new one with its actions.
-Submission submit_again(const ResubmitOptions& options, jose::Signer& signer,
-                        const std::string& id) {
+/// Submits the transaction, or a new one with its actions.  `sent` has the ids of the transactions
+/// that this command has submitted, by their numbers.
+Submission submit_again(const ResubmitOptions& options, jose::Signer& signer, const std::string& id,
+                        std::map<std::int64_t, std::string>& sent) {
     const auto& common = options.common;
     const auto url = node_url(common);
+    // A peer may have the token, and submit it when its number comes up.  In this order, that
+    // cannot look as if another transaction had used the number.
+    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
     const auto found = get(url, "/v1/transactions/" + api::percent_encode(id));
-    if (text_of(found, "status") != "lost") throw RefusedError{"This transaction is not lost."};
+    if (text_of(found, "status") != "lost") {
+        if (options.ids.empty()) return {found, id};
+        throw RefusedError{"This transaction is not lost."};
+    }
     const auto token = text_of(found, "token");
     auto tx = ledger::parse_tx(token);
     jose::Verifier verifier;
@@ -63,7 +71,6 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer,
             "This is not your data directory's node. It says that these actions were lost: " +
             base::write_json(tx->actions) +
             ". If you want them applied now, pass this id to `jotchain resubmit`."};
-    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
     const auto next = number_of(wallet, "next_seq");
     const bool expired = tx->exp < now();
     if (!expired && tx->seq > next)
@@ -73,6 +80,10 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer,
             std::to_string(next) +
             " of this wallet. Submit another transaction, or wait until this one has expired. "
             "Then try again."};
+    if (const auto rival = sent.extract(tx->seq); rival && !expired) {
+        wait_for_block(url, rival.mapped(), WaitOptions{}.block_seconds);
+        return submit_again(options, signer, id, sent);
+    }
     const bool valid = !expired && tx->seq == next;
     std::vector<contract::Disclosure> disclosures;
     if (has_digests(tx->actions)) disclosures = request_disclosures(common, signer, id);
@@ -82,7 +93,9 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer,
         // The network has got more admins.  The proposal has the same number, so only one of the
         // two transactions can enter a block.
     }
-    return submit_or_propose(signer, url, tx->actions, disclosures);
+    auto submitted = submit_or_propose(signer, url, tx->actions, disclosures);
+    sent[next] = submitted.id;
+    return submitted;
 }
 
 /// Waits until the transaction that replaces the lost one is in a block, and prints the block.
@@ -114,6 +127,7 @@ void resubmit(const ResubmitOptions& options) {
         ids = texts_of(get(url, "/v1/wallets/" + base::text(signer->key().id())), "lost");
     if (ids.empty()) return print_nothing_lost(common);
     std::vector<std::pair<std::string, Submission>> submitted;  // with the lost id
+    std::map<std::int64_t, std::string> sent;
     std::size_t failed = 0;
     const auto attempt = [&failed](const std::string& id, const auto& action) {
         try {
@@ -124,7 +138,7 @@ void resubmit(const ResubmitOptions& options) {
         }
     };
     for (const auto& id : ids)
-        attempt(id, [&] { submitted.emplace_back(id, submit_again(options, *signer, id)); });
+        attempt(id, [&] { submitted.emplace_back(id, submit_again(options, *signer, id, sent)); });
     for (const auto& pair : submitted)
         attempt(pair.first, [&] { print_block_of(common, url, pair.first, pair.second); });
     if (failed > 0)
@@ -138,8 +152,10 @@ void add_resubmit(CommandLine& line) {
     auto& command = line.add(
         {.name = "resubmit",
          .summary = "Submit the actions of lost transactions again.",
-         .details = "A transaction is lost if the node had accepted it, but it is now neither "
-                    "pending nor in the chain. `jotchain status` lists such transactions.",
+         .details =
+             "A transaction is lost if the node had accepted it, but it is now neither "
+             "pending nor in the chain. `jotchain status` lists such transactions. Their actions "
+             "apply after all that has happened since, and may overwrite newer values.",
          .example = "jotchain resubmit"});
     auto& options = command.make_options<ResubmitOptions>();
     command.add_list("id", options.ids,
