@@ -52,7 +52,7 @@ void VoteRecovery::tick(const std::vector<Peer>& peers, const std::set<base::Wal
     else if ((waits_for_stranger || claimed_by_strangers_ > justified) &&
              idle_seconds_ < kRecoveryStrangerSeconds)
         state_ = State::waits_for_stranger;
-    else if (asked_.empty() && !is_only_member_)
+    else if (is_restored_ && asked_.empty() && !is_only_member_)
         state_ = State::no_member;
     else if (!awaited_.empty())
         state_ = State::waits_for_absent;

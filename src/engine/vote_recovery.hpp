@@ -30,7 +30,7 @@ inline constexpr std::int64_t kRecoveryStrangerSeconds = 600;  // without a down
 /// even if the peer disconnects.  Anyone can claim one, so the recovery gives up on strangers after
 /// kRecoveryStrangerSeconds.  It never gives up on a member, because an operator can end a delay,
 /// but cannot undo a second final chain.  For the same reason, at least one member must have
-/// answered: a stranger could claim that there are no later blocks.
+/// answered after a restore: a stranger could claim that there are no later blocks.
 ///
 /// The class counts ticks and does not read the time, which often jumps on a new machine.
 class VoteRecovery {
@@ -51,8 +51,8 @@ class VoteRecovery {
 
     /// `found` is the result of earlier starts.  With `is_only_member`, the operator has
     /// confirmed that members who are not connected have no later votes.
-    VoteRecovery(VoteMemory found, bool is_only_member)
-        : found_{found}, is_only_member_{is_only_member} {}
+    VoteRecovery(VoteMemory found, bool is_only_member, bool is_restored = true)
+        : found_{found}, is_only_member_{is_only_member}, is_restored_{is_restored} {}
 
     /// Requires: a key of this node has signed the vote.
     void vote_found(const ledger::Vote& vote);
@@ -75,6 +75,7 @@ class VoteRecovery {
 
     VoteMemory found_;
     bool is_only_member_;
+    bool is_restored_;
     State state_ = State::starting;
     std::int64_t seconds_ = 0;
     std::int64_t idle_seconds_ = 0;  // since the node was last busy

@@ -18,7 +18,7 @@ Voting::Voting(const Context& context, const Connections& connections,
       voters_{witnesses.begin(), witnesses.end()} {
     const auto lacks_last_vote = [](const Witness& witness) { return !witness.last_vote; };
     if (restored || std::ranges::any_of(witnesses, lacks_last_vote))
-        recovery_.emplace(restored.value_or(VoteMemory{}), is_only_member);
+        recovery_.emplace(restored.value_or(VoteMemory{}), is_only_member, restored.has_value());
     pauses_.set(Pause::vote_recovery, restored.has_value());
 }
 

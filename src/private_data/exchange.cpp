@@ -403,7 +403,7 @@ void Exchange::count_shortfall() {
         for (const auto& id : submission.ids)
             if (only_here.contains(id)) in_hand_over.insert(id);
     const bool has_shortfall =
-        only_here.size() > in_hand_over.size() && readers_.has_other_than(own_id_);
+        only_here.size() > in_hand_over.size() && readers_.has_other_node_than(own_id_);
     shortfall_seconds_ = has_shortfall ? shortfall_seconds_ + 1 : 0;
 }
 

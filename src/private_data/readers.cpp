@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "private_data/readers.hpp"
 
+#include <algorithm>
+
 #include "jose/value_jwe.hpp"
 
 namespace private_data {
@@ -99,6 +101,14 @@ std::vector<Readers::Reader> Readers::all(const Situation& situation) const {
     for (const auto& [age, id] : by_age)
         if (auto reader = find(id, situation)) readers.push_back(std::move(*reader));
     return readers;
+}
+
+bool Readers::has_other_node_than(const wire::ReaderId& id) const {
+    const auto own = tokens_.find(id);
+    if (own == tokens_.end()) return false;
+    return std::ranges::any_of(tokens_, [&](const auto& other) {
+        return *other.second.payload.find("jwk") != *own->second.payload.find("jwk");
+    });
 }
 
 std::vector<std::string> Readers::take_newer(std::uint64_t& revision) const {

@@ -44,6 +44,8 @@ class Readers {
     [[nodiscard]] bool has_other_than(const wire::ReaderId& id) const {
         return tokens_.size() > tokens_.count(id);
     }
+    /// Unlike `has_other_than`, ignores the tokens that this node has signed with an earlier key.
+    [[nodiscard]] bool has_other_node_than(const wire::ReaderId& id) const;
     /// Returns the tokens for one message that were added after `revision`, and advances it.
     std::vector<std::string> take_newer(std::uint64_t& revision) const;
 

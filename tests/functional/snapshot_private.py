@@ -22,7 +22,7 @@ wait_for_status(newcomer, "the newest block", lambda status: status["head"] == s
 answer = json.loads(newcomer.cli("submit", student(2, "Yan"), "--json"))
 wait_for("the copy", lambda: newcomer.get(f"/v1/transactions/{answer['id']}")["private"] == "saved")
 assert "history" in newcomer.status()
-wait_for("the name", lambda: "S002" in source.records("students") and source.status()["private"]["is_current"])
+wait_for("the name", lambda: source.status()["private"]["values"] == 2 and source.status()["private"]["is_current"])
 assert json.loads(source.cli("state", "students", "S002"))["name"] == "Yan"
 
 source.kill(signal.SIGTERM)
