@@ -60,8 +60,9 @@ std::vector<SignedAttempt> AttemptLog::read() {
         const auto json = base::parse_json(*text).value_or(Json{});
         try {
             if (text_of(json, "actions") != actions_hash_)
-                throw UsageError{"This idempotency key was used for other actions. Nothing was "
-                                 "submitted. Use a new key."};
+                throw UsageError{
+                    "This idempotency key was used for other actions, which may have applied. "
+                    "Nothing was submitted. Use a new key only for a new request."};
             attempts_.push_back({text_of(json, "id"), number_of(json, "seq"),
                                  number_of(json, "exp"), flag_of(json, "proposed")});
         } catch (const RefusedError&) {

@@ -48,13 +48,15 @@ def _create(options: argparse.Namespace) -> None:
     if founder.key != founder.id:
         print("warning: Your wallet has its first key again. Replace it with `jotchain wallet set-key`.")
     print(f"Created the network {network}. {target / BLOCKS_FILE} contains the old blocks.")
-    print(f"Start the node with: jotchain node --mine --home {shlex.quote(str(target))}")
+    print(f"Start the node with: jotchain node --mine --alone --home {shlex.quote(str(target))}")
     for member in members:
         if member is not founder:
             print(f"Not admitted yet: {member.name}, {member.id}, roles: {', '.join(member.roles) or 'none'}")
 
 
 def _admit(options: argparse.Namespace) -> None:
+    if not (options.new / MEMBERS_FILE).exists():
+        raise MigrationError(f"{options.new} is not a directory that `create` has made.")
     members = [Member(**member) for member in json.loads((options.new / MEMBERS_FILE).read_text())]
     admissions, program = plan_admissions(members, options.tokens), _open_program(options)
     client = library.Client((options.new / "api.url").read_text().strip())
@@ -110,7 +112,9 @@ def main() -> int:
     try:
         options.run(options)
         return 0
-    except (MigrationError, library.JotchainError, OSError) as error:
+    except OSError as error:
+        print(f"error: {f'{error.filename}: {error.strerror}' if error.filename else error}", file=sys.stderr)
+    except (MigrationError, library.JotchainError) as error:
         print(f"error: {error}", file=sys.stderr)
     except (KeyboardInterrupt, EOFError):
         print("error: The command was interrupted. Run it again.", file=sys.stderr)

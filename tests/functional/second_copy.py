@@ -69,6 +69,7 @@ for replayed in old_token, read_token():
 check_refused(IDENTITY.sign_link(Key("bob").file.read_text(), Key("founder").id, node.network))
 assert second_copy_of(node) is None
 assert "nothing to resume" in node.cli("resume", code=2)
+assert "not a data directory" in Node("missing").cli("resume", code=2)
 assert "final after" in node.cli("submit", "--final", course(1))
 wait_until_idle([node])
 

@@ -85,7 +85,8 @@ export class AttemptLog {
       verify(typeof stored?.id === "string" && [stored.seq, stored.exp].every(Number.isInteger),
         `The stored attempt ${this.#nextName()} is damaged.`);
       if (stored.actions !== this.#files.actions)
-        throw new InputError("This idempotency key was used for other actions. Use a new key.");
+        throw new InputError("This idempotency key was used for other actions, which may have " +
+          "applied. Use a new key only for a new request.");
       this.#attempts.push(stored);
     }
     return this.#attempts;

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import Any, TypedDict
 
 from .encoding import canonical_json, matches, parse_json, sha256
-from .errors import InputError, verify
+from .errors import InputError, VerificationError, verify
 
 KEY_BYTES_MAX = 255
 FILE_FORM = {"actions": ".*", "id": "[0-9a-f]{64}"} | dict.fromkeys(
@@ -42,9 +42,13 @@ class AttemptLog:
                 stored = parse_json(self._next_path().read_bytes())
             except FileNotFoundError:
                 return [*self._attempts]
-            verify(matches(FILE_FORM, stored), f"{self._next_path()} is damaged.")
+            except VerificationError:
+                stored = None
+            verify(matches(FILE_FORM, stored), f"{self._next_path()} is damaged, so it is not known whether the "
+                                               "actions have applied. Check that before you use a new key.")
             if stored["actions"] != self._actions:
-                raise InputError("This idempotency key was used for other actions. Use a new key.")
+                raise InputError("This idempotency key was used for other actions, which may have applied. "
+                                 "Use a new key only for a new request.")
             self._attempts.append(stored)
 
     def add(self, attempt: Attempt) -> bool:

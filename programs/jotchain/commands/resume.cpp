@@ -58,6 +58,8 @@ void confirm_clock(const CommonOptions& common, const base::Json& jump) {
 
 void resume_node(const ResumeOptions& options) {
     const auto& home = options.common.home;
+    if (!std::filesystem::is_directory(home))
+        throw UsageError{home + " is not a data directory. Choose another one with --home."};
     store::check_data_format(home);
     const node::SecondCopyFile file{home};
     const bool is_running = store::find_lock_owner(home).has_value();
@@ -98,11 +100,9 @@ void add_resume(CommandLine& line) {
          .details = "Two nodes with the same wallet could vote for different chains, which costs "
                     "the witness its role. So both stop mining and voting when they meet. Stop "
                     "one of them permanently, and run this command for the other. A node also "
-                    "stops when its clock "
-                    "jumps ahead, or when it starts more than a week after its last block and "
-                    "reaches no member. "
-                    "Check the clock first, because a block from the future stops the network "
-                    "until its time.",
+                    "stops when its clock jumps ahead, or when it starts more than a week after "
+                    "its last block and reaches no member. Check the clock first, because a block "
+                    "from the future stops the network until its time.",
          .example = "jotchain resume"});
     auto& options = command.make_options<ResumeOptions>();
     command.add_flag("--force", options.force,

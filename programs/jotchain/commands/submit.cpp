@@ -112,6 +112,9 @@ void submit(const SubmitOptions& options) {
         if (action.find("action") == nullptr)
             throw UsageError{
                 "An action has no name. An action is a JSON object with the member `action`."};
+    if (options.dry_run && !options.keys.empty())
+        throw UsageError{
+            "A dry run does not look for earlier attempts. Leave out --idempotency-key."};
     if (options.dry_run) return show_dry_run(options.common, actions);
     submit_actions(options.common, actions, options.wait,
                    options.keys.empty() ? "" : options.keys.front());
