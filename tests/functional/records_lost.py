@@ -1,5 +1,7 @@
 """A network splits into two halves, and a wallet submits a transaction in each.  When the halves are connected
 again, one of the transactions is lost.  The log, `status` and `tx` report it, and `resubmit` submits it again."""
+import json
+
 from harness import (Node, create_network, jotchain, student, wait_for, wait_for_same_head,
                      wait_until_idle)
 from jotchain import LostError
@@ -66,3 +68,5 @@ wait_for("the private name to reach a reader", lambda: "John Doe" in founder.cli
 known = second.get(f"/v1/transactions/{lost}")
 assert known["sent_again"] in output and second.status()["lost"]["count"] == 0, known
 assert "No transaction" in second.cli("resubmit")
+assert f"already submitted again, as transaction {known['sent_again']}" in second.cli("resubmit", lost, code=1)
+assert json.loads(second.cli("tx", lost))["actions"][0]["action"] == "register_student"

@@ -86,6 +86,7 @@ void pin_block(const ChainPinOptions& options) {
     print("If it leaves blocks for this, it submits their transactions again. `jotchain status` "
           "lists those that are no longer valid, and `jotchain resubmit` signs them again. They "
           "then apply after the others, so check that they overwrite no newer values.");
+    print("Never pin a chain whose transactions were already resubmitted: they would apply twice.");
 }
 
 }  // namespace

@@ -59,6 +59,10 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer, co
         if (options.ids.empty()) return {found, id};
         throw RefusedError{"This transaction is not lost."};
     }
+    if (found.find("sent_again") != nullptr)
+        throw RefusedError{"Its actions were already submitted again, as transaction " +
+                           text_of(found, "sent_again") +
+                           ". If that one is lost too, pass its id."};
     const auto token = text_of(found, "token");
     auto tx = ledger::parse_tx(token);
     jose::Verifier verifier;

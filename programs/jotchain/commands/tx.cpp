@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "ledger/tx.hpp"
 #include "api/request.hpp"
 #include "programs/jotchain/client.hpp"
 #include "programs/jotchain/io.hpp"
@@ -15,17 +16,22 @@ struct TxOptions {
 }  // namespace
 
 void add_tx(CommandLine& line) {
-    auto& command = line.add({.name = "tx",
-                              .summary = "Show the block and the result of a transaction.",
-                              .details = "The output is JSON.",
-                              .example = "jotchain tx 9f86d081…"});
+    auto& command =
+        line.add({.name = "tx",
+                  .summary = "Show the block and the result of a transaction.",
+                  .details = "The output is JSON. For a lost transaction, it includes the actions.",
+                  .example = "jotchain tx 9f86d081…"});
     auto& options = command.make_options<TxOptions>();
     command.add_text("id", options.id, "id of the transaction, as printed by `jotchain submit`")
         .required();
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {
-        print_json(
-            get(node_url(options.common), "/v1/transactions/" + api::percent_encode(options.id)));
+        auto found =
+            get(node_url(options.common), "/v1/transactions/" + api::percent_encode(options.id));
+        if (text_of(found, "status") == "lost")
+            if (const auto tx = ledger::parse_tx(text_of(found, "token")))
+                found.set("actions", base::Json{tx->actions});
+        print_json(found);
     });
 }
 
