@@ -67,11 +67,13 @@ std::int64_t find_version_before(const ledger::State& state, const std::string& 
 // A network begins with the built-in functions, and a replacement needs a higher version.  So
 // version 1 is always ours.
 Json::Array list_contract_notices(const ledger::State& state) {
-    if (find_current_version(state, "issue_grade") != 1) return {};
+    const auto is_old = [&](const char* name) { return find_current_version(state, name) == 1; };
+    if (!is_old("enrol_student") && !is_old("issue_grade") && !is_old("erase_grade")) return {};
     return Json::Array(
         1, Json{"This network has version 1 of the contract for students and courses. If ids "
                 "contain a slash, a grade can overwrite that of another student, and enrolments "
-                "cannot be cancelled. An admin corrects this with `jotchain contract upgrade`."});
+                "cannot be cancelled. An admin corrects this with `jotchain contract upgrade`. "
+                "Other admins must approve all of its changes."});
 }
 
 std::string failure_message(const ledger::Receipt& receipt) {

@@ -59,6 +59,9 @@ apply({"action": "set_roles", "wallet": other.id, "give": ["admin"], "take": []}
 assert "Proposed." in node.cli("contract", "upgrade")
 assert "waits for other admins" in node.cli("contract", "upgrade")
 for change in node.get("/v1/attention")["changes"]:
+    versions = {one["name"]: one["version"] for one in node.get("/v1/functions")["functions"]}
+    is_partial = 1 in (versions["enrol_student"], versions["issue_grade"], versions["erase_grade"])
+    assert bool(node.get("/v1/network")["contract_notices"]) == is_partial, versions
     other.submit(node, {"action": "approve_change", "change": change["id"]})
 assert node.cli("contract", "upgrade") == "There is nothing to upgrade."
 functions = {one["name"]: one for one in node.get("/v1/functions")["functions"]}
