@@ -85,7 +85,8 @@ def check_upgrade(old, new):
     wait_until_idle(nodes)
     for node in nodes:
         wait_for("all names", lambda: all(f"Student {n}" in node.cli("state", "students") for n in (1, 2, 3)))
-    assert len(keys) == 4 and all(path.read_bytes() == content for path, content in keys.items())
+    assert sorted(path.name for path in keys) == sorted(2 * ["private.jwe", "wallet.jwe", "wallet.recovery.jwe"]), keys
+    assert all(path.read_bytes() == content for path, content in keys.items())
 
     # Both versions have the same formats, so the operator can go back.
     install(old)
