@@ -80,7 +80,7 @@ function AloneWarning() {
   const [hasLasted, setLasted] = useState(false);
   const count = status.value.private?.only_here ?? 0;
   useEffect(() => {
-    setClosed(false);
+    if (count === 0) setClosed(false);
     setLasted(false);
     const timer = setTimeout(setLasted, COPY_DELAY_MS, true);
     return () => clearTimeout(timer);
