@@ -2,6 +2,7 @@
 #include "node/pending_file.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
 #include <map>
 #include <sstream>
@@ -19,6 +20,8 @@ constexpr const char* kPendingFile = "pending.txt";
 constexpr std::string_view kLostPrefix = "lost ";
 /// The file is replaced when this much was added, unless most of it is still pending.
 constexpr std::size_t kAddedBytesMin = std::size_t{4} << 20U;
+/// Under load, a pause after each sync makes the groups larger.  A single client gets none.
+constexpr std::chrono::milliseconds kGatherTime{10};
 /// A full pool and all lost transactions, as much again that was added, and the last step.
 constexpr std::size_t kPendingBytesMax = 4 * (engine::kPoolBytesMax + engine::kLostBytesMax);
 
@@ -125,6 +128,7 @@ void PendingFile::run() {
         }
         group.lines += next.lines;
         std::ranges::move(next.waiting, std::back_inserter(group.waiting));
+        const bool is_busy = group.waiting.size() > 1;
         try {
             is_disk_full_ = !write_if_space([&] { write(group); });
         } catch (...) {
@@ -132,6 +136,7 @@ void PendingFile::run() {
             failure_ = std::current_exception();
             return;
         }
+        if (is_busy) std::this_thread::sleep_for(kGatherTime);
     }
 }
 
