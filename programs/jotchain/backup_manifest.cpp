@@ -56,11 +56,12 @@ std::int64_t BackupManifest::total_bytes() const {
 bool is_copied_unchanged(std::string_view name) {
     // Old votes would let a witness contradict itself, and old sessions would undo revocations.  So
     // votes.json and the files of logins must never be in this list.
-    constexpr std::array<std::string_view, 14> kNames{
+    constexpr std::array<std::string_view, 17> kNames{
         "format_version",   "full_sync",      "join_requests.txt",      "jotchain.toml",
         "keys.journal",     "missing_blocks", "missing_blocks.ignored", "peers.json",
         "pinned.copy.json", "pinned.json",    "protocol_version",       "registration_blocks.txt",
-        "tls.crt",          "tls.key"};
+        "tls.crt",          "tls.key",        "pinned.earlier.txt",     "pinned.fork.json",
+        "pinned.new"};
     if (std::ranges::find(kNames, name) != kNames.end()) return true;
     return (name.ends_with(".jwe") || name.ends_with(".name")) &&
            name.find_first_of("/\\") == name.npos && base::is_utf8(name) &&

@@ -3,7 +3,7 @@ returns to none of them, and each transaction is submitted again only once."""
 import os
 import shutil
 
-from harness import FOLDER, course, create_network, wait_for, wait_for_peers, wait_for_same_head
+from harness import FOLDER, Node, course, create_network, wait_for, wait_for_peers, wait_for_same_head
 from histories import wait_for_status
 
 witness, peer = create_network("pins", 2, "--interval", 1)
@@ -67,3 +67,10 @@ peer.kill()
 shutil.rmtree(witness.home / "state")
 restart()
 assert len(witness.records("courses")) == 9
+
+# A backup has the abandoned branches too.
+witness.kill()
+witness.cli("backup", FOLDER / "backup")
+restored = Node("restored")
+restored.cli("restore", FOLDER / "backup", "--old-node-is-gone")
+assert len(restored.start(mine=False).records("courses")) == 9
