@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user should do next.
-import {type Poll, addOwnVotes} from "../campus/data";
-import {useOutdated} from "../certificates/notices";
+import {type Poll, addOwnVotes} from "../university/campus/data";
+import {useOutdated} from "../university/certificates/notices";
 import {admins, attention, hasRole, mayCall, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";

@@ -2,7 +2,7 @@
 // Finds records, members, pages and functions for the search.
 import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
-import {readText, titleOf} from "../campus/data";
+import {readText, titleOf} from "../university/campus/data";
 import {listCollections} from "../shell/collections";
 import {functions, isInternal, mayCall, members} from "../state/network";
 import {listRecords} from "../state/records";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import {AddStudentButton, CallButton, ImportButton} from "../campus/parts";
+import {AddStudentButton, CallButton, ImportButton} from "../university/campus/parts";
 import {listCollections} from "../shell/collections";
 import {offlineSince} from "../state/events";
 import {me, members, status} from "../state/network";

@@ -2,16 +2,16 @@
 // The forms that undo an enrolment and correct the ID of a student.
 import type {Action, Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {Field} from "../forms/field";
-import {isEmptyList} from "../forms/schema";
-import {splitIntoParts} from "../records/related";
-import {save} from "../state/changes";
-import {describeError} from "../state/errors";
-import {listAllRecords} from "../state/records";
-import {linkTo, navigate} from "../state/router";
-import {t} from "../texts";
-import {Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
+import {Field} from "../../forms/field";
+import {isEmptyList} from "../../forms/schema";
+import {splitIntoParts} from "../../records/related";
+import {save} from "../../state/changes";
+import {describeError} from "../../state/errors";
+import {listAllRecords} from "../../state/records";
+import {linkTo, navigate} from "../../state/router";
+import {t} from "../../texts";
+import {Note} from "../../ui/basics";
+import {Sheet, showDialog} from "../../ui/sheet";
 import {type Enrolment, type Entry, type Seat, titleOf} from "./data";
 
 /** If a grade arrives that the user has not seen, the contract refuses the cancellation. */

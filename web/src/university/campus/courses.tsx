@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Row} from "jotchain/types";
-import {useQuery} from "../state/query";
-import {readRecords} from "../state/records";
-import type {PageProps} from "../state/router";
-import {t} from "../texts";
-import {formatNumber, labelOf} from "../texts/format";
-import {Empty, Heading, Meter} from "../ui/basics";
-import {type Column, RecordTable} from "../ui/record_table";
+import {useQuery} from "../../state/query";
+import {readRecords} from "../../state/records";
+import type {PageProps} from "../../state/router";
+import {t} from "../../texts";
+import {formatNumber, labelOf} from "../../texts/format";
+import {Empty, Heading, Meter} from "../../ui/basics";
+import {type Column, RecordTable} from "../../ui/record_table";
 import {CourseDetails, describeSeats} from "./course";
 import {type Course, countRecords} from "./data";
 import {CallButton, ImportButton, WithEntry, entryColumns} from "./parts";

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The records of contracts/campus.jot and contracts/proposals.jot.
 import type {ListOptions, Row, Sealed} from "jotchain/types";
-import {useQuery} from "../state/query";
-import {listAllRecords, readRecord, readRecords} from "../state/records";
-import {client, walletId} from "../state/session";
-import {t} from "../texts";
+import {useQuery} from "../../state/query";
+import {listAllRecords, readRecord, readRecords} from "../../state/records";
+import {client, walletId} from "../../state/session";
+import {t} from "../../texts";
 
 /** A private text is revealed, sealed, or erased. */
 export type PrivateText = string | Sealed | [];

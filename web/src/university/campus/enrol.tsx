@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Action} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {useQuery} from "../state/query";
-import {listRecords, readRecords} from "../state/records";
-import {linkTo} from "../state/router";
-import {t} from "../texts";
-import {Empty, Loaded, Note} from "../ui/basics";
-import {SearchField} from "../ui/record_table";
-import {Sheet} from "../ui/sheet";
+import {useQuery} from "../../state/query";
+import {listRecords, readRecords} from "../../state/records";
+import {linkTo} from "../../state/router";
+import {t} from "../../texts";
+import {Empty, Loaded, Note} from "../../ui/basics";
+import {SearchField} from "../../ui/record_table";
+import {Sheet} from "../../ui/sheet";
 import {
   type Enrolment, type Entry, type Registry, keysOfEnrolment, readText, titleOf,
 } from "./data";

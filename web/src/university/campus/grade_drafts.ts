@@ -6,13 +6,13 @@
 import {signal} from "@preact/signals";
 import {NetworkError} from "jotchain";
 import type {Action, Row} from "jotchain/types";
-import {Draft as FieldDraft} from "../forms/draft";
-import {watchOverwrites} from "../records/overwrites";
-import {type Description, findChange} from "../state/changes";
-import {markOffline, notify, offlineSince} from "../state/events";
-import {findFunction} from "../state/network";
-import {readRecords} from "../state/records";
-import {walletId} from "../state/session";
+import {Draft as FieldDraft} from "../../forms/draft";
+import {watchOverwrites} from "../../records/overwrites";
+import {type Description, findChange} from "../../state/changes";
+import {markOffline, notify, offlineSince} from "../../state/events";
+import {findFunction} from "../../state/network";
+import {readRecords} from "../../state/records";
+import {walletId} from "../../state/session";
 import {type Grade, type Seat, readText} from "./data";
 import {type Outcome, saveEach} from "./save_each";
 

@@ -2,13 +2,13 @@
 // The form in which a teacher enters the grades of a class.
 import type {Row} from "jotchain/types";
 import {useId, useLayoutEffect, useRef, useState} from "preact/hooks";
-import {describeError} from "../state/errors";
-import {nameOf} from "../state/network";
-import {linkTo, useLeaveWarning} from "../state/router";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Button} from "../ui/basics";
-import {Value} from "../ui/values";
+import {describeError} from "../../state/errors";
+import {nameOf} from "../../state/network";
+import {linkTo, useLeaveWarning} from "../../state/router";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Button} from "../../ui/basics";
+import {Value} from "../../ui/values";
 import {type Course, type Seat, readText, titleOf} from "./data";
 import {GradeDrafts} from "./grade_drafts";
 import {useGradeHints} from "./grade_hints";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The contract accepts any text as a grade, so only the other grades can show a typing mistake.
 import type {Row} from "jotchain/types";
-import {useQuery} from "../state/query";
-import {listRecords} from "../state/records";
-import {t} from "../texts";
+import {useQuery} from "../../state/query";
+import {listRecords} from "../../state/records";
+import {t} from "../../texts";
 import {type Grade, type Seat, readText} from "./data";
 
 const SAMPLE_SIZE = 200;

@@ -3,15 +3,15 @@
 import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useRef} from "preact/hooks";
-import {findChange} from "../state/changes";
-import {mayCall} from "../state/network";
-import type {Query} from "../state/query";
-import {linkTo} from "../state/router";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Button, Heading, Loaded, NotFound} from "../ui/basics";
-import type {Column} from "../ui/record_table";
-import {Badge, RecordBadge, Value} from "../ui/values";
+import {findChange} from "../../state/changes";
+import {mayCall} from "../../state/network";
+import type {Query} from "../../state/query";
+import {linkTo} from "../../state/router";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Button, Heading, Loaded, NotFound} from "../../ui/basics";
+import type {Column} from "../../ui/record_table";
+import {Badge, RecordBadge, Value} from "../../ui/values";
 import {type Entry, type PrivateText, type Registry, titleOf, useRecord} from "./data";
 
 /** A button that is there only for people who may call the function. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import {ArgumentError, RefusedError} from "jotchain";
 import type {Action} from "jotchain/types";
-import {type Change, type Description, save} from "../state/changes";
-import {describeError} from "../state/errors";
+import {type Change, type Description, save} from "../../state/changes";
+import {describeError} from "../../state/errors";
 
 /** This many actions also fit into one request to `jotchain login --browser`. */
 const ACTIONS_PER_TRANSACTION = 48;

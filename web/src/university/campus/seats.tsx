@@ -2,13 +2,13 @@
 // Tables of enrolments and their grades.
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {findChange} from "../state/changes";
-import {mayCall, mayRead} from "../state/network";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Button} from "../ui/basics";
-import {type Column, type Sorting, Pager, Table} from "../ui/record_table";
-import {HiddenNote, RecordBadge, Value} from "../ui/values";
+import {findChange} from "../../state/changes";
+import {mayCall, mayRead} from "../../state/network";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Button} from "../../ui/basics";
+import {type Column, type Sorting, Pager, Table} from "../../ui/record_table";
+import {HiddenNote, RecordBadge, Value} from "../../ui/values";
 import {type Seat, readText} from "./data";
 import {EntryLink} from "./parts";
 import {cancelEnrolment} from "./sheets";

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Opens the forms of the registry.  Pages load this module when the user needs it.
 import type {Action, Row} from "jotchain/types";
-import {CallSheet} from "../forms/call";
-import {CorrectSheet} from "../forms/correct";
-import {findChange} from "../state/changes";
-import {offlineSince} from "../state/events";
-import {linkToRecord, navigate} from "../state/router";
-import {client} from "../state/session";
-import {t} from "../texts";
-import {showDialog} from "../ui/sheet";
+import {CallSheet} from "../../forms/call";
+import {CorrectSheet} from "../../forms/correct";
+import {findChange} from "../../state/changes";
+import {offlineSince} from "../../state/events";
+import {linkToRecord, navigate} from "../../state/router";
+import {client} from "../../state/session";
+import {t} from "../../texts";
+import {showDialog} from "../../ui/sheet";
 import {CancelSheet, ChangeIdSheet} from "./corrections";
 import {type Entry, type Registry, type Seat, titleOf} from "./data";
 import {type EnrolProps, EnrolSheet} from "./enrol";

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Row} from "jotchain/types";
 import {IssueButton, OutdatedNote, StudentCertificates} from "../certificates/notices";
-import {History} from "../records/history";
-import {mayCall, mayRead} from "../state/network";
-import {type PageProps, linkTo, linkToRecord} from "../state/router";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Button, Empty, Facts, Loaded} from "../ui/basics";
-import type {Column} from "../ui/record_table";
-import {Value} from "../ui/values";
+import {History} from "../../records/history";
+import {mayCall, mayRead} from "../../state/network";
+import {type PageProps, linkTo, linkToRecord} from "../../state/router";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Button, Empty, Facts, Loaded} from "../../ui/basics";
+import type {Column} from "../../ui/record_table";
+import {Value} from "../../ui/values";
 import {type Seat, type Student, readText, useSeats} from "./data";
 import {CallButton, EnrolButton, EntryHeading, WithEntry} from "./parts";
 import {HiddenSeatsNote, SeatTable, cancelColumns, gradeColumn, nameColumn} from "./seats";

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import {IssueButton} from "../certificates/notices";
-import {mayRead} from "../state/network";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Empty, Heading} from "../ui/basics";
-import {type Column, RecordTable} from "../ui/record_table";
-import {HiddenNote, Value} from "../ui/values";
+import {mayRead} from "../../state/network";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Empty, Heading} from "../../ui/basics";
+import {type Column, RecordTable} from "../../ui/record_table";
+import {HiddenNote, Value} from "../../ui/values";
 import type {Entry} from "./data";
 import {AddStudentButton, EnrolButton, ImportButton, entryColumns} from "./parts";
 

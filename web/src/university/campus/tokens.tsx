@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page of contracts/nfts.jot.
 import type {Row} from "jotchain/types";
-import {CallSheet} from "../forms/call";
-import {linkToRecord} from "../state/router";
-import {walletId} from "../state/session";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Empty, Heading} from "../ui/basics";
-import {RecordTable} from "../ui/record_table";
-import {Rosette} from "../ui/rosette";
-import {showDialog} from "../ui/sheet";
-import {RecordBadge, Value} from "../ui/values";
+import {CallSheet} from "../../forms/call";
+import {linkToRecord} from "../../state/router";
+import {walletId} from "../../state/session";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Empty, Heading} from "../../ui/basics";
+import {RecordTable} from "../../ui/record_table";
+import {Rosette} from "../../ui/rosette";
+import {showDialog} from "../../ui/sheet";
+import {RecordBadge, Value} from "../../ui/values";
 import {titleOf} from "./data";
 import {CallButton} from "./parts";
 import {addEntry} from "./sheets";

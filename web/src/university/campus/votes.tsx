@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page of contracts/proposals.jot.
 import type {Row} from "jotchain/types";
-import {CallSheet} from "../forms/call";
-import {findChange, save} from "../state/changes";
-import {members} from "../state/network";
-import {walletId} from "../state/session";
-import {t} from "../texts";
-import {formatNumber, labelOf, showDirections} from "../texts/format";
-import {Empty, Heading, Meter} from "../ui/basics";
-import {RecordTable} from "../ui/record_table";
-import {Sheet, showDialog} from "../ui/sheet";
-import {RecordBadge, Value} from "../ui/values";
+import {CallSheet} from "../../forms/call";
+import {findChange, save} from "../../state/changes";
+import {members} from "../../state/network";
+import {walletId} from "../../state/session";
+import {t} from "../../texts";
+import {formatNumber, labelOf, showDirections} from "../../texts/format";
+import {Empty, Heading, Meter} from "../../ui/basics";
+import {RecordTable} from "../../ui/record_table";
+import {Sheet, showDialog} from "../../ui/sheet";
+import {RecordBadge, Value} from "../../ui/values";
 import {type Poll, addOwnVotes} from "./data";
 import {CallButton} from "./parts";
 

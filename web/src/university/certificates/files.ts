@@ -2,8 +2,8 @@
 // Saves a certificate for its holder.  Browsers keep the names of files, so they name nobody.
 import {addCredentialToPng, certificatePicture} from "jotchain/certificate_picture";
 import {isTranscript} from "jotchain/credential";
-import {formatDay} from "../texts/format";
-import {downloadFile} from "../ui/basics";
+import {formatDay} from "../../texts/format";
+import {downloadFile} from "../../ui/basics";
 import type {Verified} from "./paper";
 import {numberOf, titleOf} from "./status";
 

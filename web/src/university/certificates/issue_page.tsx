@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // #issue/STUDENT prepares one certificate.  With several students, each gets a transcript.
 import {useState} from "preact/hooks";
-import {collections, network} from "../state/network";
-import {type PageProps, linkTo} from "../state/router";
-import {t} from "../texts";
-import {Button, Empty, Heading, Loaded, Note, NotFound} from "../ui/basics";
-import {HeightBadge} from "../ui/values";
+import {collections, network} from "../../state/network";
+import {type PageProps, linkTo} from "../../state/router";
+import {t} from "../../texts";
+import {Button, Empty, Heading, Loaded, Note, NotFound} from "../../ui/basics";
+import {HeightBadge} from "../../ui/values";
 import {Locked, type Sources, canCertify, describeDelay, useIssuing, useSources} from "./issuing";
 import {mayIssue} from "./notices";
 import {Paper} from "./paper";

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What other pages say about certificates.  The code is loaded only for users who may read them.
-import {mayCall, mayRead} from "../state/network";
-import {useQuery} from "../state/query";
-import {linkTo} from "../state/router";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Button, Note} from "../ui/basics";
+import {mayCall, mayRead} from "../../state/network";
+import {useQuery} from "../../state/query";
+import {linkTo} from "../../state/router";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Button, Note} from "../../ui/basics";
 
 /** The collections whose private values a certificate needs. */
 export const SOURCES = ["certificates", "students", "grades"];

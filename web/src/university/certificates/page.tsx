@@ -2,15 +2,15 @@
 // #certificates and its views list them.  #certificates/ID/… shows one or several for printing.
 import type {CertificateRecord, Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {collections} from "../state/network";
-import {useQuery} from "../state/query";
-import {listRecords} from "../state/records";
-import {type PageProps, linkTo} from "../state/router";
-import {t} from "../texts";
-import {formatDay, formatNumber, labelOf} from "../texts/format";
-import {Button, Empty, Heading, Loaded, NotFound} from "../ui/basics";
-import {type Column, RecordTable, Table} from "../ui/record_table";
-import {RecordBadge} from "../ui/values";
+import {collections} from "../../state/network";
+import {useQuery} from "../../state/query";
+import {listRecords} from "../../state/records";
+import {type PageProps, linkTo} from "../../state/router";
+import {t} from "../../texts";
+import {formatDay, formatNumber, labelOf} from "../../texts/format";
+import {Button, Empty, Heading, Loaded, NotFound} from "../../ui/basics";
+import {type Column, RecordTable, Table} from "../../ui/record_table";
+import {RecordBadge} from "../../ui/values";
 import {Issued} from "./issued";
 import {Locked} from "./issuing";
 import {SOURCES, mayReadCertificates} from "./notices";

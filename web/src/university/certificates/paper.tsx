@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // A certificate as it is printed.
 import type {CertificateFacts} from "jotchain/types";
-import {t} from "../texts";
-import {formatDay} from "../texts/format";
-import {QrCode} from "../ui/qr_code";
-import {Rosette} from "../ui/rosette";
+import {t} from "../../texts";
+import {formatDay} from "../../texts/format";
+import {QrCode} from "../../ui/qr_code";
+import {Rosette} from "../../ui/rosette";
 import {titleOf} from "./status";
 
 /** A certificate whose credential was verified. */

@@ -3,16 +3,16 @@
 import {isSiteUrl} from "jotchain/credential";
 import type {CertificateSite} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {Field} from "../forms/field";
-import {save} from "../state/changes";
-import {mayCall, network} from "../state/network";
-import {useQuery} from "../state/query";
-import {readRecord} from "../state/records";
-import {t} from "../texts";
-import {formatTime} from "../texts/format";
-import {Button, Copyable, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
-import {RecordBadge, listAdmins} from "../ui/values";
+import {Field} from "../../forms/field";
+import {save} from "../../state/changes";
+import {mayCall, network} from "../../state/network";
+import {useQuery} from "../../state/query";
+import {readRecord} from "../../state/records";
+import {t} from "../../texts";
+import {formatTime} from "../../texts/format";
+import {Button, Copyable, Note} from "../../ui/basics";
+import {Sheet, showDialog} from "../../ui/sheet";
+import {RecordBadge, listAdmins} from "../../ui/values";
 
 export const SITE = "certificate_site";
 export const readSite = () => readRecord<CertificateSite>(SITE, "site");

@@ -3,12 +3,12 @@
 import {findOutdated} from "jotchain/certificate_status";
 import type {CertificateRecord, Correction, ListOptions, Row} from "jotchain/types";
 import {type Grade, keysOfEnrolment} from "../campus/data";
-import {useQuery} from "../state/query";
-import {listAllRecords, listRecords, readRecords} from "../state/records";
-import {linkTo} from "../state/router";
-import {client} from "../state/session";
-import {t} from "../texts";
-import {formatList, labelOf} from "../texts/format";
+import {useQuery} from "../../state/query";
+import {listAllRecords, listRecords, readRecords} from "../../state/records";
+import {linkTo} from "../../state/router";
+import {client} from "../../state/session";
+import {t} from "../../texts";
+import {formatList, labelOf} from "../../texts/format";
 import {SOURCES, type Scope} from "./notices";
 import {SITE, readSite} from "./site";
 

@@ -2,12 +2,12 @@
 // Issues a transcript for each of many students.
 import {signal} from "@preact/signals";
 import {useLayoutEffect, useState} from "preact/hooks";
-import {useQuery} from "../state/query";
-import {linkTo, useLeaveWarning} from "../state/router";
-import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Button, Heading, Loaded, Meter} from "../ui/basics";
-import {Badge} from "../ui/values";
+import {useQuery} from "../../state/query";
+import {linkTo, useLeaveWarning} from "../../state/router";
+import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Button, Heading, Loaded, Meter} from "../../ui/basics";
+import {Badge} from "../../ui/values";
 import {
   canCertify, describeDelay, describeRefusal, describeSigning, issue, readSources,
 } from "./issuing";

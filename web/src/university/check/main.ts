@@ -5,7 +5,7 @@ import {extractCredential} from "jotchain/certificate_picture.js";
 import {checkCertificate, checkCertificateLink} from "jotchain/check_certificate.js";
 import {decodeJson} from "jotchain/encoding.js";
 import type {PublishedSite} from "jotchain/types";
-import {type Child, button, element, icon} from "./elements";
+import {type Child, button, element, icon} from "../../ui/elements";
 import {type Result, renderResult} from "./result";
 import {LANGUAGES, type Texts} from "./texts";
 

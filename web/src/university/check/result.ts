@@ -3,7 +3,7 @@
 import {certificatePicture} from "jotchain/certificate_picture.js";
 import {isTranscript} from "jotchain/credential.js";
 import type {CertificateFacts, Check, PublishedSite} from "jotchain/types";
-import {type Kind, button, element, icon} from "./elements";
+import {type Kind, button, element, icon} from "../../ui/elements";
 import type {Texts} from "./texts";
 
 /** The page cannot read the code in a PDF or a photo.  Such a file gets the verdict "paper". */
