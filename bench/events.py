@@ -6,7 +6,7 @@ import re
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 from harness import Node, course, create_network, wait_until_idle
 from listeners import Listener, make_certificate
 from wallets import Wallet

@@ -23,12 +23,12 @@ import time
 
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 import harness
 from compose import ChainBuilder, Signer
 from harness import Node, wait_for
 from homes import FOUNDER, write_blocks
-from hostile_peer import IDENTITY, HostilePeer, entry_ids
+from hostile import IDENTITY, HostilePeer, entry_ids
 from image import Image, image_text
 
 WALLETS, PER_WALLET = 16, 255

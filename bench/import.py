@@ -7,7 +7,7 @@ import subprocess
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 from harness import ENV, FOLDER, JOTCHAIN, Node, wait_for
 from wallets import Wallet
 

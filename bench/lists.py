@@ -24,7 +24,7 @@ parser.add_argument("--transactions", type=int, default=2_000, help="for the pro
 parser.add_argument("--seconds", type=float, default=10, help="of requests for each size")
 OPTIONS = parser.parse_args()
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 import harness
 from record_server import ACTIONS, CLERK, Server
 

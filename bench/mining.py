@@ -14,7 +14,7 @@ parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("program", type=pathlib.Path)
 parser.add_argument("--before", type=pathlib.Path)
 options = parser.parse_args()
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 import harness
 
 TARGET = 0.95

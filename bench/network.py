@@ -13,11 +13,11 @@ import time
 
 if len(sys.argv) != 2:
     sys.exit("usage: bench/network.py JOTCHAIN")
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/network"))
-from nodes import FOUNDER_KEY, HostedNode, build_chain, with_addresses
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
+from netns.nodes import FOUNDER_KEY, HostedNode, build_chain, with_addresses
 from compose import Signer
 from harness import FOLDER, course
-from namespaces import Host, Switch
+from netns.namespaces import Host, Switch
 
 NODES, WITNESSES, RECORDS = 16, 4, 3
 OUTAGE_SECONDS = 10

@@ -6,11 +6,11 @@ import pathlib
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/browser"))
-from devtools import Browser
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
+from browser.devtools import Browser
 from harness import Node, wait_for
-from importer import STUDENT_HEADER, ImportPage, list_students
-from office import ANNA, IVO, OFFICES
+from browser.importer import STUDENT_HEADER, ImportPage, list_students
+from browser.office import ANNA, IVO, OFFICES
 
 miner, *others = (Node(owner.home.name) for owner in (ANNA, *OFFICES))
 wallets = [option for person in (IVO, *OFFICES) for option in person.registration(person.roles)]

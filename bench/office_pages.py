@@ -15,10 +15,10 @@ parser.add_argument("--students", type=int, default=100_000)
 parser.add_argument("--rounds", type=int, default=10)
 OPTIONS = parser.parse_args()
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/browser"))
-from devtools import Browser
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
+from browser.devtools import Browser
 import harness
-from office import IVO, Page
+from browser.office import IVO, Page
 from record_server import WORDS, Server
 
 # `whenShown` returns the time after the first frame that has the element and no part that is loading.

@@ -6,7 +6,7 @@ import statistics
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 from harness import Node, create_network, student, wait_for
 from wallets import Wallet, post
 

@@ -1,4 +1,4 @@
-"""A node that benchmarks fill with many students or courses.  The path must contain tests/functional."""
+"""A node that benchmarks fill with many students or courses.  The path must contain tests/support."""
 import contextlib
 import http.client
 import itertools

@@ -17,7 +17,7 @@ import subprocess
 import sys
 import time
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/functional"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 from harness import JOTCHAIN, Node, fetch, wait_for
 
 SIZES = [int(size) for size in sys.argv[2:]] or [100_000, 1_000_000, 10_000_000]

@@ -115,7 +115,7 @@ def main():
     if sys.argv[1:] not in ([], ["--check"]):
         sys.exit(__doc__)
     threats = read_threats()
-    tags = [tag for pattern in ("src/*/*_test.cpp", "tests/*/*_test.cpp", "tests/*/*.py")
+    tags = [tag for pattern in ("src/*/*_test.cpp", "tests/*/*_test.cpp", "tests/**/*.py")
             for path in sorted(ROOT.glob(pattern)) for tag in read_tags(path)]
     if mistakes := [*find_mistakes(threats, tags), *find_checklist_mistakes(DOCUMENT.read_text())]:
         sys.exit("\n".join(mistakes))

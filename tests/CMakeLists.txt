@@ -28,7 +28,7 @@ jot_test(swarm_contract_test unit SOURCES modules/swarm_contract_test.cpp USES s
 jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp USES contract)
 
 # Test vectors: the committed files are what the program computes, and a second client agrees with them.
-file(GLOB vector_sources CONFIGURE_DEPENDS vectors/*.cpp)
+file(GLOB vector_sources CONFIGURE_DEPENDS vectors/generator/*.cpp)
 add_executable(jotchain_vectors ${vector_sources})
 target_link_libraries(jotchain_vectors PRIVATE chain testnet lang jot_contracts source_tree)
 jot_check(vectors jotchain_vectors --check ${root}/tests/vectors)
@@ -76,21 +76,36 @@ else()
     jot_check(sim_attacks jotchain-sim --attack all --seeds 13)
 endif()
 
-# Scripts that run real nodes on loopback or in network namespaces, each in its own folder.  Scripts without `_` in their
-# names are modules that the tests import.  The exit code 77 means that the test could not run, because something that it
-# needs is missing.
-add_executable(jotchain_seeding_peer functional/seeding_peer.cpp)
+# Programs that the scripts below start.
+add_executable(jotchain_seeding_peer support/programs/seeding_peer.cpp)
 target_link_libraries(jotchain_seeding_peer PRIVATE swarm wire)
-add_executable(jotchain_history_writer functional/history_writer.cpp)
+add_executable(jotchain_history_writer support/programs/history_writer.cpp)
 target_link_libraries(jotchain_history_writer PRIVATE chain_store store testnet source_tree)
-foreach(label functional foreign browser network released)
-    file(GLOB scripts CONFIGURE_DEPENDS ${label}/*_*.py)
+
+# Scripts that run real nodes on loopback or in network namespaces.  Each Python file in these folders is a test, and
+# has the name of its file; CMake refuses two tests with one name.  What they import is in support/.  To run one:
+#
+#     PYTHONPATH=tests/support /usr/bin/python3 tests/functional/cli/cli_usage.py build/dev/jotchain
+#
+# The exit code 77 means that the test could not run, because something that it needs is missing.
+foreach(label functional foreign browser network released package)
+    file(GLOB_RECURSE scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${label}/*.py)
+    list(FILTER scripts EXCLUDE REGEX "^released/[0-9a-f]+/")  # the files of a release, with the script that wrote them
     foreach(script ${scripts})
-        get_filename_component(name ${script} NAME_WE)
-        add_test(NAME ${name} COMMAND ${python} ${script} $<TARGET_FILE:jotchain>)
-        set_tests_properties(${name} PROPERTIES LABELS ${label} COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
+        get_filename_component(name ${script} NAME_WLE)
+        set(program $<TARGET_FILE:jotchain>)
+        if(name STREQUAL "package_upgrades")
+            set(program /usr/bin/jotchain)
+        endif()
+        add_test(NAME ${name} COMMAND ${python} ${root}/tests/${script} ${program})
+        set_tests_properties(${name} PROPERTIES LABELS ${label} COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77
+            ENVIRONMENT PYTHONPATH=${root}/tests/support)
         if(JOT_LONG_TESTS)
-            set_tests_properties(${name} PROPERTIES ENVIRONMENT JOT_LONG_TESTS=1 TIMEOUT 3600)
+            set_tests_properties(${name} PROPERTIES TIMEOUT 3600)
+            set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT JOT_LONG_TESTS=1)
+        endif()
+        if(label STREQUAL "package")  # they all run scripts/package, which has one build directory
+            set_tests_properties(${name} PROPERTIES RESOURCE_LOCK package_build TIMEOUT 3600)
         endif()
     endforeach()
 endforeach()
@@ -99,24 +114,12 @@ endforeach()
 add_test(NAME pentest_brief COMMAND ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)
 set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
 
-# Installs the .deb on a bare Debian 12.  The first run downloads that system.
-add_test(NAME package_installs COMMAND ${python} ${root}/tests/package/package_installs.py)
-set_tests_properties(package_installs PROPERTIES COST 800 LABELS package TIMEOUT 1800 SKIP_RETURN_CODE 77)
-# The first run of package_mixed or package_upgrades also builds the package of the last release.
-add_test(NAME package_mixed COMMAND ${python} ${root}/tests/package/package_mixed.py $<TARGET_FILE:jotchain>)
-add_test(NAME package_upgrades COMMAND ${python} ${root}/tests/package/package_upgrades.py /usr/bin/jotchain)
-add_test(NAME package_released COMMAND ${python} ${root}/tests/package/package_released.py)
-set_tests_properties(package_mixed package_upgrades package_released
-    PROPERTIES LABELS package TIMEOUT 3600 SKIP_RETURN_CODE 77)
-# They all run scripts/package, which has one build directory.
-set_tests_properties(package_installs package_mixed package_upgrades package_released
-    PROPERTIES RESOURCE_LOCK package_build)
-
 # Long tests start first, so that the run does not end with a few tests that only wait.
 set_tests_properties(docs_verify demo_story demo_json second_client_files readme_commands secrets_never_leak node_killed
     second_copy swarm_reconnects witness_new_key office_certificates site_checks office_changes office_members
     replicate_records proof_eras metrics_alerts members_change finality_recover status_problems contract_dev
     simulated_networks_first sim_attacks package_mixed package_upgrades package_released PROPERTIES COST 1000)
+set_tests_properties(package_installs PROPERTIES COST 800)
 set_tests_properties(simulated_networks_second second_client_random sim_scenarios add_port pentest_brief
     PROPERTIES COST 100)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one

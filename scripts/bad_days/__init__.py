@@ -3,4 +3,4 @@ import pathlib
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / "tests/functional"), str(ROOT / "clients/python")]
+sys.path += [str(ROOT / "tests/support"), str(ROOT / "clients/python")]

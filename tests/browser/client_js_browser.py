@@ -4,7 +4,7 @@ no script can export the key with which it signs."""
 import json
 import re
 
-from devtools import Browser, Tab
+from browser.devtools import Browser, Tab
 from harness import CLIENTS, ENV, Node, create_network, student
 
 node = create_network("browser", 1, "--interval", 1)[0].start("--alone")

@@ -4,8 +4,8 @@ a clerk who may not read names, and a visitor."""
 import csv
 import json
 
-from devtools import Browser
-from office import ANNA, INES, IVO, WEN, Page, start_office
+from browser.devtools import Browser
+from browser.office import ANNA, INES, IVO, WEN, Page, start_office
 
 MARKUP = "<img src=x onerror=window.attacked=1>"
 NAMES = ["Amara Rossi", "Björn Berg", "Chiara Silva", "Zoë Jensen", "Darragh Weiss", "Élodie Haddad", MARKUP, "=1+1",

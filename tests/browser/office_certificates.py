@@ -1,10 +1,10 @@
 """An office issues, prints, replaces and withdraws certificates in the web application.  A stranger scans their codes
 and checks them on the static website after all nodes have stopped."""
 # Threat: script-in-record
-from devtools import Browser
+from browser.devtools import Browser
 from harness import wait_for, wait_for_same_head
-from office import ANNA, INES, IVO, Page, start_office
-from papers import WebSite, add_students, count_printed_pages, grade, scan, submit_final, wait_for_issued
+from browser.office import ANNA, INES, IVO, Page, start_office
+from browser.papers import WebSite, add_students, count_printed_pages, grade, scan, submit_final, wait_for_issued
 
 MARKUP = '<img src=x onerror="alert(1)"> & Co'
 nodes = start_office()

@@ -1,13 +1,13 @@
 """A registrar whose key is in SoftHSM2 issues certificates with `jotchain login --browser`.  The command asks once for
 each, signs only what it has shown, and takes no text to sign from the page."""
 # Threat: unwanted-certificate
-from devtools import Browser
+from browser.devtools import Browser
 from harness import FOLDER, Node, wait_for
-from office import ANNA, OFFICES, READS, Page, start_office
-from papers import WebSite, add_students, count_printed_pages, grade, scan, submit_final, wait_for_issued
+from browser.office import ANNA, OFFICES, READS, Page, start_office
+from browser.papers import WebSite, add_students, count_printed_pages, grade, scan, submit_final, wait_for_issued
 from signin import call
 from softhsm import uri
-from terminal import Login
+from browser.terminal import Login
 
 QUESTION = "Type yes or no."
 registrar = Node("registrar")

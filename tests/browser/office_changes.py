@@ -4,9 +4,9 @@ answer is kept, and takes effect exactly once."""
 import signal
 import socket
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import claims_of, wait_for, wait_for_peers, wait_until_idle
-from office import ANNA, IVO, OFFICES, WEN, Page, start_office
+from browser.office import ANNA, IVO, OFFICES, WEN, Page, start_office
 
 # Holds back each transaction after it is signed, until the test calls `release`.  Counts the requests that fail.
 HOLD_TRANSACTIONS = """{

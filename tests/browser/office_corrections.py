@@ -2,11 +2,11 @@
 whose ids join to the same text, cancels an enrolment and corrects an id.  The only reader node shows its risk."""
 import json
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import FOLDER, Node, wait_for
-from office import ANNA, WEN, Page
+from browser.office import ANNA, WEN, Page
 from oldcontracts import add_pairs, call, start_old_network
-from papers import submit_final, wait_for_issued
+from browser.papers import submit_final, wait_for_issued
 
 FIRST, SECOND = ("MATH", "2026/17"), ("MATH/2026", "17")
 MANY = [f"C{number}" for number in range(20)]  # more than one transaction moves

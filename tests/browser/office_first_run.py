@@ -7,10 +7,10 @@ import json
 import signal
 import socket
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import ENV, FOLDER, Node, fetch, wait_for
-from office import PASSPHRASE, READS, WEN, Page
-from terminal import Setup
+from browser.office import PASSPHRASE, READS, WEN, Page
+from browser.terminal import Setup
 
 REQUEST = {"name": "Hijacked", "token": WEN.registration_request(WEN.name)}
 

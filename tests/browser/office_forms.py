@@ -3,9 +3,9 @@ person's data finds, exports and erases what belongs to this person, and nothing
 # Threat: script-in-record, formula-in-record, data-of-another-person
 import json
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import FOLDER, TESTS, wait_for
-from office import ANNA, INES, IVO, OFFICES, Page, start_office
+from browser.office import ANNA, INES, IVO, OFFICES, Page, start_office
 
 node, *_ = start_office()
 node.cli("contract", "register", TESTS / "browser/garden.jot")

@@ -3,10 +3,10 @@
 import json
 import subprocess
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import FOLDER, TESTS
-from importer import STUDENT_HEADER, ImportPage, list_students
-from office import ANNA, INES, WEN, start_office
+from browser.importer import STUDENT_HEADER, ImportPage, list_students
+from browser.office import ANNA, INES, WEN, start_office
 
 CASES = json.loads((TESTS / "csv_cases.json").read_text())
 node, *_ = start_office()

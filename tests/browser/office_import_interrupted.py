@@ -4,10 +4,10 @@ import contextlib
 import signal
 import socket
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import FOLDER, course, wait_for
-from importer import ImportPage
-from office import IVO, start_office
+from browser.importer import ImportPage
+from browser.office import IVO, start_office
 
 CONTRACT = FOLDER / "fees.jot"
 CONTRACT.write_text("""version 1;

@@ -2,10 +2,10 @@
 # Threat: unattended-page, disguised-change, false-applicant, script-in-record
 import json
 
-from devtools import Browser, Tab
+from browser.devtools import Browser, Tab
 from harness import claims_of, student, wait_for
 from keyfiles import decrypt, write_line
-from office import ANNA, INES, IVO, PASSPHRASE, WEN, Page, Person, start_office
+from browser.office import ANNA, INES, IVO, PASSPHRASE, WEN, Page, Person, start_office
 
 node, second, _ = start_office()
 browser = Browser("--host-resolver-rules=MAP office.test 127.0.0.1")

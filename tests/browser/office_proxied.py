@@ -2,10 +2,10 @@
 order, although names are corrected meanwhile."""
 import csv
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import Node
 from nginx import Nginx
-from office import ANNA, IVO, Page
+from browser.office import ANNA, IVO, Page
 from roll import KEYS, correct, register_all
 
 HOLD_SECOND_PAGE = """{

@@ -1,9 +1,9 @@
 """A browser opens six connections to a node.  More tabs than that work while finality is late, visible or hidden."""
 import json
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import Node, course
-from office import ANNA, IVO, Page
+from browser.office import ANNA, IVO, Page
 
 TABS = 7
 node = Node(ANNA.home.name)

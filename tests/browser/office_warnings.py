@@ -3,10 +3,10 @@
 import json
 import signal
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import Node, wait_until_idle
 from homes import wait_until_saved
-from office import ANNA, INES, IVO, WEN, Page, Person
+from browser.office import ANNA, INES, IVO, WEN, Page, Person
 
 IVO_LATER, INES_LATER = Person("dave", IVO.name, ""), Person("erin", INES.name, "")
 node = Node(ANNA.home.name)

@@ -3,11 +3,11 @@ import json
 import re
 import subprocess
 
-from devtools import Browser
-from explorer import Explorer
+from browser.devtools import Browser
+from browser.explorer import Explorer
 from harness import TESTS, create_network
-from office import Page
-import npm
+from browser.office import Page
+from foreign import npm
 
 FIRST_PAGE_BYTES_MAX = 60_000
 WEB = TESTS.parent / "web"

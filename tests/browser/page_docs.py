@@ -5,8 +5,8 @@ import html
 import re
 import urllib.parse
 
-from devtools import Browser
-from explorer import Explorer
+from browser.devtools import Browser
+from browser.explorer import Explorer
 from harness import TESTS, create_network, fetch
 
 ROOT = TESTS.parent

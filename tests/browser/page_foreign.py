@@ -6,7 +6,7 @@ import http.server
 import json
 import threading
 
-from devtools import Browser, Tab
+from browser.devtools import Browser, Tab
 from harness import create_network, student
 
 

@@ -5,11 +5,11 @@ import json
 import pathlib
 import signal
 
-from devtools import Browser
+from browser.devtools import Browser
 from harness import ENV, FOLDER, clock_ahead, create_network, student, wait_for
-from office import Page
+from browser.office import Page
 from signin import call
-from terminal import Login
+from browser.terminal import Login
 
 node = create_network()[0].start("--alone")
 tab = Page(Browser(), node)

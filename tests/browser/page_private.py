@@ -6,8 +6,8 @@ import json
 import re
 import subprocess
 
-from devtools import Browser
-from explorer import Explorer
+from browser.devtools import Browser
+from browser.explorer import Explorer
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, create_network, student, wait_for
 
 IMAGE = "<img src=x onerror=window.hacked=1>"

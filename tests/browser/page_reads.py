@@ -2,8 +2,8 @@
 pixels, names for all controls, landmarks, and everything can be reached with the keyboard."""
 import json
 
-from devtools import Browser
-from explorer import Explorer
+from browser.devtools import Browser
+from browser.explorer import Explorer
 from harness import create_network, student, wait_until_idle
 
 # The contrast of each visible text with its background (WCAG 2, 1.4.3).

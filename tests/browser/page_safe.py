@@ -5,8 +5,8 @@ page notices if a node changes a block, a transaction or a key."""
 import json
 from urllib.parse import quote
 
-from devtools import Browser
-from explorer import Explorer, set_certificate_site, list_pages
+from browser.devtools import Browser
+from browser.explorer import Explorer, set_certificate_site, list_pages
 from harness import FOLDER, create_network, fetch, wait_for, wait_until_idle
 from jotchain.encoding import from_base64url, to_base64url
 from wallets import Wallet

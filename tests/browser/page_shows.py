@@ -6,8 +6,8 @@ import hashlib
 import json
 import urllib.request
 
-from devtools import Browser
-from explorer import Explorer
+from browser.devtools import Browser
+from browser.explorer import Explorer
 from harness import create_network, jotchain, wait_until_idle
 
 nodes = create_network("Registry of the north", 3)

@@ -4,7 +4,7 @@ import itertools
 import json
 import re
 
-from devtools import Browser, Tab
+from browser.devtools import Browser, Tab
 from harness import FOLDER, TESTS, wait_for
 
 vectors = json.loads((TESTS / "vectors/proofs.json").read_text())

@@ -11,10 +11,10 @@ import uuid
 import xml.etree.ElementTree
 import zlib
 
-from devtools import Browser, Tab
+from browser.devtools import Browser, Tab
 from harness import ENV, FOLDER, JOTCHAIN, claims_of, wait_for
 from jotchain.encoding import from_base64url
-from office import ANNA, INES, IVO, OFFICES, WEN, Page, npm, start_office
+from browser.office import ANNA, INES, IVO, OFFICES, WEN, Page, npm, start_office
 
 SITE = FOLDER / "www/check"
 MARKUP = '"></script><img src=x onerror=alert(1)>'

@@ -1,12 +1,9 @@
 """TypeScript accepts the library for JavaScript in strict mode, and its declarations reveal mistakes of a caller."""
-import pathlib
 import shutil
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
-from harness import CLIENTS, FOLDER  # noqa: E402
-from libraries import run  # noqa: E402
-import npm  # noqa: E402
+from harness import CLIENTS, FOLDER
+from libraries import run
+from foreign import npm
 
 npm.install()
 package = shutil.copytree(CLIENTS / "js", FOLDER / "js", ignore=shutil.ignore_patterns("types", "node_modules"))

@@ -3,15 +3,12 @@ docs/VERIFY.md and npm @sd-jwt/core read the same values.  False and repeated di
 # Threat: forged-disclosure
 import base64
 import json
-import pathlib
 import re
 import subprocess
-import sys
 
-sys.path[:0] = [str(pathlib.Path(__file__).parents[1] / folder) for folder in ("functional", "second_client")]
 from harness import FOLDER, TESTS, claims_of, create_network, jotchain, wait_for
 from compose import Signer  # in tests/second_client
-from npm import node as run_js
+from foreign.npm import node as run_js
 from verifypage import verify_in_page
 
 NAME = 'Zoë "???>>>" 学生'

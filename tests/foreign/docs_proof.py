@@ -3,18 +3,14 @@ that a dishonest signer has changed before signing them, and the vectors that th
 import base64
 import hashlib
 import json
-import pathlib
 import re
 import subprocess
-import sys
 
 from cryptography.hazmat.primitives.asymmetric.padding import PKCS1v15
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
-TESTS = pathlib.Path(__file__).parents[1]
-sys.path.insert(0, str(TESTS / "functional"))
-from harness import FOLDER, Node, claims_of, jotchain, student, wait_for
+from harness import FOLDER, TESTS, Node, claims_of, jotchain, student, wait_for
 from inprocess import run_python
 from verifypage import verify_in_page
 

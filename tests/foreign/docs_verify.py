@@ -3,19 +3,15 @@ invalid blocks that a dishonest miner has signed."""
 import base64
 import hashlib
 import json
-import pathlib
 import re
 import subprocess
-import sys
 
 import jwt
 from cryptography.hazmat.primitives.asymmetric.padding import PKCS1v15
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
-TESTS = pathlib.Path(__file__).parents[1]
-sys.path.insert(0, str(TESTS / "functional"))
-from harness import FOLDER, Node, student
+from harness import FOLDER, TESTS, Node, student
 from inprocess import run_python
 
 page = (TESTS.parent / "docs/VERIFY.md").read_text()

@@ -1,15 +1,12 @@
 """npm jose and PyJWT verify a block and a transaction with the JWK Set of a node.  They refuse a changed token and one
 of an unregistered wallet.  `wallet list` prints the registered wallets."""
 import json
-import pathlib
 import re
-import sys
 
 import jwt
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import Node, create_network, fetch, student
-from npm import node as run_js
+from foreign.npm import node as run_js
 
 founder, second = create_network("keys", 2)
 founder.start("--alone")

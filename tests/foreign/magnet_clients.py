@@ -12,7 +12,6 @@ import signal
 import subprocess
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import ENV, FOLDER, JOTCHAIN, create_network, wait_for
 
 MISSING = 77

@@ -1,14 +1,11 @@
 """A foreign validator accepts the OpenAPI document.  Its schemas are valid and strict, and all its parts are used."""
 import json
-import pathlib
 import re
-import sys
 
 import jsonschema
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import jotchain
-from npm import node
+from foreign.npm import node
 from openapi import ApiDescription, resolve
 
 text = jotchain("openapi")

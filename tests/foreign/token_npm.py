@@ -2,13 +2,10 @@
 header members in different orders.  It refuses votes that the libraries create with other options."""
 import base64
 import json
-import pathlib
-import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import create_network
-from npm import node
-from tokens import PROPOSAL, check
+from foreign.npm import node
+from foreign.tokens import PROPOSAL, check
 
 founder = create_network()[0].start("--alone")
 orders = set()

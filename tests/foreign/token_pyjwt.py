@@ -3,16 +3,13 @@ other options."""
 import base64
 import hashlib
 import json
-import pathlib
-import sys
 import time
 
 import jwt
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import create_network
-from tokens import PROPOSAL, check
+from foreign.tokens import PROPOSAL, check
 
 founder = create_network()[0].start("--alone")
 

@@ -1,13 +1,10 @@
 """npm jose and OpenSSL read the keys that jotchain writes, and jotchain reads theirs."""
 import json
-import pathlib
 import subprocess
-import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import ENV, FOLDER, create_network, jotchain
 from keyfiles import find_recovery_code, write_line
-from npm import node as run_js
+from foreign.npm import node as run_js
 
 PASSPHRASE = ENV["JOTCHAIN_PASSPHRASE"]
 FILE = write_line("passphrase", PASSPHRASE)

@@ -11,7 +11,7 @@ ROOT = pathlib.Path(sys.argv[1])
 # Each file, with an expression that matches its list.
 LISTS = {"clients/js/src/actions.js": r"isProtocolAction = .*?\]",
          "clients/python/jotchain/transactions.py": r"PROTOCOL_ACTIONS = \{.*?\}",
-         "tests/functional/api_dry_run.py": r"for name, \*members in .*?\)\):",
+         "tests/functional/api/api_dry_run.py": r"for name, \*members in .*?\)\):",
          "docs/SPEC.md": r"\n## 5\b.*?\n## 6\b"}
 
 actions = set(re.findall(r'ProtocolAction\{"(\w+)"', (ROOT / "src/ledger/actions.cpp").read_text()))

@@ -1,9 +1,7 @@
 """The backup of the systemd service has the configuration in /etc, and that of another node does not."""
-import pathlib
 import subprocess
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "functional"))
 from harness import ENV, FOLDER, JOTCHAIN
 
 UNSHARE = ["unshare", "--map-root-user", "--mount"]

@@ -1,9 +1,9 @@
 """A node keeps the host name from its link for the next start, and looks it up again when the peer has moved."""
 import socket
 
-from nodes import PORT, HostedNode, build_chain, wait_for_connections, with_addresses
+from netns.nodes import PORT, HostedNode, build_chain, wait_for_connections, with_addresses
 from harness import FOLDER
-from namespaces import Host, Router, Switch, run, skip_without
+from netns.namespaces import Host, Router, Switch, run, skip_without
 
 # The router keeps the server from connecting to the office, and the nodes from finding each other by local search.
 internet = Switch("203.0.113.0/24")

@@ -6,10 +6,10 @@ import shutil
 import socket
 import ssl
 
-from nodes import HostedNode, build_chain
+from netns.nodes import HostedNode, build_chain
 from certificates import Certificate, connect, fingerprint_of, request
 from harness import ENV, FOLDER, jotchain, wait_for
-from namespaces import Host, Switch
+from netns.namespaces import Host, Switch
 
 API_PORT = 8001
 internet = Switch("203.0.113.0/24")

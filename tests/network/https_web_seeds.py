@@ -4,10 +4,10 @@ a node whose BitTorrent port they cannot reach."""
 import subprocess
 import sys
 
-from nodes import HostedNode, build_chain
+from netns.nodes import HostedNode, build_chain
 from certificates import Certificate, connect, request
 from harness import ENV, FOLDER, create_network, jotchain, student, wait_for
-from namespaces import Host, Switch, run
+from netns.namespaces import Host, Switch, run
 
 NAME, API_PORT = "ledger.example.org", 8001
 URL = f"https://{NAME}:{API_PORT}"

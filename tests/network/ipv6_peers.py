@@ -2,9 +2,9 @@
 node accepts IPv6 and IPv4 on the same port, and its link names both addresses."""
 import shutil
 
-from nodes import HostedNode, addresses_in, build_chain, wait_for_connections, with_addresses
+from netns.nodes import HostedNode, addresses_in, build_chain, wait_for_connections, with_addresses
 from harness import wait_for_same_head
-from namespaces import Host, Line, Switch
+from netns.namespaces import Host, Line, Switch
 
 ipv6, ipv4 = Switch("2001:db8::/64"), Switch("203.0.113.0/24")
 first, second, third = (HostedNode(name, Host(ipv6)) for name in ("first", "second", "third"))

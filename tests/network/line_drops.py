@@ -1,9 +1,9 @@
 """A line with delay and loss drops for at least 10 seconds.  Afterwards, the node behind it fetches what it missed."""
 import time
 
-from nodes import HostedNode, create_members, wait_for_connections, wait_for_courses
+from netns.nodes import HostedNode, create_members, wait_for_connections, wait_for_courses
 from harness import course, wait_for_same_head
-from namespaces import Host, Router, Switch
+from netns.namespaces import Host, Router, Switch
 
 internet = Switch("203.0.113.0/24")
 server = create_members(Host(internet))[0].start("--alone", mine=True)

@@ -1,8 +1,8 @@
 """The link of a node behind a NAT names the peers that the node has reached.  So it works from outside, and after the
 node has stopped.  The link follows changes of the node's address and of its peers."""
-from nodes import HostedNode, addresses_in, build_chain
+from netns.nodes import HostedNode, addresses_in, build_chain
 from harness import wait_for, wait_for_same_head
-from namespaces import Host, Router, Switch
+from netns.namespaces import Host, Router, Switch
 
 internet = Switch("203.0.113.0/24")
 server = HostedNode("server", Host(internet)).store(build_chain()).start()

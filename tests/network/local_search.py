@@ -1,8 +1,8 @@
 """Nodes whose machines all get new addresses find each other in the local network.  Nodes with --no-lsd and nodes that
 listen on loopback do not take part in the search."""
-from nodes import HostedNode, build_chain, wait_for_connections
+from netns.nodes import HostedNode, build_chain, wait_for_connections
 from harness import wait_for
-from namespaces import Host, Router, Switch
+from netns.namespaces import Host, Router, Switch
 
 LSD_PORT = 6771
 lan = Router(Switch("203.0.113.0/24")).lan

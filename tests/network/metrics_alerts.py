@@ -13,9 +13,9 @@ import time
 import urllib.parse
 import urllib.request
 
-import nodes  # moves this test into its own namespaces
+from netns import nodes  # moves this test into its own namespaces
 from harness import FOLDER, TESTS, build_library, course, create_network, wait_for, wait_for_peers, wait_until_idle
-from namespaces import run
+from netns.namespaces import run
 
 MIB = 1 << 20
 RULES = TESTS.parent / "packaging/jotchain.rules.yml"

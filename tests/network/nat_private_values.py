@@ -3,9 +3,9 @@ the same time."""
 # Threat: lost-values
 import json
 
-from nodes import HostedNode, PORT
+from netns.nodes import HostedNode, PORT
 from harness import create_network, student, wait_for
-from namespaces import Host, Router, Switch
+from netns.namespaces import Host, Router, Switch
 from wallets import Wallet
 
 clerk, provider = Wallet("alice"), Wallet("bob")

@@ -1,7 +1,7 @@
 """Two nodes with the same private address behind two NATs work together through one public node."""
-from nodes import PORT, HostedNode, create_members, wait_for_courses
+from netns.nodes import PORT, HostedNode, create_members, wait_for_courses
 from harness import course, wait_for_same_head
-from namespaces import Host, Router, Switch
+from netns.namespaces import Host, Router, Switch
 
 internet = Switch("203.0.113.0/24")
 miner, registrar = create_members(Host(Router(internet).lan), Host(Router(internet).lan))

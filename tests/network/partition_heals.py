@@ -1,7 +1,7 @@
 """Both halves of a partitioned network add a course.  Afterwards, all nodes have one chain with both courses."""
-from nodes import HostedNode, create_members, wait_for_connections, wait_for_courses
+from netns.nodes import HostedNode, create_members, wait_for_connections, wait_for_courses
 from harness import course, wait_for, wait_for_same_head
-from namespaces import Host, Switch, partition
+from netns.namespaces import Host, Switch, partition
 
 internet = Switch("203.0.113.0/24")
 west, east = create_members(Host(internet), Host(internet))

@@ -2,11 +2,11 @@
 packets."""
 import json
 
-import nodes  # noqa: F401 (moves the test into its own namespaces)
+from netns import nodes  # noqa: F401 (moves the test into its own namespaces)
 
 # isort: split
 from harness import course, create_network, wait_for
-from namespaces import run, skip_without
+from netns.namespaces import run, skip_without
 
 from postgres import PASSWORD, Server, start_replicate, wait_for_event
 

@@ -14,12 +14,12 @@ import subprocess
 import urllib.parse
 import urllib.request
 
-import nodes  # moves this test into its own namespaces
+from netns import nodes  # moves this test into its own namespaces
 from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, Node, fetch, student, wait_for
 from encoding import from_base64url
 from jwe import decrypt_key_file, decrypt_private_log
-from leaks import Capture, find_leaks
-from namespaces import run
+from netns.leaks import Capture, find_leaks
+from netns.namespaces import run
 
 CANARY = "Zoë Canary-Ünal the Third"
 PLANTED = "Émile Planted-Łęak the Fourth"  # submitted as a public value

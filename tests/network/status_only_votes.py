@@ -1,7 +1,7 @@
 """`jotchain status` does not ask a node that runs with --vote alone to mine.  It says so if the node cannot vote."""
-from nodes import create_members
+from netns.nodes import create_members
 from harness import wait_for
-from namespaces import Host, Switch
+from netns.namespaces import Host, Switch
 
 internet = Switch("203.0.113.0/24")
 witness, miner = create_members(Host(internet), Host(internet))

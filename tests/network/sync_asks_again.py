@@ -4,10 +4,10 @@ import contextlib
 import hashlib
 import threading
 
-from nodes import HostedNode, build_chain
+from netns.nodes import HostedNode, build_chain
 from harness import wait_for
-from hostile_peer import HostilePeer
-from namespaces import Host, Switch
+from hostile import HostilePeer
+from netns.namespaces import Host, Switch
 
 chain = build_chain()
 node = HostedNode("node", Host(Switch("203.0.113.0/24"))).store(chain).start()

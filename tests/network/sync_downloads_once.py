@@ -1,7 +1,7 @@
 """A newcomer with five peers receives at most 1.2 times the size of the chain, including all headers of packets."""
-from nodes import HostedNode, build_chain, with_addresses
+from netns.nodes import HostedNode, build_chain, with_addresses
 from harness import wait_for_same_head
-from namespaces import Host, Switch
+from netns.namespaces import Host, Switch
 
 internet = Switch("203.0.113.0/24")
 chain = build_chain(blocks=50, transactions=10)

@@ -3,11 +3,11 @@ import http.server
 import subprocess
 import threading
 
-from nodes import HostedNode, build_chain
+from netns.nodes import HostedNode, build_chain
 
 # isort: split
 from harness import ENV, JOTCHAIN, wait_for
-from namespaces import Host, Switch
+from netns.namespaces import Host, Switch
 
 lan = Switch("203.0.113.0/24")
 tracker_host, host = Host(lan), Host(lan)

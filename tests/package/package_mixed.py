@@ -6,11 +6,9 @@ package_mixed.py PROGRAM
 
 The test takes the old program from its package, and installs nothing.  $JOT_OLD_PROGRAM names one that exists."""
 import os
-import sys
 
-from packages import ROOT, build_old_package, run
+from releases.packages import build_old_package, run
 
-sys.path.insert(0, str(ROOT / "tests/functional"))
 import harness
 
 harness.check_answer = lambda *_: None  # each version has its own OpenAPI document

@@ -12,7 +12,7 @@ import signal
 import subprocess
 import sys
 
-from packages import ROOT, build_old_package, build_package, run, skip
+from releases.packages import ROOT, build_old_package, build_package, run, skip
 
 OWN_MOUNTS = ["unshare", "--mount", "--propagation", "private"]
 
@@ -37,7 +37,6 @@ def install(package):
 
 def check_upgrade(old, new):
     install(old)
-    sys.path.insert(0, str(ROOT / "tests/functional"))
     import harness
     from harness import FOLDER, Node, student, wait_for, wait_until_idle
     harness.check_answer = lambda *_: None  # each version has its own OpenAPI document

@@ -4,7 +4,7 @@ import fcntl
 import json
 import shutil
 
-from format0 import OLD, copy_wallet, migrate, read_shown, write_token
+from releases.format0 import OLD, copy_wallet, migrate, read_shown, write_token
 from harness import FOLDER, Node, claims_of, student, wait_until_idle
 from homes import hash_home
 from jotchain import Client, Wallet, is_sealed

@@ -7,10 +7,10 @@ import shutil
 import subprocess
 
 from archives import unpack
-from format0 import OLD
+from releases.format0 import OLD
 from harness import ENV, FOLDER, JOTCHAIN, Node, jotchain
 from homes import hash_home
-from interface import read_help_pages
+from releases.interface import read_help_pages
 
 ADVICE = '"Networks of format 0" in UPGRADING.md'
 node = Node("old/ordinary")

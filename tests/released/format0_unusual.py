@@ -2,7 +2,7 @@
 new network uses too."""
 import json
 
-from format0 import copy_wallet, migrate, read_shown, write_token
+from releases.format0 import copy_wallet, migrate, read_shown, write_token
 from harness import Node, student
 from jotchain import Client, Wallet
 

@@ -4,7 +4,7 @@ import signal
 
 import archives  # noqa: F401
 from harness import create_network, jotchain, wait_until_idle
-from interface import read_help_pages
+from releases.interface import read_help_pages
 
 node, = create_network("names", 1, "--interval", 1)
 node.start("--alone", "--vote-anew", "--links-per-address=3")

@@ -8,7 +8,7 @@ import signal
 import subprocess
 import time
 
-from archives import HERE, RELEASES, ROOT, unpack
+from archives import CERTIFICATE_SCRIPT, RELEASES, ROOT, unpack
 from harness import ENV, FOLDER, Node, clock_ahead, fetch, jotchain, wait_for
 from jotchain import Wallet, verify_proof
 
@@ -77,7 +77,7 @@ def check_proof_and_certificate(files, facts):
     assert "Zoë O'Neill" in jotchain("verify", proof, "--network", facts["network"], env=later)
     proven, = verify_proof(proof.read_text().strip(), network=facts["network"])["records"]
     assert proven["value"]["name"] == "Zoë O'Neill"
-    verdicts = subprocess.run(["node", HERE / "certificate.mjs", ROOT / "clients/js/src/node.js", "check", files],
+    verdicts = subprocess.run(["node", CERTIFICATE_SCRIPT, ROOT / "clients/js/src/node.js", "check", files],
                               env=ENV, check=True, stdout=subprocess.PIPE).stdout
     assert json.loads(verdicts) == [["genuine", "Zoë O'Neill"]] * 2, verdicts
 

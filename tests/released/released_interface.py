@@ -1,6 +1,6 @@
 """The program and the libraries still have everything that a release has offered."""
 from archives import HERE, RELEASES, ROOT
-from interface import find_removed, list_interface
+from releases.interface import find_removed, list_interface
 
 interface = list_interface(ROOT)
 assert RELEASES

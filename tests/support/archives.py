@@ -1,13 +1,12 @@
-"""The files that releases have written.  They are in archives, because git keeps neither modes nor empty folders.
-Import this module before the harness."""
+"""The files that releases have written.  They are in archives, because git keeps neither modes nor empty
+folders."""
 import pathlib
 import subprocess
-import sys
 
-HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+HERE = ROOT / "tests/released"
+CERTIFICATE_SCRIPT = ROOT / "tests/support/releases/certificate.mjs"
 RELEASES = sorted(path.parent.name for path in HERE.glob("*/interface.txt"))
-sys.path.insert(0, str(HERE.parent / "functional"))
 
 
 def pack(folder, release):

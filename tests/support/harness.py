@@ -138,9 +138,9 @@ def download_with_aria2(url, folder):
 
 @functools.cache
 def build_library(name):
-    """Compiles NAME.c for LD_PRELOAD, and returns the path of the library."""
+    """Compiles shims/NAME.c for LD_PRELOAD, and returns the path of the library."""
     library = FOLDER / f"{name}.so"
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, pathlib.Path(__file__).with_name(f"{name}.c")], check=True)
+    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, TESTS / f"support/shims/{name}.c"], check=True)
     return str(library)
 
 

@@ -5,9 +5,7 @@ It needs only the magnet link and can send anything, so tests use it as a malici
     peer = HostilePeer(node)                 # connects, exchanges handshakes, sends `hello`
     peer.send("get", ids=[entry_id])         # any message, also a malformed one
     message = peer.receive("entries")        # waits for the next message of that type
-    peer.wait_closed()                       # waits until the node closes the connection
-
-Run as a program, this file is a test: a node accepts the client and answers its messages."""
+    peer.wait_closed()                       # waits until the node closes the connection"""
 import base64
 import contextlib
 import datetime
@@ -294,16 +292,3 @@ class HostilePeer:
             while not self.closed.wait(HEARTBEAT):
                 self.send_plain(struct.pack(">I", UPDATE))
         self.closed.set()
-
-
-if __name__ == "__main__":
-    from harness import create_network, wait_for
-
-    node = create_network()[0].start()
-    peer = HostilePeer(node)
-    assert peer.receive("hello")["network"] == bytes.fromhex(node.network)
-    wait_for("the node to count the client", lambda: node.status()["ready_peers"] == 1)
-    peer.send("get_headers", locator=[peer.network])
-    assert peer.receive("headers")["tokens"]
-    peer.send_body(b"not a message")
-    peer.wait_closed()

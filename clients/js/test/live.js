@@ -1,4 +1,4 @@
-// Usage: node live.js SETTINGS.  tests/functional/client_js.py starts the node, in which the
+// Usage: node live.js SETTINGS.  tests/functional/clients/client_js.py starts the node, in which the
 // example of the README has registered S001.  The parts of this test build on each other.
 import assert from "node:assert/strict";
 import {execFileSync, spawn} from "node:child_process";

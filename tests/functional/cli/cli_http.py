@@ -3,12 +3,10 @@ the user has named, limit the size of an answer, and ignore the proxies of the e
 import contextlib
 import http.server
 import ssl
-import sys
 import threading
 
-from harness import ENV, FOLDER, TESTS, Node, course, create_network, fetch, fetch_torrent, jotchain
+from harness import ENV, FOLDER, Node, course, create_network, fetch, fetch_torrent, jotchain
 
-sys.path.append(str(TESTS / "network"))
 from certificates import Certificate
 
 TORRENT = "/v1/torrents/registration_blocks.torrent"

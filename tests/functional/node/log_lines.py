@@ -8,7 +8,7 @@ import types
 
 from harness import ENV, FOLDER, JOTCHAIN, Node, create_network, student, wait_for
 from homes import FOUNDER, build_final_chain, write_blocks
-from hostile_peer import HostilePeer, entry_ids
+from hostile import HostilePeer, entry_ids
 
 # The refusal of a block quotes the name of an unknown action.
 FORGED = 'x\n2031-01-01T00:00:00Z forged\r\x1b[2K\u2028\x85\n{"event":"forged"}'

@@ -3,21 +3,20 @@ catches up and has the same state as the others.  A node that was suspended for 
 import contextlib
 import itertools
 import json
-import pathlib
 import random
 import signal
 import subprocess
 import threading
 import time
 
-from harness import ENV, FOLDER, create_network, student, wait_for, wait_for_same_head
+from harness import ENV, FOLDER, TESTS, create_network, student, wait_for, wait_for_same_head
 import jotchain
 from wallets import client_of
 
 ROUNDS = 20
 random.seed(1)
 subprocess.run(["cc", "-shared", "-fPIC", "-o", FOLDER / "die_at_sync.so",
-                pathlib.Path(__file__).with_name("die_at_sync.c"), "-ldl"], check=True)
+                TESTS / "support/shims/die_at_sync.c", "-ldl"], check=True)
 nodes = create_network("killed", 3)
 kill_files = [FOLDER / f"die{index}" for index in range(3)]  # a node kills itself if its file exists
 

@@ -1,12 +1,10 @@
 """`jotchain status` says in how many days a disk that fills steadily will be full."""
 import atexit
-import sys
 
-from harness import FOLDER, TESTS, Node, build_library, wait_for
+from harness import FOLDER, Node, build_library, wait_for
 from homes import build_final_chain, write_blocks
 
-sys.path.append(str(TESTS / "network"))
-from namespaces import isolate_mounts, run
+from netns.namespaces import isolate_mounts, run
 
 MIB = 1 << 20
 isolate_mounts()

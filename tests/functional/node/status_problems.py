@@ -5,7 +5,7 @@ import time
 
 from harness import ENV, FOLDER, Node, build_library, course, create_network, wait_for, wait_for_peers, wait_until_idle
 from homes import build_final_chain, write_blocks
-from hostile_peer import HostilePeer
+from hostile import HostilePeer
 from supervisor import check, wait_for_check
 from wallets import Key
 

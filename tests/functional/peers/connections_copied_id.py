@@ -2,7 +2,7 @@
 is not blamed for what the malicious peer sends."""
 # Threat: copied-identity
 from harness import create_network, student, wait_for, wait_for_same_head
-from hostile_peer import HostilePeer
+from hostile import HostilePeer
 
 founder, second = nodes = create_network("copied", 2)
 founder.start()

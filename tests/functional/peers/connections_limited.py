@@ -2,7 +2,7 @@
 A member with the same address gets in anyway, and strangers cannot replace it."""
 # Threat: taken-slots
 from harness import create_network, wait_for
-from hostile_peer import HostilePeer
+from hostile import HostilePeer
 
 LIMIT = 16
 founder, member = create_network("limited", 2)

@@ -6,7 +6,7 @@ import struct
 
 from harness import Node, wait_for
 from homes import build_final_chain, write_blocks
-from hostile_peer import HostilePeer, bdecode, bencode
+from hostile import HostilePeer, bdecode, bencode
 
 INTERESTED, REQUEST, PIECE = 2, 6, 7  # BEP 3
 node = write_blocks(Node("node"), build_final_chain(3)).start("--api-rate=0", mine=False)

@@ -14,7 +14,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from harness import FOLDER, TESTS, Node, create_network, wait_for
-from hostile_peer import IDENTITY, HostilePeer, TlsIdentity, bencode, hash_key
+from hostile import IDENTITY, HostilePeer, TlsIdentity, bencode, hash_key
 
 key_file = TESTS / "keys" / "alice.pem"
 office = Node("office")

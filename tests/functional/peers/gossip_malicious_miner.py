@@ -2,7 +2,7 @@
 # Threat: invalid-forwarded-blocks
 from harness import Node, wait_for, wait_for_peers
 from homes import build_final_chain, write_blocks
-from hostile_peer import HostilePeer, TlsIdentity, entry_ids
+from hostile import HostilePeer, TlsIdentity, entry_ids
 
 chain = build_final_chain(2)
 first = write_blocks(Node("first"), chain).start(mine=False)

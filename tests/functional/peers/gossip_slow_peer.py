@@ -6,7 +6,7 @@ import time
 from harness import Node, wait_for
 from compose import ChainBuilder
 from homes import FOUNDER, write_blocks
-from hostile_peer import HostilePeer, TlsIdentity, entry_ids
+from hostile import HostilePeer, TlsIdentity, entry_ids
 
 BLOCKS, TRANSACTIONS = 6, 64  # together they exceed the send queue of 16 MiB
 ACTION = {"action": "set_roles", "wallet": FOUNDER.kid, "give": ["registrar"], "take": []}

@@ -4,7 +4,7 @@ import hashlib
 
 from harness import (FOLDER, create_network, download_with_aria2, fetch_torrent, student, wait_for,
                      wait_for_peers, wait_for_same_head, wait_until_idle)
-from hostile_peer import bdecode
+from hostile import bdecode
 
 BLOCKS = 6  # in a segment
 nodes = create_network("segments", 3, "--segment-blocks", BLOCKS)

@@ -8,7 +8,7 @@ import subprocess
 
 from harness import ENV, FOLDER, JOTCHAIN, Node, read_events, wait_for
 from histories import complete_source, events_named, make_founder, make_source, submit_note, wait_until_stuck
-from hostile_peer import HostilePeer
+from hostile import HostilePeer
 
 ONE_BASE = ("--base-changes", "120")  # the chain has too few changes for a second one
 

@@ -9,7 +9,7 @@ import socket
 import struct
 
 from harness import create_network, wait_for
-from hostile_peer import HostilePeer, bencode
+from hostile import HostilePeer, bencode
 
 PIECE, HAVE_ALL, EXTENDED, HASH_REQUEST, HASHES = 7, 14, 20, 21, 22
 METADATA = 2  # the number of the extension ut_metadata

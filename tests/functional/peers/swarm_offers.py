@@ -7,7 +7,7 @@ import re
 import subprocess
 
 from harness import FOLDER, JOTCHAIN, Node, create_network, student, wait_for, wait_for_same_head
-from hostile_peer import HostilePeer
+from hostile import HostilePeer
 
 [node] = create_network("offers")
 node.start()

@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from harness import ENV, Node, create_network, fetch, student, wait_for
 from disclosures import digest_of, open_disclosure, seal_value
 from encoding import base64url, canonical, from_base64url
-from hostile_peer import IDENTITY, HostilePeer
+from hostile import IDENTITY, HostilePeer
 from jwe import decrypt_deposit, decrypt_key_file, decrypt_private_log
 from wallets import Wallet, post
 

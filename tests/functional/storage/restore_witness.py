@@ -7,7 +7,7 @@ import signal
 
 from harness import ENV, FOLDER, TESTS, Node, build_library, wait_for
 from homes import FOUNDER, build_final_chain, wait_until_saved, write_blocks
-from hostile_peer import HostilePeer
+from hostile import HostilePeer
 
 LAST_VOTE = 44
 ACTION = json.dumps({"action": "set_roles", "wallet": FOUNDER.kid, "give": ["registrar"], "take": []})

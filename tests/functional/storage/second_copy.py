@@ -10,7 +10,7 @@ import socket
 import threading
 
 from harness import TESTS, Node, course, wait_for, wait_for_same_head, wait_until_idle
-from hostile_peer import EXTENDED, GOSSIP, IDENTITY, HostilePeer
+from hostile import EXTENDED, GOSSIP, IDENTITY, HostilePeer
 from wallets import Key
 
 node = Node("original")

@@ -7,13 +7,11 @@ import itertools
 import os
 import shutil
 import signal
-import sys
 
-from harness import FOLDER, TESTS, build_library, course, create_network, student, wait_for, wait_until_idle
+from harness import FOLDER, build_library, course, create_network, student, wait_for, wait_until_idle
 from homes import wait_until_saved
 
-sys.path.append(str(TESTS / "network"))
-from namespaces import isolate_mounts, run
+from netns.namespaces import isolate_mounts, run
 
 MIB = 1 << 20
 OPTIONS = ("--alone", "--disk-reserve", 8, "--base-changes", 10)

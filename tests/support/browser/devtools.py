@@ -7,16 +7,13 @@ import base64
 import fcntl
 import json
 import os
-import pathlib
 import select
 import shutil
 import subprocess
-import sys
 import tempfile
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
-from harness import wait_for  # noqa: E402
+from harness import wait_for
 
 ANSWER_SECONDS = 60
 # Animations, and pages that the browser renders for its own window, would take a third of the processor time.

@@ -2,7 +2,7 @@
 import json
 import re
 
-from office import Page
+from browser.office import Page
 from harness import TESTS
 
 IS_LOADED = "!!document.querySelector('h1') && !document.querySelector('[aria-busy=true]')"

@@ -1,5 +1,5 @@
 """The page #import, for its tests and its benchmark."""
-from office import IVO, Page
+from browser.office import IVO, Page
 from harness import FOLDER
 from sheets import parse
 

@@ -13,20 +13,18 @@ import functools
 import json
 import os
 import pathlib
-import sys
 import tempfile
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_wrap
 
-from devtools import Tab
-from harness import ENV, FOLDER, TESTS, Node, wait_for, wait_for_peers
+from browser.devtools import Tab
+from harness import ENV, FOLDER, Node, wait_for, wait_for_peers
 from jotchain.encoding import to_base64url
 from keyfiles import derive_key
 from wallets import Wallet
 
-sys.path.append(str(TESTS / "foreign"))
-import npm  # noqa: E402
+from foreign import npm
 
 PASSPHRASE = ENV["JOTCHAIN_PASSPHRASE"]
 READS = "reads_certificates,reads_grades,reads_students"

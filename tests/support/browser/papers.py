@@ -8,9 +8,9 @@ import re
 import threading
 import urllib.parse
 
-from devtools import Tab
+from browser.devtools import Tab
 from harness import FOLDER, student, wait_for
-from office import ANNA, SCREENSHOTS, WAIT_SECONDS, npm
+from browser.office import ANNA, SCREENSHOTS, WAIT_SECONDS, npm
 
 READ_PIXELS = """(async (png) => {
   const image = Object.assign(new Image(), {src: `data:image/png;base64,${png}`});

@@ -6,11 +6,11 @@ import pathlib
 import subprocess
 import sys
 
-from devtools import Browser
-from explorer import Explorer, list_pages, set_certificate_site
+from browser.devtools import Browser
+from browser.explorer import Explorer, list_pages, set_certificate_site
 from harness import ENV, FOLDER, JOTCHAIN, jotchain, wait_until_idle
-from office import ANNA, IVO, PASSPHRASE, WEN, Page, start_office
-from terminal import Setup
+from browser.office import ANNA, IVO, PASSPHRASE, WEN, Page, start_office
+from browser.terminal import Setup
 
 OUT = pathlib.Path(sys.argv[2])
 ACTIONS = {"courses": "add_course", "students": "register_student", "enrolments": "enrol_student",

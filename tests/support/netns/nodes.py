@@ -1,16 +1,13 @@
-"""Runs the nodes of tests/functional/harness.py on the hosts of namespaces.py.
+"""Runs the nodes of tests/support/harness.py on the hosts of namespaces.py.
 
-Import this module first.  It makes harness.py available, and moves the program into its own namespaces."""
-import pathlib
+Import this module first.  It moves the program into its own namespaces."""
 import re
-import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "functional"))
 from harness import TESTS, Node, create_network, fetch, wait_for
 from compose import ChainBuilder, Signer
 from homes import write_blocks
-from namespaces import isolate
+from netns.namespaces import isolate
 
 isolate()
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A malicious peer for functional tests: it offers a file with any content to a node, and seeds it.
-// hostile_peer.py can offer files, but not seed them.
+// hostile.py can offer files, but not seed them.
 //
 //   jotchain_seeding_peer GENESIS_FILE PORT FILE
 //

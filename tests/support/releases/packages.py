@@ -5,7 +5,7 @@ import subprocess
 import sys
 import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 OLD_COMMIT = "eab3a6f0326601e8586f81a3eada7c93f70b49f5"
 
 

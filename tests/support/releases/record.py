@@ -10,9 +10,9 @@ import subprocess
 import sys
 import time
 
-from archives import HERE, pack
+from archives import CERTIFICATE_SCRIPT, HERE, pack
 from harness import ENV, FOLDER, Node, course, jotchain, student, wait_until_idle
-from interface import list_interface, write_interface
+from releases.interface import list_interface, write_interface
 
 sources, release = pathlib.Path(sys.argv[2]).resolve(), sys.argv[3]
 (HERE / release).mkdir(exist_ok=True)
@@ -34,7 +34,7 @@ actions = [json.loads(student(1, "Zoë O'Neill")), json.loads(course(1)),
            {"action": "add_book", "book": {"id": "B1", "title": "Faust", "tags": ["drama"]}}]
 transaction = json.loads(node.cli("submit", "--final", "--json", json.dumps(actions)))["id"]
 with open(OUT / "certificate.json", "w") as file:
-    subprocess.run(["node", HERE / "certificate.mjs", sources / "clients/js/src/node.js", "issue", node.api,
+    subprocess.run(["node", CERTIFICATE_SCRIPT, sources / "clients/js/src/node.js", "issue", node.api,
                     node.home / "wallet.jwe"], env=ENV, stdout=file, check=True)
 wait_until_idle([node])
 node.cli("site", OUT / "site", "--no-record")

@@ -1,0 +1,1 @@
+"""Controls Chromium and the web application."""

@@ -1,0 +1,1 @@
+"""Runs JOSE libraries and other tools of other authors."""

@@ -1,0 +1,1 @@
+"""Records, builds and reads what releases have made."""
