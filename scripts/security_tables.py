@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""scripts/security_tables.py [--check]: writes the tables of evidence and of limits into docs/SECURITY.md.
+"""scripts/security_tables.py [--check]: writes the promises of tests/promises.toml into docs/SECURITY.md.
 
-The sources are tests/threats.toml, the tags in the tests, and src/wire/peer_limits.def.  The script fails if a tag is
-unknown, a threat has no test, or the JOSE checklist names a test that does not exist.
+The script fails if a promise or a tag in a test names an unknown threat, if a threat of tests/threats.toml has no
+promise or no test, or if the JOSE checklist names a test that does not exist.
 With --check it changes nothing, and also fails if the document is out of date."""
 import collections
 import pathlib
@@ -12,10 +12,10 @@ import tomllib
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 DOCUMENT = ROOT / "docs/SECURITY.md"
+CHECKLIST = pathlib.Path("tests/vectors/jose/CHECKLIST.md")
 PROPERTIES = ("confidentiality", "integrity", "availability")
 JOSE_SECTIONS = {f"3.{number}" for number in range(1, 16)}
 TAG = re.compile(r"^ *(?:#|//) Threat: (.*)\n(?:TEST\w*\(\w+,\s*(\w+)\)|@attack.*\ndef (\w+))?", re.M)
-LIMIT = re.compile(r"^LIMIT\((\w+),\s*([\d']+)" + r',\s*"([^"]*)"' * 4 + r"\)", re.M)
 
 Tag = collections.namedtuple("Tag", "threat path test")  # `test` is empty if the whole file is the test
 
@@ -58,50 +58,22 @@ def has_test(path, name):
     return path.is_file() and re.search(rf"^TEST\w*\(\w+,\s*{re.escape(name)}\)", path.read_text(), re.M)
 
 
-def find_checklist_mistakes(document):
-    checklist = document.partition("\n## JOSE checklist\n")[2].partition("\n## ")[0]
-    rows = re.findall(r"^\| (3\.\d+).*\|(.*)\|$", checklist, re.M)
+def find_checklist_mistakes():
+    rows = re.findall(r"^\| (3\.\d+).*\|(.*)\|$", (ROOT / CHECKLIST).read_text(), re.M)
     for section in sorted(JOSE_SECTIONS - {section for section, _ in rows}):
-        yield f"docs/SECURITY.md: the JOSE checklist has no row for section {section}."
+        yield f"{CHECKLIST}: there is no row for section {section}."
     for section, tests in rows:
         for test in tests.strip().split("<br>"):
             link = re.fullmatch(r"\[(.+)\]\((.+)\)", test)
-            if not link or not has_test(DOCUMENT.parent / link[2], link[1]):
-                yield f"docs/SECURITY.md: in row {section} of the JOSE checklist, '{test}' is not a link to a test."
-
-
-def link_to(tag):
-    prefix = "pentest " if tag.path.parent.name == "pentest" else ""
-    return f"[{prefix}{tag.test or tag.path.name}](../{tag.path})"
-
-
-def evidence_lines(threats, tags):
-    for group in PROPERTIES:
-        yield f"\n### {group.capitalize()}\n"
-        yield table_head("id", "actor", "threat", "mitigation", "tests")
-        for name, threat in threats.items():
-            if threat["property"] == group:
-                tests = "<br>".join(link_to(tag) for tag in tags if tag.threat == name)
-                yield table_row(f"`{name}`", threat["actor"], threat["threat"], threat["mitigation"], tests)
+            if not link or not has_test(ROOT / CHECKLIST.parent / link[2], link[1]):
+                yield f"{CHECKLIST}: in row {section}, '{test}' is not a link to a test."
 
 
 def promise_lines(threats):
     promises = tomllib.loads((ROOT / "tests/promises.toml").read_text())["promise"]
     if wrong := set(threats) ^ {name for promise in promises for name in promise["threats"].split()}:
         sys.exit(f"tests/promises.toml and tests/threats.toml must both name: {', '.join(sorted(wrong))}.")
-    yield "\n" + table_head("promise", "threats")
-    for promise in promises:
-        yield table_row(promise["text"], ", ".join(f"`{name}`" for name in promise["threats"].split()))
-
-
-def limit_lines():
-    source = (ROOT / "src/wire/peer_limits.def").read_text()
-    rows = LIMIT.findall(source)
-    if len(rows) != source.count("\nLIMIT("):
-        sys.exit("src/wire/peer_limits.def: each LIMIT must have a name, a number and four strings.")
-    yield "\n" + table_head("name", "value", "applies to", "too low", "too high")
-    for name, value, unit, *texts in rows:
-        yield table_row(f"`{name}`", value.replace("'", ",") + " " + unit, *texts)
+    return ["", *(f"- {promise['text']}" for promise in promises)]
 
 
 def replace_part(text, name, lines):
@@ -115,13 +87,12 @@ def main():
     if sys.argv[1:] not in ([], ["--check"]):
         sys.exit(__doc__)
     threats = read_threats()
-    tags = [tag for pattern in ("src/*/*_test.cpp", "tests/*/*_test.cpp", "tests/**/*.py")
+    tags = [tag for pattern in ("src/**/*_test.cpp", "tests/*/*_test.cpp", "tests/**/*.py")
             for path in sorted(ROOT.glob(pattern)) for tag in read_tags(path)]
-    if mistakes := [*find_mistakes(threats, tags), *find_checklist_mistakes(DOCUMENT.read_text())]:
+    if mistakes := [*find_mistakes(threats, tags), *find_checklist_mistakes()]:
         sys.exit("\n".join(mistakes))
     old = DOCUMENT.read_text()
-    new = replace_part(replace_part(old, "evidence", evidence_lines(threats, tags)), "limits", limit_lines())
-    new = replace_part(new, "promises", promise_lines(threats))
+    new = replace_part(old, "promises", promise_lines(threats))
     if "--check" not in sys.argv:
         DOCUMENT.write_text(new)
     elif new != old:
