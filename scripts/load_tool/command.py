@@ -1,6 +1,6 @@
 """Creates a network on this machine, signs transactions in advance, and sends them at a fixed rate.  Prints the
 throughput, the times until a block and until finality, and the CPU, memory and disk of each node.  Each transaction adds
-a record through a contract.  docs/SIZING.md explains the figures."""
+a record through a contract.  docs/PERFORMANCE.md explains the figures."""
 import argparse
 import functools
 import json
