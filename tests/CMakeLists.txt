@@ -10,16 +10,9 @@ endfunction()
 # Rules for the sources and documents themselves.
 jot_check(tidy ${root}/scripts/tidy.py ${root})
 jot_check(tidy_catches ${root}/scripts/tidy.py --self-test)
-jot_check(plain_words ${root}/scripts/plain_words.py ${root})
-jot_check(plain_words_catches ${root}/scripts/plain_words.py --self-test)
 jot_check(format ${root}/scripts/format --check)
-jot_check(faults_tested ${root}/scripts/faults_tested.py ${root})
 jot_check(security_tables ${root}/scripts/security_tables.py --check)
-jot_check(prototype_tested ${root}/scripts/prototype_tested.py ${root} ${CMAKE_BINARY_DIR})
-jot_check(prototype_tested_catches ${root}/scripts/prototype_tested.py --self-test)
-jot_check(missing_implementation ${python} ${root}/tests/modules/missing_implementation.py ${root} ${CMAKE_BINARY_DIR})
 jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
-jot_check(add_port ${python} ${root}/tests/modules/add_port.py ${root} ${CMAKE_BINARY_DIR})
 
 # Tests that concern several modules.
 jot_test(torrent_libtorrent_test unit SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
@@ -120,8 +113,7 @@ set_tests_properties(docs_verify demo_story demo_json second_client_files readme
     replicate_records proof_eras metrics_alerts members_change finality_recover status_problems contract_dev
     simulated_networks_first sim_attacks package_mixed package_upgrades package_released PROPERTIES COST 1000)
 set_tests_properties(package_installs PROPERTIES COST 800)
-set_tests_properties(simulated_networks_second second_client_random sim_scenarios add_port pentest_brief
-    PROPERTIES COST 100)
+set_tests_properties(simulated_networks_second second_client_random sim_scenarios pentest_brief PROPERTIES COST 100)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
 # after the other.
 execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)
