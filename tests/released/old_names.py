@@ -1,4 +1,4 @@
-"""The old names of commands, options and parameters in CHANGELOG.md still work, and the help does not show them."""
+"""The names of commands, options and parameters of release 48123db still work, and the help does not show them."""
 import json
 import signal
 
