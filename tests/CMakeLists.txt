@@ -27,6 +27,7 @@ target_link_libraries(jotchain_vectors PRIVATE chain testnet lang jot_contracts 
 jot_check(vectors jotchain_vectors --check ${root}/tests/vectors)
 jot_check(second_client_vectors ${python} ${root}/tests/second_client/verify.py --vectors ${root}/tests/vectors)
 jot_check(jose_attack_vectors ${python} ${root}/tests/vectors/jose/make_attacks.py --check)
+jot_check(jose_signature_vectors ${python} ${root}/tests/vectors/jose/make_signatures.py --check)
 jot_check(difficulty_oracle ${python} ${root}/tests/vectors/difficulty_oracle.py
     --check ${root}/tests/vectors/difficulty.txt)
 

@@ -1,13 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs the files of tests/vectors/wycheproof and tests/vectors/jose.
-//
-// No token of Wycheproof has a header that `parse_jws` accepts, so that function would refuse all
-// of them before a signature is checked.  Therefore these tests split the tokens themselves.  They
-// do not read the header to refuse a token: only the decoder, PublicKey and Verifier decide.
+// Runs the files of tests/vectors/jose.
 #include <gtest/gtest.h>
 
-#include <algorithm>
-#include <map>
 #include <set>
 
 #include "base/base64url.hpp"
@@ -18,71 +12,42 @@
 namespace {
 
 using base::Json;
-using Counts = std::map<std::string, int>;
 
 Json read_vectors(const std::string& name) {
     return base::parse_json(source_tree::read("tests/vectors/" + name)).value();
 }
 
-Json::Array keys_of(const Json& group) {
-    const Json* key = group.find(group.find("public") != nullptr ? "public" : "private");
-    return key->find("keys") != nullptr ? *key->find("keys")->array() : Json::Array{*key};
-}
-
-/// Removes the members that allow RS256 signatures.  Any other value stays for `from_jwk` to
-/// refuse, unless `all` is set.
-Json without_labels(Json jwk, bool all) {
-    const auto labels = base::parse_json(R"({"alg":"RS256","key_ops":["verify"],"use":"sig"})");
-    for (const auto& [name, value] : *labels->members())
-        if (jwk.find(name) != nullptr && (all || *jwk.find(name) == value)) jwk.erase(name);
-    jwk.erase("kid");
-    return jwk;
-}
-
-bool is_signed(std::string_view token, const Json& group, bool ignore_labels) {
-    const auto dot = token.rfind('.');
-    const auto signature = base::base64url_decode(token.substr(dot + 1));
-    return signature && std::ranges::any_of(keys_of(group), [&](const Json& jwk) {
-               const auto key = jose::PublicKey::from_jwk(without_labels(jwk, ignore_labels));
-               return key && jose::Verifier{}.verify(token.substr(0, dot), *signature, *key);
-           });
-}
-
-/// Requires: the token is valid.
-bool uses_rs256(std::string_view token) {
-    const auto header = base::base64url_decode(token.substr(0, token.find('.')));
-    return *base::parse_json(header.value()).value().find("alg") == Json{"RS256"};
-}
-
-Counts run_wycheproof(const std::string& name, const std::set<std::int64_t>& defective) {
-    const auto file = read_vectors("wycheproof/" + name);
-    Counts counts;
-    for (const Json& group : *file.find("testGroups")->array())
-        for (const Json& test : *group.find("tests")->array()) {
-            const auto id = *test.find("tcId")->integer();
-            if (defective.contains(id)) continue;
-            const auto& token = *test.find("jws")->string();
-            auto result = *test.find("result")->string();
-            if (result == "valid" && !uses_rs256(token)) result = "unsupported";
-            ++counts[result];
-            EXPECT_EQ(is_signed(token, group, result == "unsupported"), result == "valid") << id;
-            EXPECT_FALSE(jose::parse_jws(token)) << id;
-        }
-    return counts;
+std::string decode_member(const Json& object, const char* name) {
+    return base::base64url_decode(*object.find(name)->string()).value();
 }
 
 // Threat: forged-token, algorithm-confusion
-TEST(Wycheproof, accepts_exactly_the_valid_rs256_signatures) {
-    // The README next to the file explains the defects.
-    EXPECT_EQ(
-        run_wycheproof("json_web_signature_test.json", {346, 347, 350, 351, 367, 370, 372, 373}),
-        (Counts{{"valid", 8}, {"unsupported", 32}, {"invalid", 353}}));
+TEST(SignatureVectors, accepts_exactly_the_valid_rs256_signatures) {
+    const auto file = read_vectors("jose/signatures.json");
+    const auto& tests = *file.find("signatures")->array();
+    ASSERT_FALSE(tests.empty());
+    jose::Verifier verifier;
+    for (const Json& test : tests) {
+        const auto index = static_cast<std::size_t>(*test.find("key")->integer());
+        const auto key = jose::PublicKey::from_jwk(file.find("keys")->array()->at(index)).value();
+        const auto verdict =
+            verifier.verify(decode_member(test, "message"), decode_member(test, "signature"), key);
+        EXPECT_EQ(static_cast<bool>(verdict), *test.find("valid") == Json{true})
+            << key.bits() << " bits: " << *test.find("name")->string();
+    }
 }
 
 // Threat: weak-key
-TEST(Wycheproof, accepts_exactly_the_valid_rs256_keys) {
-    EXPECT_EQ(run_wycheproof("json_web_key_test.json", {}),
-              (Counts{{"valid", 1}, {"unsupported", 4}, {"invalid", 21}}));
+TEST(SignatureVectors, accepts_exactly_the_valid_rs256_keys) {
+    const auto file = read_vectors("jose/signatures.json");
+    std::set<int> sizes;
+    for (const Json& jwk : *file.find("keys")->array())
+        sizes.insert(jose::PublicKey::from_jwk(jwk).value().bits());
+    EXPECT_EQ(sizes, (std::set{2048, 3072, 4096}));
+    const auto& tests = *file.find("refused_keys")->array();
+    ASSERT_FALSE(tests.empty());
+    for (const Json& test : tests)
+        EXPECT_FALSE(jose::PublicKey::from_jwk(*test.find("jwk"))) << *test.find("name")->string();
 }
 
 // Threat: forged-token, algorithm-confusion

@@ -175,6 +175,13 @@ def encrypted_tokens():
         yield "invalid", f"epk of low order: {name}", agreed(x25519_jwk(point.to_bytes(32, "little")), bytes(32))
 
 
+def write_or_check(name, text):
+    if "--check" not in sys.argv:
+        (HERE / f"{name}.json").write_text(text)
+    elif (HERE / f"{name}.json").read_text() != text:
+        sys.exit(f"{name}.json is out of date. Run tests/vectors/jose/make_{name}.py.")
+
+
 def main():
     groups = {"valid": valid_tokens, "invalid": invalid_tokens, "malformed": malformed_tokens,
               "outside_profile": tokens_outside_profile}
@@ -184,10 +191,8 @@ def main():
                  "tests": [{"name": name, "result": result, "token": text} for result, name, text in encrypted_tokens()]}
     text = json.dumps({"license": "Apache-2.0", "alg": "RS256", "typ": TYP, "aud": AUDIENCE, "now": NOW,
                        "jwk": SIGNER.jwk, "tests": tests, "jwe": encrypted}, indent=1) + "\n"
-    if "--check" not in sys.argv:
-        (HERE / "attacks.json").write_text(text)
-    elif (HERE / "attacks.json").read_text() != text:
-        sys.exit("attacks.json is out of date. Run tests/vectors/jose/make_attacks.py.")
+    write_or_check("attacks", text)
 
 
-main()
+if __name__ == "__main__":
+    main()
