@@ -1,6 +1,6 @@
-"""Every block of commands in the README works when it is pasted into a terminal.  The test pastes each block twice:
-into a terminal with bracketed paste, and line by line into one without it.  It runs the program that
-scripts/demo builds."""
+"""Every block of commands in docs/GETTING_STARTED.md works when it is pasted into a terminal.  The test pastes each
+block twice: into a terminal with bracketed paste, and line by line into one without it.  It runs the program that
+scripts/demo builds.  The README has only the first of these commands, and scripts/test, which runs this test."""
 import codecs
 import hashlib
 import json
@@ -19,13 +19,17 @@ SECONDS = 600  # for one block; the demo mines two dozen blocks
 PASSPHRASE = "a passphrase for all three"
 MEMBERS = ("carol", "bob", "alice")
 
-page = (ROOT / "README.md").read_text()
+page = (ROOT / "docs/GETTING_STARTED.md").read_text()
 fenced = re.findall(r"^```(\w*)\n(.*?)^```$", page, re.S | re.M)
 blocks = [text for language, text in fenced if language == "bash"]
 assert page.count("```bash") == len(blocks) >= 6, blocks
 for language, text in fenced:
     is_command = re.search(r"^(\$ |export |jotchain |scripts/|sudo )", text, re.M)
     assert language == "bash" or not is_command, f"a block with commands must begin with ```bash:\n{text}"
+
+readme = "".join(re.findall(r"^```\w*\n(.*?)^```$", (ROOT / "README.md").read_text(), re.S | re.M))
+in_readme = [line.partition("#")[0].strip() for line in readme.splitlines()]
+assert in_readme == [blocks[0].splitlines()[0], "scripts/test"], in_readme
 
 use_private_network()
 
