@@ -1,6 +1,7 @@
 # Bundles the web application.  src/node/page.cpp makes the result a part of the program.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/* ../clients/js/src/*)
-add_custom_command(OUTPUT app.pack check.html DEPENDS bundle inline.js package-lock.json tsconfig.json ${sources}
+add_custom_command(OUTPUT app.pack check.html verify.html
+    DEPENDS bundle inline.js package-lock.json tsconfig.json ${sources}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bundle ${CMAKE_CURRENT_BINARY_DIR})
 # Renders the documents.  It runs after the bundle, which installs the packages.
 file(GLOB_RECURSE documents CONFIGURE_DEPENDS ../docs/*)

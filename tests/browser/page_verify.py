@@ -1,17 +1,23 @@
 """web/verify.html verifies a proof when it is opened as a file, without a node.  It shows the records, and texts of the
-proof never become HTML.  A changed proof and a wrong network id are refused."""
+proof never become HTML.  A changed proof and a wrong network id are refused.  The file is what its sources give."""
 import itertools
 import json
 import re
+import subprocess
 
 from browser.devtools import Browser, Tab
 from harness import FOLDER, TESTS, wait_for
+
+PAGE = TESTS.parent / "web/verify.html"
+subprocess.run([TESTS.parent / "web/bundle", FOLDER / "web"], check=True)
+assert PAGE.read_text() == (FOLDER / "web/verify.html").read_text(), \
+    "web/verify.html is out of date. Run: web/bundle build/web && cp build/web/verify.html web/"
 
 vectors = json.loads((TESTS / "vectors/proofs.json").read_text())
 valid = next(v for v in vectors if v["rule"] is None and v["trusted"] and v["name"] == "several records")
 numbers = itertools.count()
 tab = Tab(Browser())
-tab.open((TESTS.parent / "web/verify.html").as_uri())
+tab.open(PAGE.as_uri())
 wait_for("the page", lambda: tab.run("document.readyState") == "complete")
 tab.call("DOM.enable")
 root = tab.call("DOM.getDocument")["root"]["nodeId"]
@@ -41,4 +47,17 @@ assert "notes/k" in shown and "There is no such record." in shown, shown
 assert verdict(valid["token"], "0" * 64).startswith("Not verified\n"), "another network"
 assert "HEIGHT.ID" in verdict(valid["token"], "x")
 changed = valid["token"][:-9] + ("A" if valid["token"][-9] != "A" else "B") + valid["token"][-8:]
-assert "The signature of the proof is wrong." in verdict(changed, valid["network"])
+assert "The signature of the token is wrong." in verdict(changed, valid["network"])
+
+# If the user knows another block than the one that the proof begins with, the page says what to type.
+pinned = next(v for v in vectors if v["rule"] is None and v["trusted"] and v.get("pin", {}).get("height")
+              and verdict(v["token"], v["network"]).startswith("Not verified"))
+pin = "{height}.{id}".format(**pinned["pin"])
+assert "Type the published id of this block as HEIGHT.ID." in verdict(pinned["token"], pinned["network"])
+assert "the published id of block" in verdict(pinned["token"], pin)
+assert "Type the id of the network instead" in verdict(valid["token"], pin)
+assert verdict(valid["token"], f"0.{valid['network']}").startswith("Verified")
+
+assert tab.run("getComputedStyle(document.querySelector('.verdict')).fontWeight") == "700", "the style sheet applies"
+assert not tab.complaints(), tab.complaints()
+assert tab.requested() == [PAGE.as_uri()], tab.requested()

@@ -6,13 +6,13 @@ import subprocess
 
 from harness import ENV, FOLDER, TESTS
 
-# Answers each line of its input with one line.  Any exception but a ProofError ends the process.
+# Answers each line of its input with one line.  Any exception but a VerificationError ends the process.
 RUN = """
 require("readline").createInterface({input: process.stdin}).on("line", (line) => {
   const [file, known] = JSON.parse(line);
   verifyProof(require("fs").readFileSync(file, "utf8"), readKnownBlock(known))
     .then((proven) => console.log(JSON.stringify(proven)), (error) => {
-      if (!(error instanceof ProofError)) throw error;
+      if (!(error instanceof VerificationError)) throw error;
       console.log(JSON.stringify(error.message));
     });
 });

@@ -15,8 +15,9 @@ const loadSignIn = async () => (await import("../account/sign_in")).SignInPage;
 
 export const PAGES = new Map<string, Page>([
   ["home", {load: () => HomePage}],
-  ["students", {load: async ([id]) => id ? (await import("../university/campus/student")).StudentPage
-    : (await import("../university/campus/students")).StudentsPage}],
+  ["students", {load: async ([id]) =>
+    id ? (await import("../university/campus/student")).StudentPage
+      : (await import("../university/campus/students")).StudentsPage}],
   ["courses", {load: async () => (await import("../university/campus/courses")).CoursesPage}],
   ["proposals", {load: async () => (await import("../university/campus/votes")).VotesPage}],
   ["nfts", {load: async () => (await import("../university/campus/tokens")).TokensPage}],
@@ -29,7 +30,8 @@ export const PAGES = new Map<string, Page>([
   ["settings", {load: async () => (await import("../account/settings")).SettingsPage}],
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
-  ["certificates", {load: async () => (await import("../university/certificates/page")).CertificatesPage}],
+  ["certificates", {load: async () =>
+    (await import("../university/certificates/page")).CertificatesPage}],
   ["issue", {load: async () => (await import("../university/certificates/issue_page")).IssuePage}],
   ["changes", {load: () => ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],
