@@ -71,7 +71,7 @@ function render(path) {
 const listLinks = (links) =>
   `<ul>${links.map(([address, html]) => `<li><a href="${address}">${html}</a></li>`).join("")}</ul>`;
 
-function writePage({title, html, headings}) {
+function writePage({title, html, headings, head = ""}) {
   const sections = headings.filter(({depth}) => depth === 2).map(({id, text}) => [`#${id}`, text]);
   return `<!doctype html>
 <html lang="en">
@@ -81,7 +81,7 @@ function writePage({title, html, headings}) {
 <title>${title} · jotchain</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="/docs/style.css">
-</head>
+${head}</head>
 <body>
 <nav aria-label="Documents">
 ${listLinks([["/", "Application"], ["/docs", "All documents"]])}
@@ -106,11 +106,19 @@ node</a>.</p>${sections.join("")}`;
   return {title: "Documentation", html, headings};
 }
 
+/** A page for a released address whose content is in another document. */
+const writeRedirect = (target) => writePage({title: "Moved", headings: [],
+  head: `<meta http-equiv="refresh" content="0; url=/docs/${target}">\n`,
+  html: `<h1>Moved</h1><p>See <a href="/docs/${target}">${target}</a>.</p>`});
+
+const moved = JSON.parse(readFileSync(join(ROOT, "web/moved_docs.json"), "utf8"));
 const documents = PATHS.map(render);
 const files = [
   ["", writePage(renderIndex(documents))],
   ["style.css", execFileSync("esbuild", [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
   ...documents.map((one) => [basename(one.path), writePage(one)]),
+  ...Object.entries(moved).flatMap(([target, names]) =>
+    names.map((name) => [name, writeRedirect(target)])),
 ];
 writeFileSync(process.argv[2], Buffer.concat(files.flatMap(([name, content]) => {
   const bytes = gzipSync(content, {level: 9});

@@ -1,15 +1,24 @@
 """The application links to the documents.  The node serves each of them with its pictures, without scripts and without
-other hosts, and every link between them leads to a page and a heading."""
+other hosts, and every link between them leads to a page and a heading.  So does each address that a release served."""
 import gzip
 import html
+import json
 import re
 import urllib.parse
 
 from browser.devtools import Browser
 from browser.explorer import Explorer
-from harness import TESTS, create_network, fetch
+from harness import TESTS, create_network, fetch, wait_for
 
 ROOT = TESTS.parent
+# The documents that release eab3a6f served.
+RELEASED = """
+    0001-own-jose-profile 0002-state-as-immutable-trie 0003-own-logger 0004-pkcs11-without-engine
+    0005-sqlite-for-the-read-model 0006-client-libraries 0007-openapi-from-the-table 0008-web-toolchain
+    0009-state-as-base-and-log 0010-jemalloc 0011-toml-for-the-configuration 0012-prometheus-cpp 0013-libpq
+    0014-demo-build 0015-engine-handlers ACCESS API ARCHITECTURE CERTIFICATES CHANGELOG CONFIGURATION CONTRACTS
+    DIFFICULTY ERRORS FINALITY GLOSSARY HTTPS IMPORT KEYS METRICS MONITORING OPERATIONS POSTGRESQL PRIVATE_DATA
+    PROTOTYPE README READ_MODEL SECURITY SIMULATED_ATTACKS SIZING SPEC STORAGE VERIFY"""
 node = create_network()[0].start("--api-rate", 0, mine=False)
 
 
@@ -37,6 +46,15 @@ for path, page in pages.items():
     files = [title.partition(" in the source code")[0].partition("#")[0] for title in find_all("title", page)]
     broken += [(path, file) for file in files if not any((folder / file).exists() for folder in (ROOT, ROOT / "docs"))]
 assert not broken, broken
+
+moved = {name: f"/docs/{target}" for target, names in json.loads((ROOT / "web/moved_docs.json").read_text()).items()
+         for name in names}
+for name, address in moved.items():
+    page, (target, fragment) = read(f"/docs/{name}"), urllib.parse.urldefrag(address)
+    assert f"0; url={address}" in find_all("content", page) and address in find_all("href", page), name
+    assert fragment in ids.get(target, ()), (name, address)
+for name in RELEASED.split():
+    assert f"/docs/{name}.md" in pages or f"{name}.md" in moved, f"Add {name}.md to web/moved_docs.json."
 for missing in "NONE.md", "..%2Fapi.key":
     assert fetch(f"{node.api}/docs/{missing}")[0] == 404
 
@@ -56,6 +74,9 @@ assert "jotchain resume" in tab.each("main code") and "Upgrading" in tab.each("n
 follow("nav a[href='/docs']", "Documentation")
 follow("main a[href='/docs/README.md']", "jotchain")
 assert tab.each("img", "e.naturalWidth > 0") == [True]
+tab.open(f"{node.api}/docs/FINALITY.md")
+wait_for("the redirect", lambda: f"{node.api}/docs/CONSENSUS.md" in tab.requested())
+tab.wait("the new page", "location.pathname === '/docs/CONSENSUS.md' && document.readyState === 'complete'")
 assert not tab.complaints(), tab.complaints()
 assert all(url.startswith((node.api, "data:")) for url in tab.requested()), tab.requested()
 
