@@ -2,11 +2,14 @@
 include(GNUInstallDirs)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the installed targets
 install(TARGETS jotchain RUNTIME DESTINATION bin)
-install(FILES src/postgres/schema.sql DESTINATION share/doc/jotchain)
 install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
 install(FILES packaging/jotchain.rules.yml packaging/jotchain.dashboard.json DESTINATION share/jotchain)
-install(FILES README.md packaging/copyright DESTINATION share/doc/jotchain)
-install(DIRECTORY docs/ DESTINATION share/doc/jotchain)
+install(FILES packaging/copyright DESTINATION share/doc/jotchain)
+set(documents ${CMAKE_BINARY_DIR}/installed/documents)
+install(CODE "file(REMOVE_RECURSE \"${documents}\")
+    execute_process(COMMAND node \"${CMAKE_SOURCE_DIR}/packaging/documents.mjs\" \"${documents}\"
+        COMMAND_ERROR_IS_FATAL ANY)")
+install(DIRECTORY ${documents}/ DESTINATION share/doc/jotchain)
 include(packaging/generated_files.cmake)
 
 set(CPACK_GENERATOR DEB)

@@ -14,6 +14,8 @@ import subprocess
 import sys
 import time
 
+from links import find_broken_links
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 WORK = ROOT / "build/package"
 MINIMAL, CHROOT = WORK / "bookworm.tar", WORK / "root"
@@ -118,8 +120,10 @@ class Node:
 
 def check_documents():
     docs = CHROOT / "usr/share/doc/jotchain"
-    for name in ("README.md", "SPEC.md", "VERIFY.md", "CONFIGURATION.md", "copyright"):
+    for name in ("README.md", "SPEC.md", "VERIFY.md", "CONFIGURATION.md", "copyright", "schema.sql", "verify.html"):
         assert (docs / name).stat().st_size > 0, name
+    broken = find_broken_links(docs.glob("*.md"))
+    assert not broken, broken
     for name in ("jotchain.rules.yml", "jotchain.dashboard.json"):
         assert (CHROOT / "usr/share/jotchain" / name).read_bytes() == (ROOT / "packaging" / name).read_bytes()
     assert gzip.decompress((docs / "changelog.gz").read_bytes()) == (
