@@ -3,7 +3,7 @@ import dataclasses
 from collections.abc import Iterable
 from typing import Any
 
-from jotchain.disclosures import reveal_answer  # type: ignore[import-not-found]
+from jotchain.disclosures import reveal_answer
 
 from .members import Member
 from .writers import private_text

@@ -15,7 +15,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=random.randrange(1_000_000), metavar="N",
                         help="chooses the faults, their nodes and their durations (default: a random one)")
     parser.add_argument("--faults", type=int, default=30, metavar="N",
-                        help="length of the series, from 1 to 1000; each six faults have one of each kind (default: 30)")
+                        help="length of the series, from 1 to 1000; each six faults have one of each kind "
+                             "(default: 30)")
     parser.add_argument("--program", type=pathlib.Path, default=ROOT / "build/dev/jotchain", metavar="PATH",
                         help="program to test (default: build/dev/jotchain)")
     options = parser.parse_args()

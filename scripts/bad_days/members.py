@@ -6,8 +6,8 @@ import signal
 from collections.abc import Sequence
 from typing import Any
 
-from harness import ENV, FOLDER, Node, build_library, wait_for, wait_until_idle  # type: ignore[import-not-found]
-from jotchain import Client  # type: ignore[import-not-found]
+from harness import ENV, FOLDER, Node, build_library, wait_for, wait_until_idle
+from jotchain import Client
 
 YEAR_SECONDS = 365 * 86_400
 MEMBERS = 4

@@ -8,7 +8,7 @@ import shutil
 import time
 from collections.abc import Callable
 
-from harness import FOLDER, use_private_network, wait_for, wait_until_idle  # type: ignore[import-not-found]
+from harness import FOLDER, use_private_network, wait_for, wait_until_idle
 
 from .audit import audit
 from .faults import shuffle_faults

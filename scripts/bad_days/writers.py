@@ -7,8 +7,8 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
-from jotchain import JotchainError  # type: ignore[import-not-found]
-from wallets import Key  # type: ignore[import-not-found]
+from jotchain import JotchainError
+from wallets import Key
 
 from .members import Member
 

@@ -65,7 +65,7 @@ def plan_admissions(members: list[Member], files: list[Path]) -> list[tuple[Memb
     used: set[tuple[str, str | None]] = set()
     for member in sorted(members, key=lambda member: "admin" in member.roles):
         first, last = (member.id, None), (member.key, member.id)
-        needed = {first} if member.key == member.id else {first, last}
+        needed: set[tuple[str, str | None]] = {first} if member.key == member.id else {first, last}
         if not needed & tokens.keys():
             continue
         # A thief may have the first key, so the same change replaces it.

@@ -124,7 +124,7 @@ def _choose_head(chain: Any, pin_file: Path) -> Any:
     except (KeyError, TypeError, ValueError):
         raise MigrationError(f"The node does not have the block that {pin_file} names. {USE_ANOTHER_COPY}") from None
     # The choice takes quadratic time, so it sees only the blocks from the last final one on.
-    newest = max(chain.links.values(), key=lambda link: link.finality()["final"])
+    newest = max(chain.links.values(), key=lambda link: int(link.finality()["final"]))
     _keep_descendants(chain, newest.ancestor(max(lowest, newest.finality()["final"])))
     chain.last = newest
     return forks.choose(chain)[0]

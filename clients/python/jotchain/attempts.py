@@ -1,5 +1,4 @@
 # SPDX-License-Identifier: Apache-2.0
-# mypy: allow-untyped-calls
 """The transactions that were signed for an idempotency key, in the files that docs/API.md describes."""
 import os
 import pathlib

@@ -1,5 +1,4 @@
 # SPDX-License-Identifier: Apache-2.0
-# mypy: allow-untyped-calls
 """Signs and submits actions so that they apply once.  docs/API.md, "Exactly once", has the rules."""
 import secrets
 import time

@@ -148,7 +148,7 @@ for caller in callers:
     two_programs_pay_twice(caller)
     a_lost_answer_is_looked_up(caller)
     a_false_rival_gets_no_second_signature(caller)
-for caller, other in zip(callers, callers[1:] + callers[:1]):
+for caller, other in zip(callers, callers[1:] + callers[:1], strict=True):
     a_repeat_applies_once(caller, other)
 
 # A command that loses the node while it waits for the block names the transaction too.

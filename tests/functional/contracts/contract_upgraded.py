@@ -82,7 +82,8 @@ assert read_grades() == {"MATH/2026/17": (*FIRST, "A"), "LAW/1/2": (*HELD, "B"),
 
 # Enrolments of version 1 can be cancelled and moved.  Private values move with their records.
 apply(call("erase_grade", HELD), call("cancel_enrolment", HELD),
-      {"action": "change_student_id", "student": FIRST[1], "new_id": "S17"}, call("move_enrolment", FIRST, new_id="S17"))
+      {"action": "change_student_id", "student": FIRST[1], "new_id": "S17"},
+      call("move_enrolment", FIRST, new_id="S17"))
 wait_for("the counts", lambda: node.records("enrolled") == {"LAW/1": 0, "MATH": 1, "MATH/2026": 1})
 assert sorted(read_grades().values()) == [("MATH", "S17", "A"), (*SECOND, "F")]
 assert json.loads(node.cli("state", "students", "S17"))["name"] == "Name 2026/17"

@@ -23,7 +23,9 @@ class PeerWithPort(HostilePeer):
         super()._begin_tls()
 
     def _send_extended(self, number, body):
-        super()._send_extended(number, bencode(bdecode(body)[0] | {"p": closed_port.getsockname()[1]}) if number == 0 else body)
+        if number == 0:
+            body = bencode(bdecode(body)[0] | {"p": closed_port.getsockname()[1]})
+        super()._send_extended(number, body)
 
 
 def wait_for_peers(count):

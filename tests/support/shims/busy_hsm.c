@@ -14,11 +14,18 @@
 static CK_FUNCTION_LIST* real;
 static CK_FUNCTION_LIST changed;
 
-static int is_busy(void) { return access(getenv("HSM_IS_BUSY"), F_OK) == 0; }
+static const char* read_variable(const char* name) {
+    const char* value = getenv(name);
+    if (!value) abort();
+    return value;
+}
+
+static int is_busy(void) { return access(read_variable("HSM_IS_BUSY"), F_OK) == 0; }
 
 static CK_RV log_in(CK_SESSION_HANDLE session, CK_USER_TYPE user, CK_BYTE* pin, CK_ULONG size) {
     if (is_busy()) return CKR_FUNCTION_FAILED;
-    FILE* logins = fopen(getenv("HSM_LOGINS"), "a");
+    FILE* logins = fopen(read_variable("HSM_LOGINS"), "a");
+    if (!logins) abort();
     fputc('.', logins);
     fclose(logins);
     const CK_RV result = real->C_Login(session, user, pin, size);

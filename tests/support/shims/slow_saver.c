@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // For LD_PRELOAD: each sync of the thread that saves takes as many seconds as the file that
 // SYNC_SECONDS names has bytes.  Deleting the file ends the wait.
-#define _GNU_SOURCE
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -9,15 +8,15 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-static long sync_slowly(long call, int file) {
+static int sync_slowly(long call, int file) {
     char thread[16] = "";
     prctl(PR_GET_NAME, thread);
     const char* path = getenv("SYNC_SECONDS");
     struct stat seconds;
-    if (strcmp(thread, "saver") == 0)
+    if (path && strcmp(thread, "saver") == 0)
         for (long waited = 0; stat(path, &seconds) == 0 && waited < seconds.st_size; ++waited)
             sleep(1);
-    return syscall(call, file);
+    return (int)syscall(call, file);
 }
 
 int fdatasync(int file) { return sync_slowly(SYS_fdatasync, file); }
