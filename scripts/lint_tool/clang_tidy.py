@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs clang-tidy on each file, headers included.  That takes seconds for each, so a file that has passed is skipped
+until it changes, or a file that it includes, its flags or the rules."""
+import concurrent.futures
+import functools
+import hashlib
+import json
+import os
+import re
+import shlex
+from pathlib import Path
+
+from .files import ROOT
+from .processes import BUILD, keep_findings, run
+
+PROGRAM = "/usr/bin/clang-tidy-19"
+
+
+def _find_flags(path: str, commands: dict[str, str]) -> list[str]:
+    """A file that CMake does not compile, such as a header, gets the flags of the source with the most similar path."""
+    if path.endswith(".c"):
+        return []
+    nearest = max(commands, key=lambda source: len(os.path.commonprefix([source, str(ROOT / path)])))
+    words = shlex.split(commands[nearest])
+    return [*words[1:words.index("-o")], f"-I{ROOT}"]
+
+
+@functools.cache
+def _hash_file(path: str) -> str:
+    return hashlib.sha256(Path(path).read_bytes()).hexdigest() if os.path.exists(path) else ""
+
+
+def _hash_inputs(command: list[str], dependencies: Path) -> str:
+    """`dependencies` is a rule for make, which clang has written."""
+    included = shlex.split(dependencies.read_text().replace("\\\n", " "))[1:]
+    inputs = [PROGRAM, __file__, str(ROOT / ".clang-tidy"), *included]
+    return hashlib.sha256(repr([command, *map(_hash_file, inputs)]).encode()).hexdigest()
+
+
+def _check_file(path: str, commands: dict[str, str]) -> str:
+    stamp, dependencies = BUILD / f"passed/{path}.sha256", BUILD / f"passed/{path}.d"
+    # -w leaves warnings to the compiler.
+    command = [PROGRAM, "--quiet", "--header-filter=^$", str(ROOT / path), "--", *_find_flags(path, commands), "-w",
+               f"-Wp,-MD,{dependencies}"]
+    if stamp.exists() and dependencies.exists() and stamp.read_text() == _hash_inputs(command, dependencies):
+        return ""
+    stamp.parent.mkdir(parents=True, exist_ok=True)
+    stamp.unlink(missing_ok=True)
+    _hash_file(str(ROOT / path))  # so that a change during the run does not count as checked
+    # The analyzer follows calls into other files.  An error of the compiler counts anywhere, because it ends the check.
+    findings = keep_findings(run(*command), r"(?:.+:\d+:\d+: )?error: ", lambda finding: bool(
+        re.match(rf"{re.escape(str(ROOT / path))}:|error: |.*\[clang-diagnostic-error\]", finding)))
+    if not findings:
+        stamp.write_text(_hash_inputs(command, dependencies))
+    return findings
+
+
+def check(paths: list[str]) -> str:
+    if failure := run("cmake", "--preset", "lint"):
+        return failure
+    commands = {entry["file"]: entry["command"] for entry in json.loads((BUILD / "compile_commands.json").read_text())}
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        return "".join(pool.map(lambda path: _check_file(path, commands), paths))

@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The command line.  scripts/test reads the last line of the output."""
+import argparse
+import subprocess
+from pathlib import Path
+
+from .files import OLDER_FILES, ROOT, find_missing_files, find_new_files, is_test, language_of
+from .linters import LINTERS
+from .processes import BUILD
+
+LIST = OLDER_FILES.relative_to(ROOT)
+
+
+def _parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=f"Runs the linters on all source files that {LIST} does not name. "
+                                     "The type checkers mypy and tsc leave out tests.")
+    parser.add_argument("paths", type=Path, nargs="*", metavar="PATH", help="check only these files or folders")
+    parser.add_argument("--only", action="append", choices=LINTERS, help="run only this linter; can be repeated")
+    options = parser.parse_args()
+    for path in options.paths:
+        if not path.exists() or not path.resolve().is_relative_to(ROOT):
+            parser.error(f"{path} is not a file or folder in {ROOT}.")
+    return options
+
+
+def main() -> int:
+    options = _parse_options()
+    if missing := find_missing_files():
+        print(f"These files do not exist. Update {LIST}: give a moved file its new path, and remove a deleted one.",
+              *missing, sep="\n  ")
+        return 2
+    if subprocess.run([ROOT / "scripts/setup", "--lint"]).returncode:
+        return 3
+    BUILD.mkdir(parents=True, exist_ok=True)
+    chosen = [path.resolve() for path in options.paths] or [ROOT]
+    languages = {path: language_of(path) for path in find_new_files() if any(map((ROOT / path).is_relative_to, chosen))}
+    names, failed = options.only or list(LINTERS), 0
+    for name in names:
+        linter = LINTERS[name]
+        paths = [path for path, language in languages.items()
+                 if language == linter.language and (linter.checks_tests or not is_test(path))]
+        findings = linter.check(paths) if paths else ""
+        if findings:
+            print(findings.rstrip())
+            failed += 1
+        print(f"{name}: {'FAILED' if findings else 'passed'} (files: {len(paths)})", flush=True)
+    print(f"{failed} of {len(names)} linters failed")
+    return 1 if failed else 0

@@ -1,0 +1,92 @@
+"""In a small copy of the project without Git, each linter fails scripts/lint for a fault in a new file, and none does
+for the same fault in an older file."""
+import pathlib
+import shutil
+import subprocess
+import tempfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+TEMPORARY = tempfile.TemporaryDirectory()
+COPY = pathlib.Path(TEMPORARY.name)
+OLDER_FILES = COPY / "scripts/lint_tool/older_files.txt"
+NULL = "inline int* find() { return 0; }\n"
+# The linter, the file, its text, and what the linter must say about it.
+FAULTS = [
+    ("ruff", "tests/unused.py", "import os\n", "F401"),
+    ("mypy", "scripts/untyped", "#!/usr/bin/python3\ndef same(value):\n    return value\n", "no-untyped-def"),
+    ("mypy", "bench/wrong.py", 'count: int = ""\n', "assignment"),
+    ("oxlint", "tests/stops.js", "debugger;\n", "no-debugger"),
+    ("tsc", "web/src/wrong.ts", 'export const count: number = "";\n', "TS2322"),
+    ("tsc", "clients/js/src/untyped.js", "export const same = (value) => value;\n", "TS7006"),
+    ("shellcheck", "scripts/unquoted", "#!/usr/bin/env bash\nrm $1\n", "SC2086"),
+    ("clang-tidy", "src/null.cpp", NULL, "modernize-use-nullptr"),
+    ("clang-tidy", "src/null.hpp", NULL, "modernize-use-nullptr"),
+]
+# New files without a finding of their own.
+CLEAN = {
+    "bench/user.py": "import wrong\n\nprint(wrong.count)\n",
+    "web/src/user.ts": 'export {count} from "./wrong";\n',
+    "src/user.cpp": '#include "null.hpp"\n#include "size.hpp"\nint size_of(Name name) { return name.size; }\n',
+    "src/size.hpp": "struct Name { int size; };\n",
+    "tests/untyped.py": "def same(value):\n    return value\n",
+    "tests/untyped.js": "export const same = (value) => value;\n",
+    "build/ignored.py": "import os\n",
+}
+
+
+def write(path, text):
+    (COPY / path).parent.mkdir(parents=True, exist_ok=True)
+    (COPY / path).write_text(text)
+
+
+def lint(*arguments, status):
+    result = subprocess.run([COPY / "scripts/lint", *arguments], cwd=COPY, capture_output=True, text=True)
+    assert result.returncode == status, f"{arguments}: exit {result.returncode}\n{result.stdout}{result.stderr}"
+    return result.stdout
+
+
+def copy_linters():
+    """Returns the paths of the copies."""
+    paths = [".clang-tidy", ".gitignore", ".oxlintrc.json", "CMakePresets.json", "mypy.ini", "ruff.toml",
+             "clients/js/package.json", "clients/js/tsconfig.json", "scripts/lint", "scripts/setup", "web/install",
+             "web/package-lock.json", "web/tsconfig.json",
+             *(str(path.relative_to(ROOT)) for path in (ROOT / "scripts/lint_tool").iterdir() if path.is_file())]
+    for path in paths:
+        write(path, "")
+        shutil.copy(ROOT / path, COPY / path)
+    for folder in "web", "scripts/lint_tool":
+        subprocess.run([ROOT / "web/install", ROOT / folder], check=True)
+        (COPY / folder / "node_modules").symlink_to(ROOT / folder / "node_modules")
+    write("CMakeLists.txt", "cmake_minimum_required(VERSION 3.25)\nproject(sample CXX)\n"
+          "set(CMAKE_EXPORT_COMPILE_COMMANDS ON)\nadd_library(sample src/null.cpp src/user.cpp)\n")
+    return paths
+
+
+copied = copy_linters()
+OLDER_FILES.write_text("\n".join(copied))
+for path, text in [*CLEAN.items(), *(fault[1:3] for fault in FAULTS)]:
+    write(path, text)
+
+lines = lint(status=1).splitlines()
+assert lines[-1] == "6 of 6 linters failed", lines
+for linter, path, _, finding in FAULTS:
+    assert any(path in line and finding in line for line in lines), (linter, path, lines)
+    assert any(line.startswith(f"{linter}: FAILED") for line in lines), (linter, lines)
+assert lint("tests/unused.py", status=1).endswith("1 of 6 linters failed\n"), "one fault is enough"
+
+OLDER_FILES.write_text("\n".join([*copied, *(fault[1] for fault in FAULTS)]))
+assert lint(status=0).endswith("0 of 6 linters failed\n")
+
+# clang-tidy skips a file that has passed, until a header of it changes.
+stamp = COPY / "build/lint/passed/src/user.cpp.sha256"
+written = stamp.stat().st_mtime_ns
+lint("--only", "clang-tidy", status=0)
+assert stamp.stat().st_mtime_ns == written
+write("src/size.hpp", "struct Name { Name(const Name&); int size; };\n")
+assert "performance-unnecessary-value-param" in lint("src/user.cpp", status=1)
+write("src/null.hpp", "not C++")
+assert "clang-diagnostic-error" in lint("src/user.cpp", status=1), "a file that cannot be checked does not pass"
+
+(COPY / "tests/unused.py").unlink()
+output = lint(status=2)
+assert "Update scripts/lint_tool/older_files.txt" in output and "tests/unused.py" in output, output
