@@ -13,7 +13,6 @@
 #include "base/hash.hpp"
 #include "base/json.hpp"
 #include "jose/openssl_call.hpp"
-#include "jose/pbkdf2.hpp"
 #include "jose/secret.hpp"
 #include "jose/value_jwe.hpp"
 
@@ -42,7 +41,11 @@ void derive_key(std::string_view passphrase, std::string_view p2s, int iteration
     std::string salt{kAlg};
     salt += '\0';
     salt += p2s;
-    derive_pbkdf2_key(passphrase, salt, iterations, key);
+    check_openssl(PKCS5_PBKDF2_HMAC(passphrase.data(), static_cast<int>(passphrase.size()),
+                                    bytes(salt), static_cast<int>(salt.size()), iterations,
+                                    EVP_sha512(), static_cast<int>(key.bytes.size()),
+                                    bytes(key.bytes)),
+                  "PKCS5_PBKDF2_HMAC");
 }
 
 CipherContext cipher_context(const char* name, std::string_view key, std::string_view iv,
