@@ -34,7 +34,7 @@ if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")  # tsan does not support fences,
     add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)
 endif()
 # Do not link with lld: version 14 drops functions that the unwinder needs, so that an exception aborts the
-# program (tests/functional/program_unwinds.py).
+# program.
 
 find_package(OpenSSL REQUIRED)
 find_package(Threads REQUIRED)
@@ -47,7 +47,7 @@ pkg_check_modules(prometheus REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 pkg_check_modules(libpq REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(libcurl REQUIRED IMPORTED_TARGET libcurl>=7.84)
 pkg_check_modules(p11kit REQUIRED p11-kit-1)  # only for its PKCS#11 header
-add_library(jot_allocator INTERFACE)  # see docs/decisions/0010-jemalloc.md
+add_library(jot_allocator INTERFACE)  # see docs/ARCHITECTURE.md
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
     target_link_libraries(jot_allocator INTERFACE PkgConfig::jemalloc)

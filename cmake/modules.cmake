@@ -27,7 +27,7 @@ if(JOT_TESTS)
 endif()
 
 # The compiler spends most of its time on templates of the standard library, again in each translation unit.  So the
-# preset `demo` makes one unit of all pure modules, and one of the others (docs/decisions/0014-demo-build.md).
+# preset `demo` makes one unit of all pure modules, and one of the others (docs/ARCHITECTURE.md).
 option(JOT_JOIN_MODULES "compile the modules as two libraries" OFF)
 
 # Tests, fuzz targets and benchmarks read their files with this library.
@@ -63,13 +63,13 @@ function(jot_join_module name is_pure sources links)
 endfunction()
 
 # jot_module(NAME [PURE] [HOT] [TESTING] USES module… LINKS library… TESTS_USE module…)
-# The library is src/NAME/*.cpp, its test program NAME_test is src/NAME/*_test.cpp.  USES lists the modules
+# The library is the *.cpp below src/NAME, its test program NAME_test the *_test.cpp there.  USES lists the modules
 # whose headers it may include; scripts/tidy.py checks that.  TESTS_USE adds modules for the tests alone.
 # HOT modules validate, hash and sign.  Only they are optimised fully: that takes twice the time.
 # TESTING modules are not part of the program jotchain.
 function(jot_module name)
     cmake_parse_arguments(MODULE "PURE;HOT;TESTING" "" "USES;LINKS;TESTS_USE" ${ARGN})
-    file(GLOB sources CONFIGURE_DEPENDS ${name}/*.cpp)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/*.cpp)
     set(tests ${sources})
     list(FILTER sources EXCLUDE REGEX "_test\\.cpp$")
     list(FILTER tests INCLUDE REGEX "_test\\.cpp$")

@@ -9,17 +9,13 @@ add_custom_command(OUTPUT ${generated}/contracts.cpp COMMAND jotc ${generated}/c
 add_library(jot_contracts STATIC ${generated}/contracts.cpp)
 target_include_directories(jot_contracts PUBLIC jotc)
 
-file(GLOB sources CONFIGURE_DEPENDS jotchain/*.cpp jotchain/commands/*.cpp demo/*.cpp dev/*.cpp site/*.cpp tables/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS jotchain/*.cpp)
 add_executable(jotchain ${sources})
 target_include_directories(jotchain PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(jotchain PRIVATE csv read_model postgres workbench node wallet miner jot_contracts fmt::fmt Threads::Threads)
+target_link_libraries(jotchain PRIVATE client tables backup certificates setup postgres jot_contracts fmt::fmt Threads::Threads)
 target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")
-# The assembler includes the check page.  The file is compiled separately, because the page often changes.
-add_dependencies(jotchain web)
-set_source_files_properties(site/check_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_BINARY_DIR}/web"
-    OBJECT_DEPENDS ${PROJECT_BINARY_DIR}/web/check.html SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-# The assembler also includes the hand-written part of the man page.
-set_source_files_properties(jotchain/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
+# The assembler includes the hand-written part of the man page.
+set_source_files_properties(jotchain/cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
     OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/packaging/jotchain.1.in SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(jotchain PRIVATE PkgConfig::toml)
 

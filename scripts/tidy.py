@@ -17,15 +17,21 @@ IMPURE = set(
     "pthread.h openssl/rand.h".split())
 EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
 # Pure code that starts no threads, but that several threads call.  It may include these headers.
-THREAD_SAFE = "chain_store ledger/checked_bytes"
+THREAD_SAFE = "chain_store ledger/checked_bytes base/latest"
 LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a third-party library.
-FOREIGN = {"libtorrent/": "swarm", "boost/": "node", "jemalloc/": "node/store_tasks",
+FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/store_tasks",
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
-           "openssl/": "base jose wallet node/http_tls swarm/tls",
-           "CLI/": "programs/jotchain/command_line", "p11-kit/": "wallet/pkcs11",
-           "toml++/": "programs/jotchain/config_file", "prometheus/": "node/metrics_text",
-           "libpq-fe.h": "postgres/connection", "curl/": "node/http_client"}
+           "openssl/": "base jose wallet http/http_tls swarm/tls",
+           "CLI/": "programs/jotchain/cli/command_line", "p11-kit/": "wallet/pkcs11",
+           "toml++/": "programs/jotchain/cli/config_file", "prometheus/": "node/serving/metrics_text",
+           "libpq-fe.h": "postgres/connection", "curl/": "http/http_client"}
+# Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
+LAYERS = {"src/node": "files auth peers storage serving snapshot loop node",
+          "programs/jotchain": "cli dev demo commands"}
+PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
+MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
+TOPICS_MAX = 32  # in one folder; a header, its source and its test are one topic
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"
@@ -91,6 +97,22 @@ def check_include(where, module, line, modules, header, test, used):
     return []
 
 
+def check_layers(name, line):
+    for folder, layers in LAYERS.items():
+        own = re.match(rf"{folder}/(\w+)", name)
+        used = re.match(rf'#include "{folder.removeprefix("src/")}/(\w+)', line)
+        order = layers.split()
+        if own and used and {own[1], used[1]} <= set(order) and order.index(used[1]) > order.index(own[1]):
+            yield f"{own[1]} is below {used[1]} and cannot include it"
+
+
+def check_folders(root):
+    for folder in sorted({path.parent for path in sources(root)}):
+        topics = {re.sub(r"_(test|fixture)$", "", path.stem) for path in folder.iterdir()}
+        if len(topics) > TOPICS_MAX:
+            yield f"{folder.relative_to(root)}/: {len(topics)} topics; the limit is {TOPICS_MAX}. Add subfolders."
+
+
 def sources(root):
     for folder in ("src", "programs"):
         if (root / folder).is_dir():
@@ -98,7 +120,7 @@ def sources(root):
 
 
 def check(root):
-    out, used = [], set()
+    out, used = list(check_folders(root)), set()
     modules = read_modules(root, out)
     for path in sources(root):
         name = str(path.relative_to(root))
@@ -118,6 +140,10 @@ def check(root):
             if name in EXEMPT:
                 continue
             out += check_include((name, number), module, line, modules, header, test, used)
+            out += [f"{name}:{number}: {fault}" for fault in check_layers(name, line) if not test]
+            may_print = test or module == "programs" or is_in(name, module, MAY_PRINT)
+            if not may_print and PRINTS.search(re.sub(r'"(\\.|[^"])*"|//.*', "", line)):
+                out.append(f"{name}:{number}: a module cannot print. Return the text, or use the module log.")
             if pure and not test and STATE.match(line):
                 out.append(f"{name}:{number}: {module} is pure and cannot keep state: {line.strip()}")
     for module, (_, uses, _) in modules.items():
@@ -165,9 +191,13 @@ def self_test():
         "src/rules/j.cpp": ['#include "j.hpp"', "write the module"],
         "src/rules/k.cpp": ['#include "tests/keys.hpp"', "only tests may include"],
         "src/node/k.cpp": ["#include <CLI/CLI.hpp>",
-                           "only programs/jotchain/command_line may include"],
+                           "only programs/jotchain/cli/command_line may include"],
         "src/node/m.cpp": ["#include <openssl/ssl.h>", "only base jose"],
         "src/rules/l.cpp": ['#include "node/f.hpp"', "does not declare that it uses node"],
+        "src/node/n.cpp": ['std::cerr << "hello";', "cannot print"],
+        "src/node/o.cpp": ['#include "programs/jotchain/cli/io.hpp"', "does not declare that it uses programs"],
+        "src/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
+        "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/demo/demo.hpp"', "cli is below demo"],
         "src/CMakeLists.txt": ["jot_module(base PURE)\njot_module(rules PURE USES base)\n"
                                "jot_module(node USES base)\n", "node declares that it uses base"],
     }
@@ -176,6 +206,9 @@ def self_test():
         for name, (text, _) in planted.items():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             (root / name).write_text(text + "\n")
+        for number in range(TOPICS_MAX):
+            (root / f"src/base/topic{number}.cpp").touch()
+        planted["src/base/:"] = ["", "topics; the limit"]
         found = check(root)
     missed = [n for n, (_, want) in planted.items() if not any(n in f and want in f for f in found)]
     if not missed:

@@ -28,15 +28,19 @@ jot_module(postgres       HOT USES base contract ledger chain private_data engin
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
+jot_module(log                USES base)
+jot_module(http               USES base jose api store log           LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              disk chain_store
-                         TESTS_USE testnet LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads PkgConfig::prometheus
-                                                 PkgConfig::libcurl jot_allocator jot_node_inputs)
+                              disk chain_store log http
+                         TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
+jot_module(client             USES base jose oisc wire contract ledger chain lang workbench api store wallet log http node)
+jot_module(tables             USES base jose csv contract ledger store read_model wallet log http client)
+jot_module(backup             USES base chain chain_store store wallet log node client)
+jot_module(certificates       USES base jose api store wallet client     LINKS jot_built_in)
+jot_module(setup              USES base jose ledger chain api store miner wallet http node client)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
-# Each command that opens a wallet waits for PBKDF2, so every build type optimises it too.
-set_source_files_properties(jose/pbkdf2.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(ledger/protocol_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a test replaces it
 set_source_files_properties(postgres/schema.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
     OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/src/postgres/schema.sql SKIP_PRECOMPILE_HEADERS ON)
@@ -46,12 +50,15 @@ if(JOT_TESTS)
 endif()
 # The web page is part of the program: page.cpp tells the assembler to include these files.
 set(web ${PROJECT_SOURCE_DIR}/web)
-add_library(jot_node_inputs INTERFACE)  # `node` can be an alias, which takes no properties
-add_dependencies(jot_node_inputs web)
-target_compile_definitions(jot_node_inputs INTERFACE JOT_VERSION="${PROJECT_VERSION}")
-set_source_files_properties(node/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web};-Wa,-I${PROJECT_BINARY_DIR}/web"
+add_library(jot_built_in INTERFACE)  # a module can be an alias, which takes no properties
+add_dependencies(jot_built_in web)
+target_compile_definitions(jot_built_in INTERFACE JOT_VERSION="${PROJECT_VERSION}")
+set_source_files_properties(node/serving/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web};-Wa,-I${PROJECT_BINARY_DIR}/web"
     OBJECT_DEPENDS "${web}/index.html;${PROJECT_BINARY_DIR}/web/app.pack;${PROJECT_BINARY_DIR}/web/docs.pack"
     SKIP_UNITY_BUILD_INCLUSION ON)
+# The assembler includes the check page.  The file is compiled separately, because the page often changes.
+set_source_files_properties(certificates/check_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_BINARY_DIR}/web"
+    OBJECT_DEPENDS ${PROJECT_BINARY_DIR}/web/check.html SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 # The same holds for the parts of the OpenAPI document and for the explanations of errors.
 file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
 set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
@@ -59,5 +66,5 @@ set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
     # tsan's calls between them, g++ 12 no longer sees the pair.
-    set_source_files_properties(node/http_server.cpp PROPERTIES COMPILE_OPTIONS -Wno-mismatched-new-delete)
+    set_source_files_properties(http/http_server.cpp PROPERTIES COMPILE_OPTIONS -Wno-mismatched-new-delete)
 endif()

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <csignal>
 
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "log/notes.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "store/data_format.hpp"
 #include "store/format_0.hpp"
 #include "wallet/openssl_memory.hpp"
 #include "workbench/calls.hpp"
 
 namespace programs {
+
+using namespace client;
 
 #define SECTION(heading)
 #define GROUP(name, summary, example)
@@ -70,7 +74,7 @@ void check_home(const Command& command) {
     }
 }
 
-/// Returns the exit code, which errors.hpp explains.
+/// Returns the exit code, which cli/exit_code.hpp explains.
 int run_command_line(int argc, char** argv) {
     if (argc == 1) {
         print_error(kFirstSteps);
@@ -109,5 +113,6 @@ int run_command_line(int argc, char** argv) {
 
 int main(int argc, char** argv) {
     std::signal(SIGPIPE, SIG_IGN);  // a client that disconnects must not end the node
+    logging::set_note_handler(programs::print_error);
     return programs::run_command_line(argc, argv);
 }

@@ -46,10 +46,9 @@ jotchain-sim --attack NAME|all [--seed N] [--seeds COUNT]
   --interval SECONDS       `interval_seconds` of the network in a scenario
   --checkpoint BLOCKS      `checkpoint_interval` of the network in a scenario
   --write DIR              write the chains to DIR/seed-N.txt, for `jotchain verify`
-  --scenario NAME          run this scenario; for several or `all`, print the table of
-                           docs/FINALITY.md
+  --scenario NAME          run this scenario; for several or `all`, print a table of the results
   --attack NAME            simulate each seed with and without this attack of strangers, and print
-                           the table of docs/SIMULATED_ATTACKS.md; `all` takes the attacks in turn
+                           a table of the results; `all` takes the attacks in turn
 
 Example: jotchain-sim --seed 7 --nodes 5 --hours 2)";
 

@@ -2,10 +2,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "api/documents.hpp"
 #include "api/endpoints.hpp"
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
 #include "api/node_fixture.hpp"
+#include "api/records/documents.hpp"
 #include "api/request.hpp"
 #include "api/respond.hpp"
 #include "base/base64url.hpp"

@@ -7,19 +7,19 @@
 #include <array>
 #include <optional>
 
-#include "api/documents.hpp"
-#include "api/entry_search.hpp"
 #include "api/error_pages.hpp"
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
 #include "api/handler_checks.hpp"
-#include "api/health.hpp"
-#include "api/lists.hpp"
-#include "api/old_blocks.hpp"
 #include "api/openapi.hpp"
-#include "api/private_values.hpp"
-#include "api/proofs.hpp"
+#include "api/records/documents.hpp"
+#include "api/records/entry_search.hpp"
+#include "api/records/lists.hpp"
+#include "api/records/old_blocks.hpp"
+#include "api/records/private_values.hpp"
+#include "api/records/proofs.hpp"
 #include "api/respond.hpp"
-#include "api/status.hpp"
+#include "api/status/health.hpp"
+#include "api/status/status.hpp"
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
 #include "ledger/limits.hpp"
@@ -354,7 +354,8 @@ constexpr std::array kEndpoints{
              "Exports blocks to `blocks.txt` and seeds the file.", "application/json"},
 };
 
-// A POST without a required Content-Type could be sent by any web page (api/same_origin.hpp).
+// A POST without a required Content-Type could be sent by any web page
+// (api/access/same_origin.hpp).
 static_assert(std::ranges::all_of(kEndpoints, [](const Endpoint& endpoint) {
     return endpoint.method == (endpoint.body_type.empty() ? "GET" : "POST");
 }));

@@ -7,12 +7,12 @@
 #include <string_view>
 #include <variant>
 
-#include "api/event_request.hpp"
-#include "api/login_request.hpp"
-#include "api/node_info.hpp"
-#include "api/queries.hpp"
+#include "api/access/login_request.hpp"
+#include "api/events/event_request.hpp"
+#include "api/records/queries.hpp"
 #include "api/request.hpp"
 #include "api/service_requests.hpp"
+#include "api/status/node_info.hpp"
 #include "contract/disclosure.hpp"
 #include "engine/view.hpp"
 
@@ -50,7 +50,7 @@ struct PageFile {
 };
 /// A request to the BitTorrent tracker (api/tracker.hpp), whose state the module `node` keeps.
 struct TrackerRequest {};
-/// A request for the metrics (api/metrics.hpp), whose counters the module `node` keeps.
+/// A request for the metrics (api/status/metrics.hpp), whose counters the module `node` keeps.
 struct MetricsRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.

@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "api/credentials.hpp"
-#include "api/documents.hpp"
-#include "api/functions.hpp"
+#include "api/access/credentials.hpp"
+#include "api/access/same_origin.hpp"
+#include "api/functions/functions.hpp"
 #include "api/problems.hpp"
-#include "api/same_origin.hpp"
+#include "api/records/documents.hpp"
 #include "base/assert.hpp"
 
 namespace api {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The cases that tests/functional/api_dry_run.py and members_join.py cannot produce on a real node.
+// The cases that tests/functional/api/api_dry_run.py and members_join.py cannot produce on a real
+// node.
 #include <gtest/gtest.h>
 
-#include "api/attention.hpp"
-#include "api/examples.hpp"
-#include "api/function_catalog.hpp"
-#include "api/join_requests.hpp"
+#include "api/access/join_requests.hpp"
+#include "api/functions/examples.hpp"
+#include "api/functions/function_catalog.hpp"
+#include "api/status/attention.hpp"
 #include "chain/next_block.hpp"
 #include "chain/test_network.hpp"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/backup_manifest.hpp"
+#include "backup/backup_manifest.hpp"
 
 #include <algorithm>
 #include <array>
@@ -8,12 +8,13 @@
 #include <set>
 
 #include "base/blocks_file.hpp"
-#include "node/checked_json.hpp"
-#include "programs/jotchain/errors.hpp"
+#include "client/errors.hpp"
+#include "node/files/checked_json.hpp"
 #include "store/data_dir.hpp"
 
-namespace programs {
+namespace backup {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -124,4 +125,4 @@ BackupManifest read_manifest(const std::string& folder) {
     return manifest;
 }
 
-}  // namespace programs
+}  // namespace backup

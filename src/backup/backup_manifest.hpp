@@ -8,9 +8,9 @@
 #include "base/hash.hpp"
 #include "base/id.hpp"
 
-namespace programs {
+namespace backup {
 
-// The list of the files in a backup.  SPEC.md, section 10, defines its format.
+// The list of the files in a backup.  docs/STORAGE.md defines its format.
 
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
@@ -44,4 +44,4 @@ std::string write_checksums(const std::vector<BackupFile>& files);
 /// `jotchain backup` writes, each once.  Throws RefusedError.
 BackupManifest read_manifest(const std::string& folder);
 
-}  // namespace programs
+}  // namespace backup

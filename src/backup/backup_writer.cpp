@@ -12,7 +12,7 @@
 //   `private.log` up to its latest end, and leaves out lines that were being overwritten.
 // - Key files change together, under a lock on the directory.  The backup takes this lock.
 // - The manifest is written last, so an interrupted backup cannot be restored by mistake.
-#include "programs/jotchain/backup_writer.hpp"
+#include "backup/backup_writer.hpp"
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -24,19 +24,22 @@
 #include <optional>
 #include <system_error>
 
+#include "backup/output_folder.hpp"
 #include "base/blocks_file.hpp"
 #include "chain/block.hpp"
 #include "chain/merkle.hpp"
 #include "chain_store/block_records.hpp"
-#include "node/provisional_store.hpp"
-#include "programs/jotchain/config_file.hpp"
-#include "programs/jotchain/home_owner.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/output_folder.hpp"
+#include "client/clock.hpp"
+#include "client/home_owner.hpp"
+#include "log/notes.hpp"
+#include "node/snapshot/provisional_store.hpp"
+#include "store/config_location.hpp"
 #include "store/data_dir.hpp"
 #include "store/system_disk.hpp"
 
-namespace programs {
+namespace backup {
+
+using namespace client;
 
 namespace {
 
@@ -58,8 +61,8 @@ class BackupWriter {
         if (provisional || !damaged_.empty()) manifest_.has_all_blocks = false;
         copy_private_values();  // before the keys: private.jwe is older than the first value
         copy_small_files();
-        if (find_config_file(home_) == kServiceConfigFile)
-            copy_file(kMachineConfigCopy, kServiceConfigFile);
+        if (store::find_config_file(home_) == store::kServiceConfigFile)
+            copy_file(kMachineConfigCopy, store::kServiceConfigFile);
         write_lists();
         return {manifest_, damaged_};
     }
@@ -71,7 +74,8 @@ class BackupWriter {
     std::unique_ptr<wallet::File> open_if_exists(const std::string& path) const {
         try {
             auto file = std::make_unique<wallet::File>(path, O_RDONLY | O_NONBLOCK);
-            if (path != kServiceConfigFile) refuse_foreign_file(home_, file->descriptor(), path);
+            if (path != store::kServiceConfigFile)
+                refuse_foreign_file(home_, file->descriptor(), path);
             return file;
         } catch (const std::system_error& error) {
             if (error.code() != std::errc::no_such_file_or_directory) throw;
@@ -161,7 +165,8 @@ class BackupWriter {
             if (is_copied_unchanged(name))
                 copy_file(name, home_ + '/' + name);
             else if (name.ends_with(".jwe"))
-                print_error("warning: The backup lacks " + name + ", because of its unusual name.");
+                logging::write_note("warning: The backup lacks " + name +
+                                    ", because of its unusual name.");
     }
 
     void write_lists() {
@@ -191,4 +196,4 @@ BackupResult write_backup(const std::string& home, const std::string& folder, bo
     return BackupWriter{home, folder}.write(with_segments);
 }
 
-}  // namespace programs
+}  // namespace backup

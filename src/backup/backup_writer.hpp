@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/backup_manifest.hpp"
+#include "backup/backup_manifest.hpp"
 
-namespace programs {
+namespace backup {
 
 struct BackupResult {
     BackupManifest manifest;
@@ -16,4 +16,4 @@ struct BackupResult {
 /// throws, it deletes what it has written.
 BackupResult write_backup(const std::string& home, const std::string& folder, bool with_segments);
 
-}  // namespace programs
+}  // namespace backup

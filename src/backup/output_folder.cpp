@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/output_folder.hpp"
+#include "backup/output_folder.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -8,11 +8,13 @@
 #include <system_error>
 #include <utility>
 
-#include "programs/jotchain/errors.hpp"
+#include "client/errors.hpp"
 #include "store/data_dir.hpp"
 #include "store/system_disk.hpp"
 
-namespace programs {
+namespace backup {
+
+using namespace client;
 
 namespace fs = std::filesystem;
 
@@ -94,4 +96,4 @@ void require_empty_folder(const std::string& path, std::initializer_list<std::st
     }
 }
 
-}  // namespace programs
+}  // namespace backup

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "programs/jotchain/backup_manifest.hpp"
+#include "backup/backup_manifest.hpp"
 #include "wallet/file.hpp"
 
-namespace programs {
+namespace backup {
 
 /// A directory into which `backup` or `restore` writes new files.  Only its owner can read them.
 /// All functions throw std::system_error.
@@ -46,4 +46,4 @@ class OutputFolder {
 void require_empty_folder(const std::string& path, std::initializer_list<std::string_view> ignored,
                           const std::string& advice);
 
-}  // namespace programs
+}  // namespace backup

@@ -4,7 +4,7 @@
 #include <mutex>
 #include <utility>
 
-namespace node {
+namespace base {
 
 /// Gives other threads the latest snapshot of a thread's data.  Snapshots are immutable.  `get`
 /// returns null before the first `set`.  Any thread may call both functions.
@@ -25,4 +25,4 @@ class Latest {
     std::shared_ptr<const Snapshot> snapshot_;
 };
 
-}  // namespace node
+}  // namespace base

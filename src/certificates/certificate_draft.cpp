@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/certificate_draft.hpp"
+#include "certificates/certificate_draft.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "api/request.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/private_values.hpp"
+#include "client/clock.hpp"
+#include "client/private_values.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace certificates {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -181,21 +182,25 @@ std::string CertificateDraft::disclose(const Json& answer, const Json& sealed) {
     return *disclosure->value.string();
 }
 
-void CertificateDraft::show() const {
+std::vector<std::pair<std::string, std::string>> CertificateDraft::describe() const {
     const auto quote = quote_for_question;
-    print("\nThe page wants to issue this certificate:");
-    print_row("  title", badge_.title());
-    print_row("  issuer", quote(badge_.issuer));
-    print_row("  website", quote(badge_.site_url));
-    print_row("  student", quote(badge_.student_name) + ", ID " + quote(student_));
-    print_row("  department", quote(badge_.department));
+    std::vector<std::pair<std::string, std::string>> rows{
+        {"title", badge_.title()},
+        {"issuer", quote(badge_.issuer)},
+        {"website", quote(badge_.site_url)},
+        {"student", quote(badge_.student_name) + ", ID " + quote(student_)},
+        {"department", quote(badge_.department)}};
     for (const auto& grade : badge_.grades)
-        print_row("  grade", fmt::format("{} in {}, ID {}", quote(grade.value),
-                                         quote(grade.course_name), quote(grade.course)));
-    if (!replaces_.empty()) print_row("  withdraws", quote(replaces_));
-    print(fmt::format("Certify {} of {} grades of {}{}? Type yes or no.", badge_.grades.size(),
-                      badge_.grades_recorded, quote(badge_.student_name),
-                      replaces_.empty() ? "" : ", and withdraw the old certificate"));
+        rows.emplace_back("grade", fmt::format("{} in {}, ID {}", quote(grade.value),
+                                               quote(grade.course_name), quote(grade.course)));
+    if (!replaces_.empty()) rows.emplace_back("withdraws", quote(replaces_));
+    return rows;
+}
+
+std::string CertificateDraft::question() const {
+    return fmt::format("Certify {} of {} grades of {}{}? Type yes or no.", badge_.grades.size(),
+                       badge_.grades_recorded, quote_for_question(badge_.student_name),
+                       replaces_.empty() ? "" : ", and withdraw the old certificate");
 }
 
 std::vector<Json::Array> CertificateDraft::sign(jose::Signer& signer) {
@@ -220,4 +225,4 @@ Json CertificateDraft::write_record(const std::string& credential, const SignedP
     return record;
 }
 
-}  // namespace programs
+}  // namespace certificates

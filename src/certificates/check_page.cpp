@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/site/check_page.hpp"
+#include "certificates/check_page.hpp"
 
 #include "base/base64url.hpp"
 
-// programs/CMakeLists.txt adds the folder of this file to the search path of the assembler.
+// src/CMakeLists.txt adds the folder of this file to the search path of the assembler.
 asm(R"(
     .pushsection .rodata
     jot_check_page:
@@ -15,7 +15,7 @@ asm(R"(
 )");
 extern "C" const char jot_check_page[];
 
-namespace programs {
+namespace certificates {
 
 std::string make_check_page(const base::Json& site) {
     constexpr std::string_view kPlaceholder = "@SITE@";
@@ -25,4 +25,4 @@ std::string make_check_page(const base::Json& site) {
                         base::base64url(base::write_json(site)));
 }
 
-}  // namespace programs
+}  // namespace certificates

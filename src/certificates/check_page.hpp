@@ -4,10 +4,10 @@
 
 #include "base/json.hpp"
 
-namespace programs {
+namespace certificates {
 
 /// Returns the page that checks certificates (web/src/check).  It contains `site.json`, so that a
 /// saved copy works without a server.
 std::string make_check_page(const base::Json& site);
 
-}  // namespace programs
+}  // namespace certificates

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/site/issued_credential.hpp"
+#include "certificates/issued_credential.hpp"
 
 #include <algorithm>
 
 #include "base/base64url.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/disclosed_values.hpp"
-#include "programs/jotchain/errors.hpp"
+#include "client/client.hpp"
+#include "client/disclosed_values.hpp"
+#include "client/errors.hpp"
 
-namespace programs {
+namespace certificates {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -112,4 +113,4 @@ IssuedCredential verify_certificate(const Json& record, const std::set<std::stri
     return credential;
 }
 
-}  // namespace programs
+}  // namespace certificates

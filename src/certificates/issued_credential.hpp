@@ -6,10 +6,10 @@
 #include <string>
 
 #include "base/json.hpp"
+#include "certificates/open_badge.hpp"
 #include "jose/jws.hpp"
-#include "programs/jotchain/open_badge.hpp"
 
-namespace programs {
+namespace certificates {
 
 /// The valid credential of a certificate.  The student and the grades come from its proof.
 struct IssuedCredential {
@@ -26,4 +26,4 @@ struct IssuedCredential {
 IssuedCredential verify_certificate(const base::Json& record, const std::set<std::string>& trusted,
                                     jose::Verifier& verifier);
 
-}  // namespace programs
+}  // namespace certificates

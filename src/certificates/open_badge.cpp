@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A verifier writes the credential again and compares the texts.  So this file must write the same
 // bytes as clients/js/src/credential.js, which tests/browser/office_certificates_hsm.py checks.
-#include "programs/jotchain/open_badge.hpp"
+#include "certificates/open_badge.hpp"
 
 #include <fmt/chrono.h>
 
@@ -10,7 +10,7 @@
 #include "api/request.hpp"
 #include "base/hash.hpp"
 
-namespace programs {
+namespace certificates {
 
 using base::Json;
 
@@ -142,4 +142,4 @@ Json OpenBadge::summarise(const std::string& credential, const std::string& stud
                          {"transcript", is_transcript()}});
 }
 
-}  // namespace programs
+}  // namespace certificates

@@ -7,7 +7,7 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 
-namespace programs {
+namespace certificates {
 
 /// What the credential of a certificate says (docs/CERTIFICATES.md).
 struct OpenBadge {
@@ -41,4 +41,4 @@ inline bool is_issuer_role(const std::string& role) {
     return role == "admin" || role == "registrar";
 }
 
-}  // namespace programs
+}  // namespace certificates

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/site/publication.hpp"
+#include "certificates/publication.hpp"
 
 #include <algorithm>
 
 #include "api/request.hpp"
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
+#include "certificates/check_page.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/proofs.hpp"
 #include "jose/value_jwe.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/proofs.hpp"
-#include "programs/site/check_page.hpp"
 
-namespace programs {
+namespace certificates {
+
+using namespace client;
 
 namespace {
 
@@ -271,4 +273,4 @@ void Publication::write_lists() {
     }
 }
 
-}  // namespace programs
+}  // namespace certificates

@@ -12,11 +12,11 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/records.hpp"
-#include "programs/site/issued_credential.hpp"
-#include "programs/site/site_directory.hpp"
+#include "certificates/issued_credential.hpp"
+#include "certificates/site_directory.hpp"
+#include "client/records.hpp"
 
-namespace programs {
+namespace certificates {
 
 class Publication {
   public:
@@ -32,7 +32,7 @@ class Publication {
     };
 
     /// `site` is the record of the site.  `wallet` may be null, as for RecordReader.
-    Publication(CommonOptions common, jose::Signer* wallet, base::Json site,
+    Publication(client::CommonOptions common, jose::Signer* wallet, base::Json site,
                 SiteDirectory& directory);
 
     /// Call it once.  Throws RefusedError if the user may not read the private values, or if the
@@ -54,13 +54,13 @@ class Publication {
 
     enum class Values { all, only_public };
 
-    void read(const std::string& collection, const RecordSelection& selection,
-              const std::function<void(ListedRecord)>& visit, Values values = Values::all);
+    void read(const std::string& collection, const client::RecordSelection& selection,
+              const std::function<void(client::ListedRecord)>& visit, Values values = Values::all);
     void write_page();
     void write_withdrawals();
     /// Returns false if the key is not one of the sender of the record.
     bool write_key(const base::Json& certificate);
-    void add_issued(const ListedRecord& record);
+    void add_issued(const client::ListedRecord& record);
     /// Counts the grades that the student had at this time, and that the credential does not show.
     std::int64_t count_omitted_grades(const IssuedCredential& credential, std::int64_t time);
     void list_certificate(const IssuedCredential& credential);
@@ -68,7 +68,7 @@ class Publication {
                        const ShownValues& shown);
     void write_lists();
 
-    CommonOptions common_;
+    client::CommonOptions common_;
     std::string url_;  // of the node
     jose::Signer* wallet_;
     base::Json site_;
@@ -84,4 +84,4 @@ class Publication {
     Summary summary_;
 };
 
-}  // namespace programs
+}  // namespace certificates

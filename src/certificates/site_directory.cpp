@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/site/site_directory.hpp"
+#include "certificates/site_directory.hpp"
 
 #include "base/assert.hpp"
 #include "base/hash.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace certificates {
+
+using namespace client;
 
 namespace {
 
@@ -59,4 +61,4 @@ void SiteDirectory::delete_unused() {
     }
 }
 
-}  // namespace programs
+}  // namespace certificates

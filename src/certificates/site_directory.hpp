@@ -7,7 +7,7 @@
 
 #include "base/json.hpp"
 
-namespace programs {
+namespace certificates {
 
 /// The directory of a website for certificates.  All functions throw std::system_error.
 class SiteDirectory {
@@ -33,4 +33,4 @@ class SiteDirectory {
     int deleted_ = 0;
 };
 
-}  // namespace programs
+}  // namespace certificates

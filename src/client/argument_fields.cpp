@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/argument_fields.hpp"
+#include "client/argument_fields.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -9,13 +9,13 @@
 #include <span>
 
 #include "base/nearest.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -269,7 +269,7 @@ ArgumentFields::ArgumentFields(std::string action, const Json& params)
 
 ArgumentFields ArgumentFields::request(const std::string& url, const std::string& action) {
     const auto path = "/v1/state/functions/" + action;
-    const auto current = contract::is_name(action) ? programs::find(url, path) : std::nullopt;
+    const auto current = contract::is_name(action) ? client::find(url, path) : std::nullopt;
     if (!current) refuse_unknown_action(url, action);
     if (const Json* retired = current->find("retired"))
         throw RefusedError{
@@ -339,4 +339,4 @@ std::string ArgumentFields::write_for_shell(const Json& arguments) const {
     return text;
 }
 
-}  // namespace programs
+}  // namespace client

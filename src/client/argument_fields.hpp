@@ -11,7 +11,7 @@
 
 #include "contract/schema.hpp"
 
-namespace programs {
+namespace client {
 
 /// An argument, or a member of one, that the user gives as one text.
 struct ArgumentField {
@@ -60,4 +60,4 @@ class ArgumentFields {
     std::vector<ArgumentField> fields_;
 };
 
-}  // namespace programs
+}  // namespace client

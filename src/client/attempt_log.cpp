@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/attempt_log.hpp"
+#include "client/attempt_log.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -9,12 +9,12 @@
 #include <system_error>
 
 #include "base/hash.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -97,4 +97,4 @@ std::string AttemptLog::next_path() const {
     return folder_ + '/' + name_ + '.' + std::to_string(attempts_.size());
 }
 
-}  // namespace programs
+}  // namespace client

@@ -6,7 +6,7 @@
 
 #include "base/json.hpp"
 
-namespace programs {
+namespace client {
 
 /// A transaction that was signed for an idempotency key.  It may never have been sent.
 struct SignedAttempt {
@@ -42,4 +42,4 @@ class AttemptLog {
     std::vector<SignedAttempt> attempts_;
 };
 
-}  // namespace programs
+}  // namespace client

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/client.hpp"
+#include "client/client.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -8,14 +8,14 @@
 #include <fstream>
 #include <thread>
 
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
 #include "base/hash.hpp"
-#include "node/http_client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/node_reply.hpp"
+#include "client/errors.hpp"
+#include "client/node_reply.hpp"
+#include "http/http_client.hpp"
+#include "log/notes.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -35,7 +35,7 @@ const Value& checked(const Value* value, std::string_view member) {
 }
 
 /// Returns an empty string if the response has no such text.
-std::string text_in_reply(const node::HttpReply& reply, std::string_view member) {
+std::string text_in_reply(const http::HttpReply& reply, std::string_view member) {
     const auto json = base::parse_json(reply.body).value_or(Json{});
     const Json* value = json.find(member);
     return value != nullptr && value->string() != nullptr ? *value->string() : "";
@@ -48,16 +48,16 @@ std::string full_url(std::string_view url, const std::string& path) {
     return std::string{url} + path;
 }
 
-bool has_code(const node::HttpReply& reply, std::string_view code) {
+bool has_code(const http::HttpReply& reply, std::string_view code) {
     return reply.status >= 400 && text_in_reply(reply, "code") == code;
 }
 
-bool is_absent(const node::HttpReply& reply) {
+bool is_absent(const http::HttpReply& reply) {
     return reply.status == 404 && text_in_reply(reply, "type").starts_with("/v1/errors/") &&
            !text_in_reply(reply, "detail").starts_with("No such endpoint");
 }
 
-Json read_reply(const node::HttpReply& reply) {
+Json read_reply(const http::HttpReply& reply) {
     auto json = base::parse_json(reply.body);
     if (reply.status >= 200 && reply.status < 300) {
         if (!json) refuse_answer("it is not JSON");
@@ -81,17 +81,18 @@ Json read_reply(const node::HttpReply& reply) {
     throw RefusedError{message};
 }
 
-node::HttpReply get_with_retries(const std::string& url, std::string_view bearer) {
+http::HttpReply get_with_retries(const std::string& url, std::string_view bearer) {
     using std::chrono::steady_clock;
     const auto deadline = steady_clock::now() + std::chrono::minutes{2};
     for (int attempt = 1;; ++attempt) {
-        auto reply = node::http_request("GET", url, {{}, {}, bearer});
+        auto reply = http::http_request("GET", url, {{}, {}, bearer});
         const std::chrono::seconds delay{std::max(reply.retry_after_seconds, 1)};
         if ((reply.status != 503 && reply.status != 429) || reply.retry_after_seconds < 0 ||
             steady_clock::now() + delay > deadline)
             return reply;
         if (attempt == 3)
-            print_error("note: The node is busy. This command tries again for two minutes.");
+            logging::write_note(
+                "note: The node is busy. This command tries again for two minutes.");
         std::this_thread::sleep_for(delay);
     }
 }
@@ -124,7 +125,7 @@ std::optional<Json> find(const std::string& url, const std::string& path) {
 Json post(const std::string& url, const std::string& path, std::string_view body) {
     const bool is_token = path == "/v1/join-requests";
     const char* type = is_token ? "application/jwt" : "application/json";
-    return read_reply(node::http_request("POST", full_url(url, path), {type, body}));
+    return read_reply(http::http_request("POST", full_url(url, path), {type, body}));
 }
 
 void throw_unconfirmed(const std::string& id, const std::string& why) {
@@ -139,14 +140,14 @@ Json acceptance_of(const Json& transaction) {
     return answer;
 }
 
-node::HttpReply post_transaction(const std::string& url, std::string_view token) {
+http::HttpReply post_transaction(const std::string& url, std::string_view token) {
     const auto id = base::hex(base::sha256(token.substr(0, token.find('~'))));
-    node::HttpReply reply;
+    http::HttpReply reply;
     std::string why;
     try {
-        reply = node::http_request("POST", full_url(url, "/v1/tokens"), {"application/jwt", token});
+        reply = http::http_request("POST", full_url(url, "/v1/tokens"), {"application/jwt", token});
         why = "The submission got HTTP status " + std::to_string(reply.status) + '.';
-    } catch (const node::ConnectionError& error) {
+    } catch (const http::ConnectionError& error) {
         why = error.what();
     }
     const bool is_error = reply.status >= 400;
@@ -170,10 +171,10 @@ node::HttpReply post_transaction(const std::string& url, std::string_view token)
     throw_unconfirmed(id, why);
 }
 
-Json read_acceptance(const node::HttpReply& reply) {
+Json read_acceptance(const http::HttpReply& reply) {
     auto accepted = read_reply(reply);
     if (accepted.find("warning") != nullptr)
-        print_error("warning: " + text_of(accepted, "warning"));
+        logging::write_note("warning: " + text_of(accepted, "warning"));
     return accepted;
 }
 
@@ -230,4 +231,4 @@ base::NetworkId parse_network_id(const std::string& text) {
     return *id;
 }
 
-}  // namespace programs
+}  // namespace client

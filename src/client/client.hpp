@@ -8,9 +8,9 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
-#include "programs/jotchain/common_options.hpp"
+#include "client/common_options.hpp"
 
-namespace programs {
+namespace client {
 
 // Requests to the HTTP API of a node.  All functions throw RefusedError with the node's error
 // message if the request fails, and node::ConnectionError if the node does not answer.
@@ -23,7 +23,7 @@ base::Json get(const std::string& url, const std::string& path);
 /// Returns nothing if the node answers 404.
 std::optional<base::Json> find(const std::string& url, const std::string& path);
 base::Json post(const std::string& url, const std::string& path, std::string_view body);
-/// Submits a transaction and returns the node's answer.  Prints its warning, if it has one.
+/// Submits a transaction and returns the node's answer.  Writes its warning as a note.
 base::Json submit_token(const std::string& url, std::string_view token);
 
 // A node may belong to somebody else, or be no node at all.  So commands read its answers only with
@@ -44,4 +44,4 @@ std::string place_of(const base::Json& failure);
 /// Throws UsageError if the text is not the id of a network.
 base::NetworkId parse_network_id(const std::string& text);
 
-}  // namespace programs
+}  // namespace client

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/contract_source.hpp"
+#include "client/contract_source.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "base/nearest.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "log/notes.hpp"
 #include "workbench/testing.hpp"
 #include "workbench/trace.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -37,7 +39,7 @@ Source compile_file(const std::string& file) {
     if (contract) {
         source.contract = std::move(*contract);
         for (const auto& warning : source.contract.warnings)
-            print_error(lang::format_diagnostic(warning, source.text, file));
+            logging::write_note(lang::format_diagnostic(warning, source.text, file));
         return source;
     }
     std::string errors;
@@ -109,4 +111,4 @@ std::string join(const std::vector<std::string>& words, const char* separator) {
     return text;
 }
 
-}  // namespace programs
+}  // namespace client

@@ -8,7 +8,7 @@
 #include "lang/compiler.hpp"
 #include "workbench/calls.hpp"
 
-namespace programs {
+namespace client {
 
 /// A compiled contract with its source.
 struct Source {
@@ -47,4 +47,4 @@ std::string find_source_mismatch(const base::Json& function);
 /// `a, b, c`
 std::string join(const std::vector<std::string>& words, const char* separator = ", ");
 
-}  // namespace programs
+}  // namespace client

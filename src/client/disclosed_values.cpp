@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/disclosed_values.hpp"
+#include "client/disclosed_values.hpp"
 
 #include <set>
 
-namespace programs {
+namespace client {
 
 using base::Fault;
 using base::Json;
@@ -51,4 +51,4 @@ Json DisclosedValues::reveal(std::string_view fact) const {
     });
 }
 
-}  // namespace programs
+}  // namespace client

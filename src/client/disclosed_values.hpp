@@ -8,7 +8,7 @@
 #include "chain/proof_token.hpp"
 #include "contract/disclosure.hpp"
 
-namespace programs {
+namespace client {
 
 /// The private values that the holder of a valid proof has appended to it (RFC 9901, section 7.1).
 class DisclosedValues {
@@ -25,4 +25,4 @@ class DisclosedValues {
     std::map<std::string, base::Json> values_;  // by digest
 };
 
-}  // namespace programs
+}  // namespace client

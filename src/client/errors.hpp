@@ -4,11 +4,7 @@
 
 #include "base/result.hpp"
 
-namespace programs {
-
-// Exit codes of jotchain: 0 success; 1 a rule or a contract refused the request, it was not
-// confirmed in time, or `status`, `verify` or `config check` found a problem; 2 wrong usage or a
-// mistake in the configuration; 3 the machine failed.
+namespace client {
 
 /// A rule, a contract or a node refused the request.  Exit code 1.
 class RefusedError : public std::runtime_error {
@@ -30,9 +26,4 @@ class UsageError : public std::runtime_error {
     using runtime_error::runtime_error;
 };
 
-/// Ends the program with this exit code.  The command has already printed the reason.
-struct ExitCode {
-    int value = 0;
-};
-
-}  // namespace programs
+}  // namespace client

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/home_owner.hpp"
+#include "client/home_owner.hpp"
 
 #include <grp.h>
 #include <sys/stat.h>
@@ -8,10 +8,10 @@
 #include <filesystem>
 #include <optional>
 
-#include "programs/jotchain/errors.hpp"
+#include "client/errors.hpp"
 #include "store/data_dir.hpp"
 
-namespace programs {
+namespace client {
 
 namespace {
 
@@ -48,4 +48,4 @@ void refuse_foreign_file(const std::string& home, int descriptor, const std::str
                                   "this link, and remove it."};
 }
 
-}  // namespace programs
+}  // namespace client

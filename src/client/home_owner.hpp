@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-namespace programs {
+namespace client {
 
 // Operators run commands as root in the data directory of the service.  An attacker who controls
 // the node can put symbolic links there, and root must not follow them to other files.
@@ -15,4 +15,4 @@ std::string become_owner_of(const std::string& home);
 /// user, and does not belong to this user.  `path` is for the message.
 void refuse_foreign_file(const std::string& home, int descriptor, const std::string& path);
 
-}  // namespace programs
+}  // namespace client

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/join_link.hpp"
+#include "client/join_link.hpp"
 
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
-#include "node/http_client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "http/http_client.hpp"
 
-namespace programs {
+namespace client {
 
 namespace {
 
 std::string download_torrent(const std::string& url) {
     // The file decides which network is joined, so an unknown certificate is not enough.
     auto reply =
-        node::http_request("GET", url, {}, node::kHttpTimeoutSeconds, node::FirstUse::refuse);
+        http::http_request("GET", url, {}, http::kHttpTimeoutSeconds, http::FirstUse::refuse);
     if (reply.status != 200)
         throw RefusedError{url + " answered with HTTP status " + std::to_string(reply.status) +
                            " instead of a .torrent file. Check the address."};
@@ -48,4 +48,4 @@ wire::Magnet read_join_link(const std::string& link, std::vector<std::string>& t
     return {*torrent->v2, {}, {}, {}};
 }
 
-}  // namespace programs
+}  // namespace client

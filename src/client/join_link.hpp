@@ -5,10 +5,10 @@
 
 #include "wire/magnet.hpp"
 
-namespace programs {
+namespace client {
 
 /// Reads a magnet link, a .torrent file, or the HTTP address of one.  Adds their trackers to
 /// `trackers`.
 wire::Magnet read_join_link(const std::string& link, std::vector<std::string>& trackers);
 
-}  // namespace programs
+}  // namespace client

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/members.hpp"
+#include "client/members.hpp"
 
 #include <set>
 
 #include "base/base64url.hpp"
 #include "base/nearest.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
 #include "contract/ports.hpp"
 #include "oisc/image.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -95,4 +95,4 @@ void check_roles(const std::string& url, const std::vector<std::string>& roles) 
     }
 }
 
-}  // namespace programs
+}  // namespace client

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace programs {
+namespace client {
 
 // The wallets of a network and their roles, as the commands of admins name them.
 
@@ -29,4 +29,4 @@ std::map<std::string, VotingKeys> find_voting_keys(const std::string& url);
 /// is probably mistyped.
 void check_roles(const std::string& url, const std::vector<std::string>& roles);
 
-}  // namespace programs
+}  // namespace client

@@ -1,27 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "base/json.hpp"
-#include "node/http_client.hpp"
+#include "http/http_client.hpp"
 
-namespace programs {
+namespace client {
 
 /// Returns the document of a successful response.  Otherwise throws RefusedError with the message
 /// of the node.  client.cpp defines it; commands use the functions of client.hpp and sign_in.hpp.
-base::Json read_reply(const node::HttpReply& reply);
+base::Json read_reply(const http::HttpReply& reply);
 
 /// Appends the path of an endpoint to the address of a node, which may end with a slash.
 std::string full_url(std::string_view url, const std::string& path);
 /// Returns whether the response is an error with this code (docs/ERRORS.md).
-bool has_code(const node::HttpReply& reply, std::string_view code);
+bool has_code(const http::HttpReply& reply, std::string_view code);
 /// Returns whether a node says that something does not exist.  The 404 of a proxy, or that for an
 /// unknown endpoint, only shows that the address is wrong.
-bool is_absent(const node::HttpReply& reply);
+bool is_absent(const http::HttpReply& reply);
 
 /// Sends a transaction with its disclosures.  If the answer is lost, asks the node for the
 /// transaction.  Returns an acceptance or a refusal, or calls `throw_unconfirmed`.
-node::HttpReply post_transaction(const std::string& url, std::string_view token);
-/// Like `read_reply`, and prints the warning of the node.
-base::Json read_acceptance(const node::HttpReply& reply);
+http::HttpReply post_transaction(const std::string& url, std::string_view token);
+/// Like `read_reply`, and writes the warning of the node as a note.
+base::Json read_acceptance(const http::HttpReply& reply);
 /// Returns the answer to the submission of a transaction, given its status.
 base::Json acceptance_of(const base::Json& transaction);
 /// Throws a RefusedError that names the transaction, and says that it may have applied.
@@ -29,6 +29,6 @@ base::Json acceptance_of(const base::Json& transaction);
 
 /// Sends a GET request.  While the node answers 503 or 429 with Retry-After, for example because
 /// its read model is behind, sends the request again, for at most two minutes.
-node::HttpReply get_with_retries(const std::string& url, std::string_view bearer = {});
+http::HttpReply get_with_retries(const std::string& url, std::string_view bearer = {});
 
-}  // namespace programs
+}  // namespace client

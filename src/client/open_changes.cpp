@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/open_changes.hpp"
+#include "client/open_changes.hpp"
 
 #include <fmt/core.h>
 
@@ -7,18 +7,18 @@
 #include <iterator>
 #include <utility>
 
-#include "api/change_warnings.hpp"
-#include "api/documents.hpp"
+#include "api/records/documents.hpp"
 #include "api/request.hpp"
+#include "api/status/change_warnings.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "client/members.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/members.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -184,7 +184,7 @@ std::string OpenChanges::describe_register_function(const Json& action) const {
     const auto name = text_of(payload, "name");
     auto text =
         fmt::format("Register the function {} version {}", name, number_of(payload, "version"));
-    if (const auto registered = programs::find(url_, "/v1/state/functions/" + name))
+    if (const auto registered = client::find(url_, "/v1/state/functions/" + name))
         text += fmt::format(", which replaces version {}", number_of(*registered, "version"));
     const auto roles = texts_of(payload, "roles");
     const auto collections = texts_of(payload, "collections");
@@ -293,38 +293,10 @@ std::vector<std::string> OpenChanges::active_admins(const Change& change) const 
     std::vector<std::string> active;
     std::ranges::copy_if(admins_, std::back_inserter(active), [&](const std::string& admin) {
         if (admin == change.proposer) return false;
-        const auto last = programs::find(url_, "/v1/state/seqs/" + admin);
+        const auto last = client::find(url_, "/v1/state/seqs/" + admin);
         return last && number_of(*last, "height") > change.height.value;
     });
     return active;
-}
-
-bool report_change(const std::string& url, const std::string& id, const std::string& done,
-                   bool json) {
-    const OpenChanges changes{url};
-    const auto* open = changes.find(id);
-    if (json) {
-        auto result = Json::object({{"applied", open == nullptr}, {"id", id}});
-        if (open != nullptr) {
-            const auto count = changes.count_approvals(*open);
-            result.set("approvals", static_cast<std::int64_t>(count.approved));
-            result.set("needed", static_cast<std::int64_t>(count.needed));
-        }
-        print_json(result);
-    } else {
-        if (open != nullptr && open->approvals.size() == 1) {  // the proposer has not read it yet
-            for (const auto& sentence : changes.describe(*open)) print("  " + sentence);
-            for (const Json& warning : changes.list_warnings(*open))
-                if (warning.find("wallet") == nullptr) print(format_warning(warning));
-        }
-        print(done + ' ' +
-              (open == nullptr ? "The change was applied." : changes.describe_approvals(*open)));
-        const auto rules = get(url, "/v1/state/params");
-        if (const Json* next = rules.find("next"); open == nullptr && next != nullptr)
-            print(fmt::format("New parameters of the network apply from block {} on.",
-                              number_of(*next, "from")));
-    }
-    return open == nullptr;
 }
 
 void check_warnings(const Json::Array& warnings) {
@@ -332,4 +304,4 @@ void check_warnings(const Json::Array& warnings) {
         if (flag_of(warning, "forbids_approval")) throw RefusedError{text_of(warning, "message")};
 }
 
-}  // namespace programs
+}  // namespace client

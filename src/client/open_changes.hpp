@@ -9,7 +9,7 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 
-namespace programs {
+namespace client {
 
 /// A change that more than one admin must approve: a record changes/ID.  src/ledger/approvals.hpp
 /// explains the rules.
@@ -44,7 +44,7 @@ class OpenChanges {
 
     /// A sentence for each thing that the change does.  Names the current values, too.
     [[nodiscard]] std::vector<std::string> describe(const Change& change) const;
-    /// See api/change_warnings.hpp.
+    /// See api/status/change_warnings.hpp.
     [[nodiscard]] base::Json::Array list_warnings(const Change& change) const;
     [[nodiscard]] ApprovalCount count_approvals(const Change& change) const;
     /// Says how many admins have approved, how many must, and who can.
@@ -78,13 +78,8 @@ class OpenChanges {
     mutable std::optional<base::Json> attention_;  // requested when it is first needed
 };
 
-/// Tells the user whether the change was applied by now, or who must still approve it.  With
-/// `json`, prints {"applied", "id"}, and also "approvals" and "needed" if it is open.  `done` says
-/// what has just happened, for example "Proposed.".  Returns true if it was applied.
-bool report_change(const std::string& url, const std::string& id, const std::string& done,
-                   bool json);
-
-/// Throws RefusedError if one of the warnings of api/change_warnings.hpp forbids an approval.
+/// Throws RefusedError if one of the warnings of api/status/change_warnings.hpp forbids an
+/// approval.
 void check_warnings(const base::Json::Array& warnings);
 /// An indented line.
 std::string format_warning(const base::Json& warning);
@@ -92,4 +87,4 @@ std::string format_warning(const base::Json& warning);
 /// `alice, bob or carol`
 std::string join_with_or(const std::vector<std::string>& words);
 
-}  // namespace programs
+}  // namespace client

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/private_values.hpp"
+#include "client/private_values.hpp"
 
 #include <algorithm>
 
 #include "api/request.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/sign_in.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/sign_in.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -85,4 +85,4 @@ bool PrivateValues::has_undelivered() const {
     return std::ranges::any_of(missing_, [](const auto& item) { return item.second != "deleted"; });
 }
 
-}  // namespace programs
+}  // namespace client

@@ -6,11 +6,11 @@
 #include <optional>
 #include <string>
 
+#include "client/common_options.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
-#include "programs/jotchain/common_options.hpp"
 
-namespace programs {
+namespace client {
 
 /// Returns true if the value contains the digest of a private value.
 bool has_digests(const base::Json& value);
@@ -52,4 +52,4 @@ class PrivateValues {
     std::map<std::string, std::string> missing_;               // reasons by digest
 };
 
-}  // namespace programs
+}  // namespace client

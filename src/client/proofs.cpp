@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/proofs.hpp"
+#include "client/proofs.hpp"
 
 #include <fmt/core.h>
-#include <sys/stat.h>
 
 #include <algorithm>
 
 #include "api/request.hpp"
-#include "programs/jotchain/disclosed_values.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
 #include "wire/magnet.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -102,18 +100,4 @@ SignedProof sign_proof(jose::Signer& signer, const Json& payload, const ProofSub
     return {std::move(token), std::move(*proof)};
 }
 
-void write_proof(const CommonOptions& common, const SignedProof& proof, const std::string& file) {
-    if (const auto valid = DisclosedValues::check(proof.content, proof.disclosures); !valid)
-        throw RefusedError{valid.error()};
-    const auto text = contract::write_sd_jwt({proof.token, proof.disclosures});
-    if (file.empty()) return print(text);
-    if (!proof.disclosures.empty()) ::umask(0077);  // other users must not read the new file
-    write_text(file, text + '\n');
-    if (common.json) return;
-    const auto& start = proof.content.start;
-    print_error(
-        "To verify the proof: jotchain verify " + file +
-        (start.height.value == 0 ? " --network " + start.id.hex() : " --pin " + pin_text(start)));
-}
-
-}  // namespace programs
+}  // namespace client

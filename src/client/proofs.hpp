@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "chain/proof_token.hpp"
+#include "client/client.hpp"
 #include "contract/disclosure.hpp"
-#include "programs/jotchain/client.hpp"
 
-namespace programs {
+namespace client {
 
 /// Reads HEIGHT.ID, as a network publishes it with `jotchain network pin`.  Throws UsageError.
 ledger::Checkpoint parse_pin(const std::string& text);
@@ -45,8 +45,4 @@ struct SignedProof {
 SignedProof sign_proof(jose::Signer& signer, const base::Json& payload, const ProofSubject& subject,
                        const std::optional<ledger::Checkpoint>& pin);
 
-/// Writes the proof to a file, or to stdout if `file` is empty.  Says on stderr how to verify it.
-/// Throws RefusedError if a verifier would refuse its disclosures.
-void write_proof(const CommonOptions& common, const SignedProof& proof, const std::string& file);
-
-}  // namespace programs
+}  // namespace client

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/records.hpp"
+#include "client/records.hpp"
 
 #include <algorithm>
 #include <set>
@@ -7,13 +7,13 @@
 #include "api/request.hpp"
 #include "base/hash.hpp"
 #include "base/nearest.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/private_values.hpp"
+#include "client/sign_in.hpp"
 #include "contract/contract.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/private_values.hpp"
-#include "programs/jotchain/sign_in.hpp"
 
-namespace programs {
+namespace client {
 
 using api::percent_encode;
 using base::Json;
@@ -260,4 +260,4 @@ std::int64_t RecordReader::read_history(const std::string& key,
     return begins_at;
 }
 
-}  // namespace programs
+}  // namespace client

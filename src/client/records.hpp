@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/common_options.hpp"
 #include "jose/jws.hpp"
-#include "programs/jotchain/common_options.hpp"
 
-namespace programs {
+namespace client {
 
 struct ListedCollection {
     struct Member {
@@ -106,4 +106,4 @@ class RecordReader {
 /// Calls `request` with "" and then with "&after=NEXT", as long as it returns a page with `next`.
 void for_each_page(const std::function<base::Json(const std::string& after)>& request);
 
-}  // namespace programs
+}  // namespace client

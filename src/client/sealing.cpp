@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/sealing.hpp"
+#include "client/sealing.hpp"
 
 #include <map>
 
-#include "contracts.hpp"
+#include "client/argument_fields.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/actions.hpp"
-#include "programs/jotchain/argument_fields.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -73,9 +72,9 @@ std::set<std::string> find_reader_roles(const lang::File& contract) {
     return roles;
 }
 
-std::set<std::string> find_bundled_reader_roles() {
+std::set<std::string> find_bundled_reader_roles(const std::vector<std::string>& payloads) {
     std::set<std::string> sources;
-    for (const auto& payload : contract_payloads())
+    for (const auto& payload : payloads)
         sources.insert(text_of(*base::parse_json(payload), "source"));
     std::set<std::string> roles;
     for (const auto& source : sources) roles.merge(find_reader_roles(lang::compile(source)->file));
@@ -89,4 +88,4 @@ Json give_roles_action(const std::string& wallet, const std::set<std::string>& r
                          {"wallet", wallet}});
 }
 
-}  // namespace programs
+}  // namespace client

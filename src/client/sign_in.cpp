@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/sign_in.hpp"
+#include "client/sign_in.hpp"
 
 #include <cstdio>
 #include <map>
 
-#include "api/credentials.hpp"
+#include "api/access/credentials.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/node_reply.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "ledger/login_token.hpp"
-#include "node/api_key.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/node_reply.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "node/auth/api_key.hpp"
 #include "store/data_dir.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
 namespace {
 
-Json read_signed_in_reply(const node::HttpReply& reply) {
+Json read_signed_in_reply(const http::HttpReply& reply) {
     try {
         return read_reply(reply);
     } catch (const RefusedError& error) {
@@ -49,7 +49,7 @@ Json Credential::get(const std::string& path) const {
 }
 
 Json Credential::post(const std::string& path, const Json& body) const {
-    return read_signed_in_reply(node::http_request(
+    return read_signed_in_reply(http::http_request(
         "POST", origin_ + path, {"application/json", base::write_json(body), bearer_}));
 }
 
@@ -84,7 +84,7 @@ Json log_in(jose::Signer& signer, const std::string& origin, std::vector<std::st
     const auto token = jose::sign_token(signer, jose::Typ::login,
                                         base::write_json(ledger::login_payload(grant, nonce)));
     auto answer =
-        read_reply(node::http_request("POST", origin + "/v1/login", {"application/jwt", token}));
+        read_reply(http::http_request("POST", origin + "/v1/login", {"application/jwt", token}));
     if (!ledger::parse_access_token(text_of(answer, "access_token"), {{grant.origin}, now()}))
         throw RefusedError{"The access token of " + origin +
                            " is not valid. Check the clocks of both machines."};
@@ -135,7 +135,7 @@ Credential sign_in(const CommonOptions& common, const std::string& scope,
     (void)get(origin, "/v1/network");  // if there is no node, do not ask for the passphrase
     if (auto saved = SavedLogin{common, origin}.find(scope); saved && is_still_accepted(*saved))
         return std::move(*saved);
-    const auto opened = open_wallet == nullptr ? programs::open_wallet(common) : nullptr;
+    const auto opened = open_wallet == nullptr ? client::open_wallet(common) : nullptr;
     return {origin,
             text_of(log_in(opened ? *opened : *open_wallet, origin, {scope}), "access_token")};
 }
@@ -157,4 +157,4 @@ Json get_signed_in(const CommonOptions& common, const std::string& path,
     return tokens.emplace(name, sign_in(common, "private", open_wallet)).first->second.get(path);
 }
 
-}  // namespace programs
+}  // namespace client

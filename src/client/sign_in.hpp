@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/common_options.hpp"
+#include "client/errors.hpp"
 #include "jose/jws.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/errors.hpp"
 
-namespace programs {
+namespace client {
 
 /// The node has answered 401: it does not accept the credential.
 class SignedOutError : public RefusedError {
@@ -69,4 +69,4 @@ Credential sign_in(const CommonOptions& common, const std::string& scope,
 base::Json get_signed_in(const CommonOptions& common, const std::string& path,
                          jose::Signer* open_wallet = nullptr);
 
-}  // namespace programs
+}  // namespace client

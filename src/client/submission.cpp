@@ -11,19 +11,19 @@
 #include <thread>
 
 #include "base/hash.hpp"
+#include "client/attempt_log.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/node_reply.hpp"
+#include "client/sealing.hpp"
+#include "client/transactions.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/tx.hpp"
-#include "programs/jotchain/attempt_log.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/node_reply.hpp"
-#include "programs/jotchain/sealing.hpp"
-#include "programs/jotchain/transactions.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 
@@ -202,4 +202,4 @@ Submission submit_or_propose(jose::Signer& signer, const std::string& url,
     return submitter.submit(true);
 }
 
-}  // namespace programs
+}  // namespace client

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/transactions.hpp"
+#include "client/transactions.hpp"
 
 #include <chrono>
 #include <optional>
 #include <thread>
 
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/node_reply.hpp"
 #include "ledger/witnesses.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/node_reply.hpp"
-#include "programs/jotchain/open_changes.hpp"
-#include "programs/jotchain/wallet_files.hpp"
 
-namespace programs {
+namespace client {
 
 using base::Json;
 using std::chrono::steady_clock;
@@ -63,10 +60,10 @@ bool has_only_one_miner(const std::string& url) {
     return list_of(get(url, "/v1/state/roles/miner"), "wallets").size() == 1;
 }
 
-/// Prints how many witnesses have voted, if it stays below two thirds for some seconds.
+/// Reports how many witnesses have voted, if it stays below two thirds for some seconds.
 class FinalityProgress {
   public:
-    void update(const Json& status) {
+    void update(const Json& status, const std::function<void(std::string_view)>& report) {
         const Json& finality = member_of(status, "finality");
         const auto votes = number_of(finality, "votes");
         const auto voters = number_of(finality, "voters");
@@ -74,25 +71,18 @@ class FinalityProgress {
             ledger::two_thirds(static_cast<std::size_t>(votes), static_cast<std::size_t>(voters));
         if (enough || votes != votes_) since_ = steady_clock::now();
         votes_ = votes;
-        if (steady_clock::now() - since_ < kDelay || votes == printed_) return;
-        printed_ = votes;
-        print("not final yet: " + std::to_string(votes) + " of " + std::to_string(voters) +
-              " witnesses have voted");
+        if (steady_clock::now() - since_ < kDelay || votes == reported_) return;
+        reported_ = votes;
+        report("not final yet: " + std::to_string(votes) + " of " + std::to_string(voters) +
+               " witnesses have voted");
     }
 
   private:
     static constexpr auto kDelay = 3s;
     std::int64_t votes_ = -1;
-    std::int64_t printed_ = -1;
+    std::int64_t reported_ = -1;
     steady_clock::time_point since_ = steady_clock::now();
 };
-
-/// Says where the private values of a transaction are.
-const char* describe_private_copies(const Json& transaction) {
-    return text_of(transaction, "private") == "saved"
-               ? "private values: saved on a second node"
-               : "private values: only on this node so far; see `jotchain status`";
-}
 
 }  // namespace
 
@@ -124,7 +114,8 @@ Json wait_for_block(const std::string& url, const std::string& id, int seconds) 
                        "` shows when it is in a block."};
 }
 
-Json wait_until_final(const std::string& url, Json found, int seconds, bool print_progress) {
+Json wait_until_final(const std::string& url, Json found, int seconds,
+                      const std::function<void(std::string_view)>& report) {
     const auto begin = steady_clock::now();
     const auto id = text_of(found, "id");
     FinalityProgress progress;
@@ -132,7 +123,7 @@ Json wait_until_final(const std::string& url, Json found, int seconds, bool prin
         if (steady_clock::now() - begin >= std::chrono::seconds{seconds})
             throw RefusedError{"The transaction is not final after " + std::to_string(seconds) +
                                " s. See `jotchain status` and `jotchain tx " + id + "`."};
-        if (print_progress) progress.update(ask_about(id, [&] { return get(url, "/v1/status"); }));
+        if (report) progress.update(ask_about(id, [&] { return get(url, "/v1/status"); }), report);
         std::this_thread::sleep_for(200ms);
         const auto hint =
             in_block(found) ? "?height=" + std::to_string(number_of(found, "height")) : "";
@@ -140,58 +131,15 @@ Json wait_until_final(const std::string& url, Json found, int seconds, bool prin
         if (!next) throw_unconfirmed(id, "The node no longer knows the transaction.");
         check_not_lost(*next);
         if (in_block(*next)) check_applied(*next);
-        if (print_progress && in_block(found) && !in_block(*next))
-            print(
+        if (report && in_block(found) && !in_block(*next))
+            report(
                 "a reorganisation has removed the transaction from its block; it is pending again");
-        if (print_progress && in_block(*next) &&
+        if (report && in_block(*next) &&
             (!in_block(found) || text_of(*next, "block") != text_of(found, "block")))
-            print("now in block " + std::to_string(number_of(*next, "height")));
+            report("now in block " + std::to_string(number_of(*next, "height")));
         found = std::move(*next);
     }
     return found;
 }
 
-bool submit_actions(const CommonOptions& common, std::vector<Json> actions,
-                    const WaitOptions& options, const std::string& idempotency_key) {
-    (void)node_url(common);  // if there is no node, do not ask for the passphrase
-    return submit_actions(common, *open_wallet(common), std::move(actions), options,
-                          idempotency_key);
-}
-
-bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vector<Json> actions,
-                    const WaitOptions& options, const std::string& idempotency_key) {
-    const auto url = node_url(common);
-    const auto submitted = submit_or_propose(signer, url, std::move(actions), {}, idempotency_key);
-    const auto& id = submitted.id;
-    if (!common.json) print("accepted " + id);
-    if (options.no_wait) {
-        if (common.json)
-            print_json(submitted.answer);
-        else if (submitted.is_proposal)
-            print("Proposed. More than one admin must approve: jotchain approve " + id);
-        else if (submitted.answer.find("private"))  // stdout ends with the id, for scripts
-            print_error(describe_private_copies(submitted.answer));
-        return false;
-    }
-    const auto begin = steady_clock::now();
-    const auto elapsed = [begin] {
-        return std::to_string((steady_clock::now() - begin) / 1s) + " s";
-    };
-    auto found = wait_for_block(url, id, options.block_seconds);
-    if (!common.json) {
-        print("in block " + std::to_string(number_of(found, "height")) + " after " + elapsed());
-        for (const Json& event : list_of(member_of(found, "receipt"), "events"))
-            print(text_of(event, "text") + ": " + base::write_json(member_of(event, "data")));
-        if (submitted.answer.find("private"))
-            print(describe_private_copies(found.find("private") ? found : submitted.answer));
-    }
-    if (options.final) {
-        found = wait_until_final(url, found, options.final_seconds, !common.json);
-        if (!common.json) print("final after " + elapsed());
-    }
-    if (submitted.is_proposal) return report_change(url, id, "Proposed.", common.json);
-    if (common.json) print_json(found);
-    return true;
-}
-
-}  // namespace programs
+}  // namespace client

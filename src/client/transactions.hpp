@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/id.hpp"
 #include "base/json.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
-#include "programs/jotchain/common_options.hpp"
 
-namespace programs {
-
-/// How long a command waits after it has submitted a transaction.
-struct WaitOptions {
-    bool no_wait = false;
-    int block_seconds = 60;  // until it is in a block
-    bool final = false;      // wait until the block is final, too
-    int final_seconds = 600;
-};
+namespace client {
 
 /// Signs actions that are sealed already.  Each call returns another token, so that two programs
 /// that do the same in the same second get two transactions.  The payload has no member for a
@@ -59,17 +52,8 @@ Submission submit_or_propose(jose::Signer& signer, const std::string& url,
 base::Json wait_for_block(const std::string& url, const std::string& id, int seconds);
 
 /// Waits until the block of the transaction is final.  `found` is the result of `wait_for_block`.
-/// With `print_progress`, prints what delays it.  Throws RefusedError as `wait_for_block` does.
+/// Tells `report`, if given, what delays it.  Throws RefusedError as `wait_for_block` does.
 base::Json wait_until_final(const std::string& url, base::Json found, int seconds,
-                            bool print_progress);
+                            const std::function<void(std::string_view)>& report = {});
 
-/// Submits the actions, waits as the options say, and prints the result.  Returns true if they were
-/// applied, and false if other admins must approve them first or if it has not waited.
-bool submit_actions(const CommonOptions& common, jose::Signer& signer,
-                    std::vector<base::Json> actions, const WaitOptions& options = {},
-                    const std::string& idempotency_key = {});
-/// Does the same with the wallet that the options name.
-bool submit_actions(const CommonOptions& common, std::vector<base::Json> actions,
-                    const WaitOptions& options = {}, const std::string& idempotency_key = {});
-
-}  // namespace programs
+}  // namespace client

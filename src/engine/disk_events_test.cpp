@@ -2,8 +2,8 @@
 // Engines whose old blocks are not in memory, and engines that pause.
 #include <gtest/gtest.h>
 
-#include "engine/answers.hpp"
-#include "engine/files_fixture.hpp"
+#include "engine/peers/answers.hpp"
+#include "engine/sync/files_fixture.hpp"
 
 namespace engine {
 

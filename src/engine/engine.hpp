@@ -6,19 +6,19 @@
 #include <optional>
 #include <vector>
 
-#include "engine/block_gossip.hpp"
-#include "engine/chain_updates.hpp"
-#include "engine/connections.hpp"
-#include "engine/downloads.hpp"
-#include "engine/entry_gossip.hpp"
+#include "engine/consensus/chain_updates.hpp"
+#include "engine/consensus/mining.hpp"
+#include "engine/consensus/voting.hpp"
 #include "engine/event.hpp"
-#include "engine/file_transfers.hpp"
-#include "engine/mining.hpp"
-#include "engine/peer_requests.hpp"
-#include "engine/private_values.hpp"
-#include "engine/submissions.hpp"
-#include "engine/transactions.hpp"
-#include "engine/voting.hpp"
+#include "engine/gossip/block_gossip.hpp"
+#include "engine/gossip/entry_gossip.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/peers/peer_requests.hpp"
+#include "engine/sync/downloads.hpp"
+#include "engine/sync/file_transfers.hpp"
+#include "engine/transactions/private_values.hpp"
+#include "engine/transactions/submissions.hpp"
+#include "engine/transactions/transactions.hpp"
 
 namespace engine {
 

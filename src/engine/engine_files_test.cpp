@@ -2,7 +2,7 @@
 // The files of blocks that nodes write, seed and download from each other.
 #include <gtest/gtest.h>
 
-#include "engine/files_fixture.hpp"
+#include "engine/sync/files_fixture.hpp"
 
 namespace engine {
 

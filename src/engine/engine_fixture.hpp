@@ -18,7 +18,7 @@
 #include "chain_store/chain_store.hpp"
 #include "disk/memory_disk.hpp"
 #include "engine/driver.hpp"
-#include "engine/file_events.hpp"
+#include "engine/sync/file_events.hpp"
 #include "wire/memory_swarm.hpp"
 
 namespace engine {

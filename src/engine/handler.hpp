@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "chain/chain.hpp"
-#include "engine/clock_guard.hpp"
+#include "engine/consensus/clock_guard.hpp"
 #include "engine/outbox.hpp"
 #include "engine/pauses.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/event.hpp"
-#include "engine/scheduler.hpp"
+#include "engine/peers/scheduler.hpp"
 
 namespace engine {
 

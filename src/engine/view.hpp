@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "chain/chain.hpp"
-#include "engine/lost_transactions.hpp"
 #include "engine/pauses.hpp"
+#include "engine/transactions/lost_transactions.hpp"
 #include "wire/messages.hpp"
 
 namespace private_data {

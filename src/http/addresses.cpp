@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/addresses.hpp"
+#include "http/addresses.hpp"
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -9,7 +9,7 @@
 #include <array>
 #include <cstdint>
 
-namespace node {
+namespace http {
 
 namespace {
 
@@ -77,4 +77,4 @@ std::vector<std::string> addresses_of(const std::string& listen) {
     return addresses;
 }
 
-}  // namespace node
+}  // namespace http

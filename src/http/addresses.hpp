@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace node {
+namespace http {
 
 /// From where an IP address can be reached.
 enum class Scope {
@@ -35,4 +35,4 @@ bool is_loopback_host(const std::string& host);
 /// interfaces, or 127.0.0.1 if there is no other.  For :: they include the IPv6 addresses.
 std::vector<std::string> addresses_of(const std::string& listen);
 
-}  // namespace node
+}  // namespace http

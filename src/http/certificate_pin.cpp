@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/certificate_pin.hpp"
+#include "http/certificate_pin.hpp"
 
 #include <dirent.h>
 #include <fmt/core.h>
@@ -7,15 +7,15 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
 #include <system_error>
 
+#include "log/notes.hpp"
 #include "store/data_dir.hpp"
 
-namespace node {
+namespace http {
 
 namespace {
 
@@ -44,11 +44,11 @@ void CertificatePin::check(const ServerCertificate& certificate, FirstUse first_
     if (certificate.problem.empty()) return remember_authority();
     if (first_use == FirstUse::pin && certificate.is_self_signed && load().empty() &&
         save(certificate.fingerprint, SaveMode::keep))
-        fmt::print(stderr,
-                   "note: This is the first connection to {}. Its self-signed certificate is now "
-                   "pinned. Compare its SHA-256 fingerprint with the one that `jotchain status` "
-                   "prints on the machine of the node:\n  {}\n",
-                   host_port_, certificate.fingerprint);
+        logging::write_note(fmt::format(
+            "note: This is the first connection to {}. Its self-signed certificate is now "
+            "pinned. Compare its SHA-256 fingerprint with the one that `jotchain status` "
+            "prints on the machine of the node:\n  {}",
+            host_port_, certificate.fingerprint));
     const auto pin = load();
     if (pin == certificate.fingerprint) return;
     const auto host = host_port_.substr(0, host_port_.rfind(':'));
@@ -103,4 +103,4 @@ bool CertificatePin::save(const std::string& pin, SaveMode mode) const {
     }
 }
 
-}  // namespace node
+}  // namespace http

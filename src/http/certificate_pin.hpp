@@ -2,10 +2,10 @@
 #pragma once
 #include <string>
 
-#include "node/http_client.hpp"
-#include "node/http_tls.hpp"
+#include "http/http_client.hpp"
+#include "http/http_tls.hpp"
 
-namespace node {
+namespace http {
 
 /// What this user knows about the certificate of one server.  It is kept in the file
 /// jotchain/pins/HOST:PORT in $XDG_CONFIG_HOME or ~/.config, as a fingerprint or the word
@@ -19,7 +19,7 @@ class CertificatePin {
     explicit CertificatePin(std::string host_port);
 
     /// Accepts a certificate that an authority confirms or that is pinned.  If `first_use` allows
-    /// it, also pins the self-signed certificate of an unknown server, and says so on stderr.
+    /// it, also pins the self-signed certificate of an unknown server, and writes a note.
     /// Otherwise throws ConnectionError.
     void check(const ServerCertificate& certificate, FirstUse first_use) const;
     /// Replaces the pin.  Throws ConnectionError if the file cannot be written.
@@ -39,4 +39,4 @@ class CertificatePin {
     std::string path_;
 };
 
-}  // namespace node
+}  // namespace http

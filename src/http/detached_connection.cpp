@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/detached_connection.hpp"
+#include "http/detached_connection.hpp"
 
 #include <linux/sockios.h>
 #include <sys/ioctl.h>
@@ -9,9 +9,9 @@
 #include <cerrno>
 #include <utility>
 
-#include "node/http_tls.hpp"
+#include "http/http_tls.hpp"
 
-namespace node {
+namespace http {
 
 DetachedConnection::DetachedConnection(int socket, std::unique_ptr<TlsSession> tls)
     : socket_{socket}, tls_{std::move(tls)} {
@@ -56,4 +56,4 @@ bool DetachedConnection::has_ended() const {
     return ::recv(socket_, &byte, 1, MSG_DONTWAIT) >= 0 || errno != EAGAIN;
 }
 
-}  // namespace node
+}  // namespace http

@@ -3,7 +3,7 @@
 #include <memory>
 #include <string>
 
-namespace node {
+namespace http {
 
 class TlsSession;
 
@@ -30,4 +30,4 @@ class DetachedConnection {
     std::string unsent_;
 };
 
-}  // namespace node
+}  // namespace http

@@ -4,7 +4,7 @@
 // libcurl neither validates certificates nor follows redirects here.  It cannot accept "an
 // authority or a pin", and each address that a redirect names must pass the same checks as the
 // first one.
-#include "node/http_client.hpp"
+#include "http/http_client.hpp"
 
 #include <curl/curl.h>
 #include <fmt/core.h>
@@ -16,11 +16,11 @@
 #include <exception>
 #include <memory>
 
-#include "node/addresses.hpp"
-#include "node/certificate_pin.hpp"
-#include "node/http_tls.hpp"
+#include "http/addresses.hpp"
+#include "http/certificate_pin.hpp"
+#include "http/http_tls.hpp"
 
-namespace node {
+namespace http {
 
 namespace {
 
@@ -287,4 +287,4 @@ HttpReply http_request(std::string_view method, const std::string& url, const Ht
         fmt::format("{} redirects more than {} times.", HttpUrl{url}.origin(), kRedirectsMax)};
 }
 
-}  // namespace node
+}  // namespace http

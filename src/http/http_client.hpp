@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace node {
+namespace http {
 
 /// The server cannot be reached, its certificate is invalid, or the connection was lost.
 class ConnectionError : public std::runtime_error {
@@ -45,4 +45,4 @@ HttpReply http_request(std::string_view method, const std::string& url, const Ht
 /// Returns the HOST:PORT under which the certificate for a URL is pinned.  Throws ConnectionError.
 std::string pin_name(const std::string& url);
 
-}  // namespace node
+}  // namespace http

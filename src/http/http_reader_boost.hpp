@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // A part of http_server.cpp.  No other source file includes it, because Boost compiles slowly.
 #pragma once
-#include "node/http_server.hpp"
-#include "node/http_transport_boost.hpp"
+#include "http/http_server.hpp"
+#include "http/http_transport_boost.hpp"
 
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 
-namespace node {
+namespace http {
 
 namespace http = beast::http;
 
@@ -127,4 +127,4 @@ class HttpRequestReader {
     http::request_parser<http::string_body> parser_;
 };
 
-}  // namespace node
+}  // namespace http

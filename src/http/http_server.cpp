@@ -7,7 +7,7 @@
 //
 // g++ 12 miscompiles braced lists and capturing lambdas inside a co_await expression, so there are
 // none here.  Calling io.stop() would leak the frames of the coroutines.
-#include "node/http_server.hpp"
+#include "http/http_server.hpp"
 
 #include <pthread.h>
 
@@ -24,12 +24,12 @@
 #include <vector>
 
 #include "base/buckets.hpp"
-#include "node/addresses.hpp"
-#include "node/http_reader_boost.hpp"
-#include "node/http_transport_boost.hpp"
-#include "node/pending_reply.hpp"
+#include "http/addresses.hpp"
+#include "http/http_reader_boost.hpp"
+#include "http/http_transport_boost.hpp"
+#include "http/pending_reply.hpp"
 
-namespace node {
+namespace http {
 
 using asio::ip::tcp;
 using std::chrono::seconds;
@@ -385,4 +385,4 @@ std::string HttpServer::local_url() const {
 int HttpServer::local_port() const { return impl_->local.port(); }
 int HttpServer::port() const { return impl_->acceptor.local_endpoint().port(); }
 
-}  // namespace node
+}  // namespace http

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "api/request.hpp"
-#include "node/detached_connection.hpp"
-#include "node/latest.hpp"
+#include "base/latest.hpp"
+#include "http/detached_connection.hpp"
 
-namespace node {
+namespace http {
 
 class TlsIdentity;
 
@@ -23,7 +23,7 @@ struct HttpOptions {
     int idle_seconds = 60;      // between two requests
     int response_seconds = 30;  // for the handler; after that, the client gets 504
     /// The certificate for new connections.  Without one, the server does not offer TLS.
-    const Latest<TlsIdentity>* identity = nullptr;
+    const base::Latest<TlsIdentity>* identity = nullptr;
     std::int64_t handshakes_per_second = 0;  // for each address; 0: no limit
     std::string plain_path = {};  // the only path that other machines can get without TLS
     /// Called on a thread of the server for each complete request, when its response is ready.
@@ -106,4 +106,4 @@ class HttpServer {
     std::unique_ptr<Impl> impl_;
 };
 
-}  // namespace node
+}  // namespace http

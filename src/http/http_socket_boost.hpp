@@ -8,7 +8,7 @@
 #include <chrono>
 #include <memory>
 
-namespace node {
+namespace http {
 
 namespace asio = boost::asio;
 
@@ -55,4 +55,4 @@ class TimedSocket : public std::enable_shared_from_this<TimedSocket> {
     Clock::time_point deadline_ = kNever;
 };
 
-}  // namespace node
+}  // namespace http

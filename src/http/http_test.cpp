@@ -10,10 +10,10 @@
 #include <optional>
 #include <thread>
 
-#include "node/http_client.hpp"
-#include "node/http_server.hpp"
+#include "http/http_client.hpp"
+#include "http/http_server.hpp"
 
-namespace node {
+namespace http {
 
 namespace {
 
@@ -240,4 +240,4 @@ TEST(Http, says_that_no_node_answers_at_the_address) {
     }
 }
 
-}  // namespace node
+}  // namespace http

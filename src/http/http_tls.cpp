@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/http_tls.hpp"
+#include "http/http_tls.hpp"
 
 #include <fmt/core.h>
 #include <openssl/err.h>
@@ -12,11 +12,11 @@
 #include <ctime>
 #include <system_error>
 
+#include "http/http_client.hpp"
 #include "jose/openssl_call.hpp"
-#include "node/http_client.hpp"
 #include "store/data_dir.hpp"
 
-namespace node {
+namespace http {
 
 using jose::check_openssl;
 using jose::OpenSslPtr;
@@ -233,4 +233,4 @@ ServerCertificate inspect_server(void* connection, const std::string& host) {
             is_confirmed ? "" : X509_verify_cert_error_string(X509_STORE_CTX_get_error(context))};
 }
 
-}  // namespace node
+}  // namespace http

@@ -10,7 +10,7 @@
 
 #include "base/id.hpp"
 
-namespace node {
+namespace http {
 
 /// Writes the SHA-256 hash of a certificate as `openssl x509 -fingerprint -sha256` does: AB:CD:….
 std::string fingerprint_text(const base::Hash& hash);
@@ -89,4 +89,4 @@ struct ServerCertificate {
 /// Throws ConnectionError if the server has shown no certificate.
 ServerCertificate inspect_server(void* connection, const std::string& host);
 
-}  // namespace node
+}  // namespace http

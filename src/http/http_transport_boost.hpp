@@ -13,11 +13,11 @@
 #include <span>
 #include <string_view>
 
-#include "node/detached_connection.hpp"
-#include "node/http_socket_boost.hpp"
-#include "node/http_tls.hpp"
+#include "http/detached_connection.hpp"
+#include "http/http_socket_boost.hpp"
+#include "http/http_tls.hpp"
 
-namespace node {
+namespace http {
 
 namespace beast = boost::beast;
 using asio::awaitable;
@@ -121,4 +121,4 @@ class HttpTransport {
     std::unique_ptr<TlsSession> tls_;
 };
 
-}  // namespace node
+}  // namespace http

@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
-#include "node/http_server.hpp"
+#include "http/http_server.hpp"
 
-namespace node {
+namespace http {
 
 /// The response to one HTTP request.  Any thread may set it, and the connection waits for it.
 class PendingReply {
@@ -37,4 +37,4 @@ class PendingReply {
     std::function<void()> wake_;
 };
 
-}  // namespace node
+}  // namespace http

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// tests/functional/protocol_change.py raises the constant, compiles only this file, and links the
-// program again.  So the file must define nothing else.
+// tests/functional/consensus/protocol_change.py raises the constant, compiles only this file, and
+// links the program again.  So the file must define nothing else.
 #include "ledger/protocol_version.hpp"
 
 namespace ledger {

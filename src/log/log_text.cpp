@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/log_text.hpp"
+#include "log/log_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 #include "base/invisible.hpp"
 #include "base/json.hpp"
 
-namespace node {
+namespace logging {
 
 namespace {
 
@@ -47,4 +47,4 @@ std::string escape_for_log(std::string_view text) {
     return escaped;
 }
 
-}  // namespace node
+}  // namespace logging

@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-namespace node {
+namespace logging {
 
 /// Replaces all bytes that are not ASCII by `?` if the text is not valid UTF-8.
 std::string repair_utf8(std::string_view text);
@@ -16,4 +16,4 @@ std::string shorten_for_log(std::string_view text);
 /// text can neither begin a line nor control a terminal.  JSON keeps its value.
 std::string escape_for_log(std::string_view text);
 
-}  // namespace node
+}  // namespace logging

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/log_text.hpp"
+#include "log/log_text.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include "base/json.hpp"
 
-namespace node {
+namespace logging {
 
 TEST(LogText, has_no_line_break_and_no_control_character) {
     EXPECT_EQ(escape_for_log("Zoë\n\n\r\x1b\xc2\x85\xe2\x80\xa8\xe2\x80\xa9"),
@@ -24,4 +24,4 @@ TEST(LogText, is_cut_between_two_characters) {
     }
 }
 
-}  // namespace node
+}  // namespace logging

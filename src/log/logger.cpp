@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 
 #include <fcntl.h>
 #include <fmt/chrono.h>
@@ -18,9 +18,9 @@
 #include <utility>
 
 #include "base/invisible.hpp"
-#include "node/log_text.hpp"
+#include "log/log_text.hpp"
 
-namespace node {
+namespace logging {
 
 namespace {
 
@@ -180,4 +180,4 @@ bool is_stderr_in_log() {
            log.st_dev == errors.st_dev && log.st_ino == errors.st_ino;
 }
 
-}  // namespace node
+}  // namespace logging

@@ -6,7 +6,7 @@
 
 #include "base/json.hpp"
 
-namespace node {
+namespace logging {
 
 enum class Level { error, warning, info, debug, trace };
 
@@ -50,4 +50,4 @@ class Logger {
 /// the log.
 bool is_stderr_in_log();
 
-}  // namespace node
+}  // namespace logging

@@ -13,7 +13,7 @@ namespace node {
 
 class KeyDevices::Device final : public jose::Signer {
   public:
-    Device(std::unique_ptr<jose::Signer> signer, const Logger& log)
+    Device(std::unique_ptr<jose::Signer> signer, const logging::Logger& log)
         : signer_{std::move(signer)}, log_{log} {}
 
     [[nodiscard]] const jose::PublicKey& key() const override { return signer_->key(); }
@@ -68,11 +68,11 @@ class KeyDevices::Device final : public jose::Signer {
     void report_failure(const std::string& reason) {
         if (std::exchange(failure_, reason) == reason) return;
         log_.write("hsm_failed", "This node cannot sign, but still serves reads. " + reason,
-                   base::Json::object({{"key", base::text(key().id())}}), Level::error);
+                   base::Json::object({{"key", base::text(key().id())}}), logging::Level::error);
     }
 
     std::unique_ptr<jose::Signer> signer_;
-    const Logger& log_;
+    const logging::Logger& log_;
     std::string failure_;
     Clock::time_point started_;      // of the last call
     std::future<std::string> call_;  // its destructor waits for the thread that uses `signer_`

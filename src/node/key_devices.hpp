@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "jose/jws.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 
 namespace node {
 
@@ -24,7 +24,7 @@ class SigningError : public std::runtime_error {
 /// the background succeeds.  Only the loop thread may use this class and the signers from `watch`.
 class KeyDevices {
   public:
-    explicit KeyDevices(const Logger& log) : log_{log} {}
+    explicit KeyDevices(const logging::Logger& log) : log_{log} {}
 
     /// Returns the signer to use instead of `key`.  That is `key` itself unless it is in an HSM.
     /// The result must exist as long as this object is used.
@@ -42,7 +42,7 @@ class KeyDevices {
   private:
     class Device;
 
-    const Logger& log_;
+    const logging::Logger& log_;
     std::vector<Device*> devices_;
     std::map<jose::Signer*, std::string> unsigned_votes_;
 };

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <thread>
 
-#include "api/protocol_advice.hpp"
+#include "api/status/protocol_advice.hpp"
 #include "node/mining_log.hpp"
 #include "node/no_space.hpp"
 
@@ -143,7 +143,7 @@ void Loop::leave_chain(const ledger::Checkpoint& block) {
                         std::to_string(count) + '.',
                     Json::object({{"height", block.height.value},
                                   {"transactions", static_cast<std::int64_t>(count)}}),
-                    Level::warning);
+                    logging::Level::warning);
 }
 
 /// Gives the engine the blocks above the saved state.  It is paused meanwhile.
@@ -165,7 +165,7 @@ void Loop::serve() {
         node_.log.write("second_copy",
                         "This node does not mine or vote, because it has met another node with the "
                         "same wallet. Stop that node, and run `jotchain resume`.",
-                        Json::object(), Level::warning);
+                        Json::object(), logging::Level::warning);
     share_bases();
     const auto restore_transaction = [this](engine::TransactionRestored event) {
         driver_.handle(std::move(event));
@@ -196,7 +196,7 @@ void Loop::serve() {
 void Loop::keep_pending() {
     if (!pending_file_.close(node_.api.view()))
         node_.log.write("disk_full", "The disk is full, so the node cannot update pending.txt.",
-                        Json::object(), Level::warning);
+                        Json::object(), logging::Level::warning);
 }
 
 void Loop::handle_events() {
@@ -244,7 +244,7 @@ void Loop::write_when_possible(const std::function<void()>& write) {
         if (!std::exchange(is_disk_full_, true))
             node_.log.write("disk_full",
                             "The disk is full. The node only serves reads until you free space.",
-                            Json::object(), Level::warning);
+                            Json::object(), logging::Level::warning);
         for (const auto& command : node_.queue.take_commands())
             command.respond(base::Refusal{base::Fault::low_disk_space});
         refresh_info();
@@ -310,7 +310,7 @@ void Loop::resume_if_allowed() {
 void Loop::log_protocol_advice() {
     const auto text = api::protocol_advice(*driver_.engine().chain().tip());
     if (std::exchange(logged_protocol_advice_, text) != text && !text.empty())
-        node_.log.write("upgrade_needed", text, Json::object(), Level::warning);
+        node_.log.write("upgrade_needed", text, Json::object(), logging::Level::warning);
 }
 
 void Loop::refresh_info() {
@@ -440,7 +440,7 @@ void Loop::apply(const engine::StoreSecondCopy& what) {
         "The node at " + address +
             " has the same wallet as this node, so both stop "
             "mining and voting. Stop one of them, and run `jotchain resume` on the other.",
-        Json::object(), Level::error);
+        Json::object(), logging::Level::error);
     refresh_info();
 }
 
@@ -461,7 +461,8 @@ void Loop::apply(engine::PublishView what) {
 }
 
 void Loop::apply(const engine::LogLine& line) {
-    node_.log.write("log", line.text, Json::object(), line.is_debug ? Level::debug : Level::info);
+    node_.log.write("log", line.text, Json::object(),
+                    line.is_debug ? logging::Level::debug : logging::Level::info);
 }
 
 std::string Loop::sign(const engine::SignVote& vote) {

@@ -7,28 +7,28 @@
 
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
-#include "node/abandoned_file.hpp"
-#include "node/api_server.hpp"
-#include "node/base_seeds.hpp"
-#include "node/clock_jump_file.hpp"
 #include "node/draft_budget.hpp"
-#include "node/file_versions.hpp"
-#include "node/genesis_file.hpp"
+#include "node/files/abandoned_file.hpp"
+#include "node/files/clock_jump_file.hpp"
+#include "node/files/file_versions.hpp"
+#include "node/files/genesis_file.hpp"
+#include "node/files/lost_file.hpp"
+#include "node/files/pending_file.hpp"
+#include "node/files/pinned_block.hpp"
+#include "node/files/private_file.hpp"
+#include "node/files/second_copy_file.hpp"
 #include "node/heartbeat.hpp"
-#include "node/history_validation.hpp"
-#include "node/lost_file.hpp"
 #include "node/miner_jobs.hpp"
-#include "node/network.hpp"
-#include "node/pending_file.hpp"
-#include "node/pinned_block.hpp"
-#include "node/private_file.hpp"
-#include "node/repair_limit.hpp"
-#include "node/replay.hpp"
+#include "node/peers/network.hpp"
 #include "node/resource_monitor.hpp"
-#include "node/second_copy_file.hpp"
-#include "node/segment_repair.hpp"
+#include "node/serving/api_server.hpp"
 #include "node/signers.hpp"
-#include "node/storage.hpp"
+#include "node/snapshot/base_seeds.hpp"
+#include "node/snapshot/history_validation.hpp"
+#include "node/storage/repair_limit.hpp"
+#include "node/storage/replay.hpp"
+#include "node/storage/segment_repair.hpp"
+#include "node/storage/storage.hpp"
 #include "node/verifier_threads.hpp"
 
 namespace node {
@@ -43,7 +43,7 @@ class Loop final : engine::Host {
     struct LastingParts {
         const Options& options;
         const jose::RandomBytes& random_bytes;
-        Logger& log;
+        logging::Logger& log;
         const store::DataDir& dir;
         disk::Disk& disk;
         EventQueue& queue;

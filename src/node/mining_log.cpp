@@ -5,14 +5,14 @@
 
 namespace node {
 
-void log_kernel_choice(const miner::KernelChoice& choice, const Logger& log) {
+void log_kernel_choice(const miner::KernelChoice& choice, const logging::Logger& log) {
     for (const auto failed : choice.failed) {
         const std::string name{failed};
         log.write("mining_kernel_failed",
                   "The " + name +
                       " code for SHA-256 computed a wrong result, so the miner does "
                       "not use it. Check the processor or the virtual machine.",
-                  base::Json::object({{"kernel", name}}), Level::warning);
+                  base::Json::object({{"kernel", name}}), logging::Level::warning);
     }
     const std::string name{choice.kernel.name};
     log.write("mining_kernel", "The miner uses the " + name + " code for SHA-256.",

@@ -7,13 +7,13 @@
 
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
-#include "node/file_versions.hpp"
-#include "node/genesis_repair.hpp"
+#include "node/files/file_versions.hpp"
+#include "node/files/genesis_repair.hpp"
+#include "node/files/pinned_block.hpp"
 #include "node/loop.hpp"
 #include "node/no_space.hpp"
-#include "node/pinned_block.hpp"
-#include "node/provisional_store.hpp"
-#include "node/snapshot_start.hpp"
+#include "node/snapshot/provisional_store.hpp"
+#include "node/snapshot/snapshot_start.hpp"
 #include "store/data_format.hpp"
 #include "store/system_disk.hpp"
 
@@ -29,7 +29,7 @@ struct Node::Impl {
 
     Options options;
     jose::RandomBytes random_bytes;
-    Logger log{options.log, options.level};
+    logging::Logger log{options.log, options.level};
     Signers signers;
     store::DataDir dir{options.home};
     store::SystemDisk disk{options.home};
@@ -59,7 +59,7 @@ struct Node::Impl {
         const auto first_blocks = read_genesis(is_missing);
         if (PinnedBlock{dir, first_blocks.genesis->id()}.repair())
             log.write("damaged", "pinned.json was damaged. The node has restored it from its copy.",
-                      base::Json::object(), Level::warning);
+                      base::Json::object(), logging::Level::warning);
         const auto text = genesis_text();
         const auto torrent = base::torrent_v2(kGenesisFile, text).id;
         if (link != nullptr) accept_link(*link, torrent, *first_blocks.genesis);
@@ -128,7 +128,8 @@ struct Node::Impl {
                 damage.message + " The node stops, because it has already repaired its files " +
                 std::to_string(RepairLimit::kPerWeekMax) +
                 " times within a week. Check the disk and the memory of this machine."};
-        log.write("damaged", damage.message + remedy, base::Json::object(), Level::warning);
+        log.write("damaged", damage.message + remedy, base::Json::object(),
+                  logging::Level::warning);
     }
 
     void open_network(const base::TorrentId& genesis) {

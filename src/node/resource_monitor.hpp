@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "api/disk_forecast.hpp"
-#include "api/node_info.hpp"
+#include "api/status/disk_forecast.hpp"
+#include "api/status/node_info.hpp"
 
 namespace node {
 

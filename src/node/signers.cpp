@@ -4,14 +4,14 @@
 #include <filesystem>
 #include <ranges>
 
-#include "node/restore_mark.hpp"
+#include "node/files/restore_mark.hpp"
 #include "node/tick.hpp"
 #include "private_data/exchange.hpp"
 
 namespace node {
 
 Signers::Signers(const Options& options, std::unique_ptr<jose::Signer> key,
-                 std::unique_ptr<jose::Signer> previous_key, const Logger& log)
+                 std::unique_ptr<jose::Signer> previous_key, const logging::Logger& log)
     : options_{options},
       log_{log},
       devices_{log},

@@ -6,10 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
+#include "jose/jws.hpp"
+#include "node/files/vote_store.hpp"
 #include "node/key_devices.hpp"
-#include "node/node.hpp"
-#include "node/vote_store.hpp"
+#include "node/options.hpp"
 
 namespace node {
 
@@ -19,7 +20,7 @@ class Signers {
   public:
     /// Both keys may be null.  See Node for their meaning.
     Signers(const Options& options, std::unique_ptr<jose::Signer> key,
-            std::unique_ptr<jose::Signer> previous_key, const Logger& log);
+            std::unique_ptr<jose::Signer> previous_key, const logging::Logger& log);
 
     /// Returns nullopt if the node has no wallet.
     [[nodiscard]] std::optional<base::KeyId> key_id() const;
@@ -59,7 +60,7 @@ class Signers {
     [[nodiscard]] std::optional<engine::VoteMemory> read_last_vote(const VoteStore& store) const;
 
     const Options& options_;
-    const Logger& log_;
+    const logging::Logger& log_;
     KeyDevices devices_;  // the signers throw SigningError while their HSM fails
     std::unique_ptr<jose::Signer> key_;
     std::unique_ptr<jose::Signer> previous_key_;

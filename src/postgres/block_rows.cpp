@@ -9,7 +9,7 @@
 #include <map>
 #include <vector>
 
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
 #include "postgres/quoting.hpp"
 
 namespace postgres {

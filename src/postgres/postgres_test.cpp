@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What needs no server.  tests/functional/replicate_*.py test the rest with PostgreSQL.
+// What needs no server.  tests/functional/records/replicate_*.py test the rest with PostgreSQL.
 #include <gtest/gtest.h>
 
 #include "ledger/state.hpp"

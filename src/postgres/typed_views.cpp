@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
 #include "lang/parser.hpp"
 #include "lang/types.hpp"
 #include "postgres/quoting.hpp"

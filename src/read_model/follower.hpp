@@ -8,7 +8,7 @@
 #include <shared_mutex>
 #include <thread>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "read_model/selection.hpp"
 #include "read_model/writer.hpp"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The API and the read model on a chain whose final blocks are in a store.
-#include "api/old_blocks.hpp"
+#include "api/records/old_blocks.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -8,10 +8,10 @@
 #include <filesystem>
 #include <future>
 
-#include "api/attention.hpp"
-#include "api/event_cursor.hpp"
-#include "api/functions.hpp"
+#include "api/events/event_cursor.hpp"
+#include "api/functions/functions.hpp"
 #include "api/respond.hpp"
+#include "api/status/attention.hpp"
 #include "chain_store/chain_store_fixture.hpp"
 #include "disk/memory_disk.hpp"
 #include "private_data/values.hpp"

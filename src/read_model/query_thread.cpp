@@ -7,8 +7,8 @@
 
 #include <utility>
 
-#include "api/old_blocks.hpp"
 #include "api/problems.hpp"
+#include "api/records/old_blocks.hpp"
 #include "read_model/reader.hpp"
 
 namespace read_model {

@@ -10,8 +10,8 @@
 #include <memory>
 #include <string>
 
-#include "api/node_info.hpp"
-#include "api/queries.hpp"
+#include "api/records/queries.hpp"
+#include "api/status/node_info.hpp"
 
 namespace read_model {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include "api/old_blocks.hpp"
-#include "api/queries.hpp"
+#include "api/records/old_blocks.hpp"
+#include "api/records/queries.hpp"
 #include "read_model/private_index.hpp"
 
 namespace read_model {

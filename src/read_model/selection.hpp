@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the records that meet the conditions of a query.
 #pragma once
-#include "api/queries.hpp"
+#include "api/records/queries.hpp"
 #include "read_model/private_index.hpp"
 #include "read_model/record_index.hpp"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/writer.hpp"
 
-#include "api/functions.hpp"
-#include "api/lists.hpp"
-#include "api/old_blocks.hpp"
+#include "api/functions/functions.hpp"
+#include "api/records/lists.hpp"
+#include "api/records/old_blocks.hpp"
 #include "ledger/limits.hpp"
 #include "read_model/schema.hpp"
 

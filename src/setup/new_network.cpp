@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/new_network.hpp"
+#include "setup/new_network.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -7,17 +7,17 @@
 #include "base/torrent.hpp"
 #include "chain/draft.hpp"
 #include "chain/genesis.hpp"
-#include "contracts.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/sealing.hpp"
 #include "miner/miner.hpp"
-#include "node/genesis_file.hpp"
-#include "node/restore_mark.hpp"
-#include "node/vote_store.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/sealing.hpp"
+#include "node/files/genesis_file.hpp"
+#include "node/files/restore_mark.hpp"
+#include "node/files/vote_store.hpp"
 
-namespace programs {
+namespace setup {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -47,7 +47,7 @@ std::int64_t difficulty_min(const NewNetwork& options) {
 class GenesisBuilder {
   public:
     GenesisBuilder(const NewNetwork& options, jose::Signer& signer)
-        : prints_{options.prints_blocks}, signer_{signer} {
+        : report_{options.report_block}, signer_{signer} {
         chain::GenesisOptions genesis{options.name, options.founder,    signer_.key(),
                                       {},           kGenesisDifficulty, {now().seconds - 2}};
         genesis.witnesses = options.first_witnesses;
@@ -86,13 +86,13 @@ class GenesisBuilder {
         if (!block) throw RefusedError{block.error()};
         tip_ = std::move(*block);
         text_ += chain::block_text(tip_->content);
-        if (prints_)
-            print("Generated Block with Nonce: " + tip_->header().nonce +
-                  ", Hash: " + base::hex(tip_->content.token.work_hash) + "   block " +
-                  std::to_string(tip_->height().value) + ", " + content);
+        if (report_)
+            report_("Generated Block with Nonce: " + tip_->header().nonce +
+                    ", Hash: " + base::hex(tip_->content.token.work_hash) + "   block " +
+                    std::to_string(tip_->height().value) + ", " + content);
     }
 
-    bool prints_;
+    std::function<void(std::string_view)> report_;
     jose::Signer& signer_;
     ledger::ValidationCache cache_;
     chain::ValidBlockPtr tip_;
@@ -102,24 +102,6 @@ class GenesisBuilder {
 };
 
 }  // namespace
-
-void add_network_options(Command& command, NewNetwork& options) {
-    command.add_number("--interval SECONDS", options.interval_seconds, {1, 3600},
-                       "intended time between two blocks");
-    command.add_number("--difficulty NUMBER", options.difficulty, {0, std::int64_t{1} << 52},
-                       "lowest difficulty, with which the network starts: the expected number of "
-                       "attempts to mine a block (default: what one thread of this machine does in "
-                       "a second)");
-    command.add_number(
-        "--miner-spacing NUMBER", options.miner_spacing, {1, 64},
-        "a miner may mine only one block in any run of this many blocks; the effective "
-        "value is at most half the number of miners, rounded up");
-    command.add_number(
-        "--private-keep-seconds SECONDS", options.private_keep_seconds, {0, 31'536'000},
-        "how long nodes keep a private value after a contract has cleared or replaced it");
-    command.add_number("--segment-blocks NUMBER", options.segment_blocks, {1, 1'000'000},
-                       "maximum number of blocks in a segment file");
-}
 
 void refuse_existing_network(const std::string& home) {
     for (const char* file : {node::kGenesisFile, "blocks.log"})
@@ -133,14 +115,14 @@ GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const st
     refuse_existing_network(home);
     GenesisBuilder genesis{options, signer};
     std::vector<Json> functions;
-    for (const auto& payload : contract_payloads()) {
+    for (const auto& payload : options.functions) {
         auto json = *base::parse_json(payload);
         json.set("iat", now().seconds);
         functions.push_back(ledger::register_function_action(
             jose::sign_token(signer, jose::Typ::function, base::write_json(json))));
     }
     genesis.add_block(std::move(functions), "functions");
-    options.founder_roles.merge(find_bundled_reader_roles());
+    options.founder_roles.merge(find_bundled_reader_roles(options.functions));
     auto founder_roles = give_roles_action(base::text(signer.key().id()), options.founder_roles);
     if (!options.founder_remains_admin) founder_roles.set("take", Json::Array{Json{"admin"}});
     options.wallets.push_back(std::move(founder_roles));
@@ -158,4 +140,4 @@ GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const st
     return {genesis.network(), torrent.id};
 }
 
-}  // namespace programs
+}  // namespace setup

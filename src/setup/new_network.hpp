@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/id.hpp"
 #include "jose/jws.hpp"
 #include "ledger/params.hpp"
-#include "programs/jotchain/command_line.hpp"
 #include "store/data_dir.hpp"
 
-namespace programs {
+namespace setup {
 
 // What the commands `network create` and `setup` share.
 
@@ -22,16 +23,15 @@ struct NewNetwork {
     std::vector<base::KeyId> first_witnesses;  // besides the founder
     bool founder_remains_admin = true;         // if false, one of `wallets` must be an admin
     std::set<std::string> founder_roles;       // besides those of a founder and of a reader
-    bool prints_blocks = true;
-    std::int64_t difficulty = 0;  // 0: measure it
+    std::vector<std::string>
+        functions;  // payloads of the function tokens of block 1, without `iat`
+    std::function<void(std::string_view)> report_block;  // gets a line for each block; may be empty
+    std::int64_t difficulty = 0;                         // 0: measure it
     std::int64_t interval_seconds = ledger::Params{}.interval_seconds;
     std::int64_t miner_spacing = 1;
     std::int64_t private_keep_seconds = ledger::Params{}.private_keep_seconds;
     std::int64_t segment_blocks = ledger::Params{}.segment_blocks_max;
 };
-
-/// Adds the options that set the parameters of the network.
-void add_network_options(Command& command, NewNetwork& options);
 
 /// Throws UsageError if the data directory belongs to a network, even if it has lost its genesis
 /// file.
@@ -48,4 +48,4 @@ struct GenesisIds {
 GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const std::string& home,
                               const store::DataDir& dir);
 
-}  // namespace programs
+}  // namespace setup

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/setup_server.hpp"
+#include "setup/setup_server.hpp"
 
-#include "api/credentials.hpp"
+#include "api/access/credentials.hpp"
+#include "api/access/same_origin.hpp"
 #include "api/json_response.hpp"
-#include "api/same_origin.hpp"
 #include "base/base64url.hpp"
-#include "node/page.hpp"
-#include "programs/jotchain/text_layout.hpp"
+#include "node/serving/page.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace setup {
 
 namespace {
 
@@ -22,7 +21,9 @@ api::Response find_setup_file(const api::Request& request) {
         return api::problem(404, "Not Found",
                             "This node has no network yet. Open the link of `jotchain setup`.");
     auto response = node::page("index.html", "");
-    response.body = replace_texts(response.body, "/app/main.js", "/app/setup.js");
+    constexpr std::string_view kScript = "/app/main.js";
+    for (std::size_t at = 0; (at = response.body.find(kScript, at)) != std::string::npos;)
+        response.body.replace(at, kScript.size(), "/app/setup.js");
     return response;
 }
 
@@ -48,7 +49,7 @@ SetupServer::SetupRequest SetupServer::wait_for_request() {
     return *std::exchange(request_, std::nullopt);
 }
 
-void SetupServer::handle(const api::Request& request, const node::Respond& respond) {
+void SetupServer::handle(const api::Request& request, const http::Respond& respond) {
     if (auto refusal = api::refuse_foreign_page(request, {})) return respond(std::move(*refusal));
     if (request.path != "/setup") return respond(find_setup_file(request));
     if (!api::is_same_secret(api::find_bearer(request).value_or(""), secret_))
@@ -62,4 +63,4 @@ void SetupServer::handle(const api::Request& request, const node::Respond& respo
     has_request_.notify_one();
 }
 
-}  // namespace programs
+}  // namespace setup

@@ -4,7 +4,8 @@
 // - It listens only on a loopback address.  That address is random, because another user could
 //   leave a script, such as a service worker, in the browser for an origin that is known earlier.
 // - Other users of the machine do not know the secret, which follows the # of the link.
-// - Pages of other sites do not know it either, and api/same_origin.hpp refuses their requests.
+// - Pages of other sites do not know it either, and api/access/same_origin.hpp refuses their
+// requests.
 // - The command closes the server after it has created one network, so the secret works once.
 // - The page loads nothing from the node.  It gets a link to it only when the node has its port.
 #pragma once
@@ -13,9 +14,9 @@
 #include <optional>
 #include <string>
 
-#include "node/http_server.hpp"
+#include "http/http_server.hpp"
 
-namespace programs {
+namespace setup {
 
 /// Serves the page that creates a network, and two endpoints that need the secret as a bearer
 /// token. `GET /setup` only checks the secret.  `POST /setup` is a SetupRequest.
@@ -23,7 +24,7 @@ class SetupServer {
   public:
     struct SetupRequest {
         std::string body;
-        node::Respond respond;
+        http::Respond respond;
     };
 
     /// Starts to listen.  Throws std::system_error.
@@ -35,13 +36,13 @@ class SetupServer {
     SetupRequest wait_for_request();
 
   private:
-    void handle(const api::Request& request, const node::Respond& respond);
+    void handle(const api::Request& request, const http::Respond& respond);
 
     const std::string secret_;
     std::mutex mutex_;
     std::condition_variable has_request_;
     std::optional<SetupRequest> request_;  // guarded by mutex_
-    node::HttpServer server_;              // last, because its threads use the other members
+    http::HttpServer server_;              // last, because its threads use the other members
 };
 
-}  // namespace programs
+}  // namespace setup

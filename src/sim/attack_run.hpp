@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Simulations in which strangers attack members.  docs/SIMULATED_ATTACKS.md describes them.
+// Simulations in which strangers attack members.
+//
+// Six members run the real engine, scheduler and slots for about 100 seconds.  Strangers attack the
+// public node all the time, and a late member that knows only this node.  A witness votes twice,
+// and a miner omits votes or forks checkpoints.  Processors are 25 times slower than `engine::Work`
+// estimates.  A seed fails if strangers more than double the 95th percentile of the time to a
+// block, or if they break an invariant.
 #pragma once
 #include <cstddef>
 #include <cstdint>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The main results of docs/DIFFICULTY.md.  In each half-life, the distance to the right difficulty
-// halves.  So a larger change takes longer.
+// The main results of `scripts/bench --difficulty`.  In each half-life, the distance to the right
+// difficulty halves.  So a larger change takes longer.
 #include "sim/difficulty_model.hpp"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 
 #include "base/base64url.hpp"
 #include "base/torrent.hpp"
-#include "engine/answers.hpp"
+#include "engine/peers/answers.hpp"
 #include "testnet/testnet.hpp"
 
 namespace sim {

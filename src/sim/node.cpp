@@ -8,7 +8,7 @@
 
 #include "base/assert.hpp"
 #include "base/torrent.hpp"
-#include "engine/file_events.hpp"
+#include "engine/sync/file_events.hpp"
 #include "ledger/tx.hpp"
 #include "testnet/testnet.hpp"
 

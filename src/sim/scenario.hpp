@@ -23,7 +23,7 @@ struct Scenario {
 const std::vector<Scenario>& scenarios();
 
 /// What one run of a scenario measured.  Times are in milliseconds.  The run was successful if
-/// `faults` is empty.  docs/FINALITY.md explains the values.
+/// `faults` is empty.
 struct Measurements {
     std::vector<std::int64_t> to_block;    // of each transaction
     std::vector<std::int64_t> to_final;    // of each transaction
@@ -49,7 +49,7 @@ std::string run_text(const Scenario& scenario, std::uint64_t seed, const Measure
 std::string summary_text(const Scenario& scenario, const std::vector<Measurements>& runs);
 /// The 95th percentiles that users of a network without failures see.
 std::string timing_text(const std::vector<Measurements>& runs);
-/// The same as a row of the table in docs/FINALITY.md.
+/// The same as a row of a Markdown table.
 std::string table_header();
 std::string table_row(const Scenario& scenario, const std::vector<Measurements>& runs);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The scenarios.  All parameters have their default values: a block every 2 seconds, a checkpoint
-// every 4 blocks, and a transaction is final after about 35 seconds.
+// every 4 blocks, and a transaction is final after about 15 seconds.
 #include "sim/attackers.hpp"
 #include "sim/scenario_run.hpp"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/answers.hpp"
+#include "engine/peers/answers.hpp"
 
 namespace sim {
 

@@ -12,19 +12,19 @@
 
 namespace sim {
 
-/// What a stranger does on its connection.  docs/SIMULATED_ATTACKS.md describes each behaviour.
+/// What a stranger does on its connection.
 enum class Behaviour {
-    offers,
-    slow_file,
-    false_entries,
-    votes,
-    questions,
-    handshakes,
-    idle,
-    withheld_data,
-    false_blocks,
-    oversized_blocks,
-    low_work,
+    offers,            // offers files that nobody has
+    slow_file,         // sends a file slowly, and is the first to deliver each new block
+    false_entries,     // floods with invented ids and replayed, forged or invalid transactions
+    votes,             // floods with votes for unknown blocks
+    questions,         // floods with requests for headers, blocks and entries
+    handshakes,        // connects again and again, also with the link token of a member
+    idle,              // takes a slot, and sends at most `hello`
+    withheld_data,     // announces chains and blocks, but does not send them
+    false_blocks,      // sends valid headers with other entries
+    oversized_blocks,  // sends blocks that exceed `block_bytes_max`
+    low_work,          // claims a long chain, and sends an old branch or a header without work
 };
 
 struct Attack {

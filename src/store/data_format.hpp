@@ -10,7 +10,7 @@
 
 namespace store {
 
-/// The format of the data directory.  docs/ARCHITECTURE.md says when to raise it.
+/// The format of the data directory.  docs/DEVELOPING.md says when to raise it.
 inline constexpr std::int64_t kDataFormat = 1;
 inline constexpr const char* kDataFormatFile = "format_version";
 

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/batch.hpp"
+#include "tables/batch.hpp"
 
 #include <chrono>
 #include <thread>
 
+#include "client/errors.hpp"
 #include "ledger/limits.hpp"
-#include "programs/jotchain/errors.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace tables {
+
+using namespace client;
 
 namespace {
 
@@ -49,7 +51,7 @@ bool ActionBatch::add(const SealedAction& sealed, std::int64_t gas) {
     return true;
 }
 
-node::HttpReply retry_while_busy(int seconds, const std::function<node::HttpReply()>& request) {
+http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request) {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
     for (;;) {
         auto reply = request();
@@ -60,4 +62,4 @@ node::HttpReply retry_while_busy(int seconds, const std::function<node::HttpRepl
     }
 }
 
-}  // namespace programs
+}  // namespace tables

@@ -8,9 +8,9 @@
 
 #include "contract/disclosure.hpp"
 #include "contract/schema.hpp"
-#include "node/http_client.hpp"
+#include "http/http_client.hpp"
 
-namespace programs {
+namespace tables {
 
 /// An action whose private values are replaced by digests.
 struct SealedAction {
@@ -44,6 +44,6 @@ class ActionBatch {
 };
 
 /// Sends a request.  Repeats it for up to `seconds` while the node is busy or its pool is full.
-node::HttpReply retry_while_busy(int seconds, const std::function<node::HttpReply()>& request);
+http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request);
 
-}  // namespace programs
+}  // namespace tables

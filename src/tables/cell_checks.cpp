@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/cell_checks.hpp"
+#include "tables/cell_checks.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cctype>
 
-namespace programs {
+namespace tables {
 
 std::string trim_non_breaking_spaces(std::string_view cell) {
     constexpr std::string_view kSpace = "\u00a0";
@@ -39,4 +39,4 @@ bool may_have_lost_letter(std::string_view cell) {
     return cell.contains("\ufffd") || std::ranges::adjacent_find(cell, is_gap) != cell.end();
 }
 
-}  // namespace programs
+}  // namespace tables

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace programs {
+namespace tables {
 
 /// Removes the spaces at each end if a non-breaking one is among them.
 std::string trim_non_breaking_spaces(std::string_view cell);
@@ -14,4 +14,4 @@ bool is_spreadsheet_error(std::string_view cell);
 /// Returns true if the text looks as if it was saved in an encoding that lacks one of its letters.
 bool may_have_lost_letter(std::string_view cell);
 
-}  // namespace programs
+}  // namespace tables

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/columns.hpp"
+#include "tables/columns.hpp"
 
 #include <fmt/format.h>
 
@@ -9,12 +9,13 @@
 #include <set>
 #include <span>
 
+#include "client/errors.hpp"
 #include "contract/disclosure.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/tables/cell_checks.hpp"
+#include "tables/cell_checks.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -182,4 +183,4 @@ bool ImportColumns::keep_other_values(const Json& record, Json& action) const {
     return has_copied;
 }
 
-}  // namespace programs
+}  // namespace tables

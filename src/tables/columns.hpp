@@ -3,18 +3,18 @@
 #include <string>
 #include <vector>
 
+#include "client/argument_fields.hpp"
 #include "csv/table.hpp"
-#include "programs/jotchain/argument_fields.hpp"
-#include "programs/tables/import_row.hpp"
+#include "tables/import_row.hpp"
 
-namespace programs {
+namespace tables {
 
 /// Knows which column of a file has which field of an action, and turns rows into actions.
 class ImportColumns {
   public:
     /// `maps` are the values of `--map COLUMN=FIELD`.  Other columns are matched by their names.
     /// Throws UsageError if a required field has no column, or if a match is ambiguous.
-    ImportColumns(ArgumentFields fields, std::vector<std::string> header,
+    ImportColumns(client::ArgumentFields fields, std::vector<std::string> header,
                   const std::vector<std::string>& maps);
 
     /// The result is faulty if the cells do not fit the schema.
@@ -24,7 +24,7 @@ class ImportColumns {
     /// empty cell.  Returns false if there are none.
     bool keep_other_values(const base::Json& record, base::Json& action) const;
 
-    [[nodiscard]] const ArgumentFields& fields() const { return fields_; }
+    [[nodiscard]] const client::ArgumentFields& fields() const { return fields_; }
     /// Returns the path of the field of each column.  It is empty if the column is ignored.
     [[nodiscard]] const std::vector<std::string>& paths() const { return paths_; }
 
@@ -34,10 +34,10 @@ class ImportColumns {
     [[nodiscard]] std::string find_path(const std::string& name) const;
     void check_matches() const;
 
-    ArgumentFields fields_;
-    ArgumentFields erasable_fields_;  // the same, but no private field is required
+    client::ArgumentFields fields_;
+    client::ArgumentFields erasable_fields_;  // the same, but no private field is required
     std::vector<std::string> header_;
     std::vector<std::string> paths_;
 };
 
-}  // namespace programs
+}  // namespace tables

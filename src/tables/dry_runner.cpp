@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/dry_runner.hpp"
+#include "tables/dry_runner.hpp"
 
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/node_reply.hpp"
+#include "client/private_values.hpp"
 #include "ledger/limits.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/node_reply.hpp"
-#include "programs/jotchain/private_values.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -37,7 +38,7 @@ std::vector<ActionEffect> request_effects(const std::string& url, const std::str
     const auto body =
         base::write_json(Json::object({{"actions", actions}, {"each", true}, {"wallet", wallet}}));
     const auto reply = retry_while_busy(kDryRunRetrySeconds, [&] {
-        return node::http_request("POST", full_url(url, "/v1/dry-run"), {"application/json", body});
+        return http::http_request("POST", full_url(url, "/v1/dry-run"), {"application/json", body});
     });
     if (reply.status == 413 && actions.size() > 1) {
         actions.resize(actions.size() / 2);
@@ -132,4 +133,4 @@ DryRunner::PlainValues DryRunner::read_replaced_values(const std::vector<ActionE
     return values;
 }
 
-}  // namespace programs
+}  // namespace tables

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/records.hpp"
-#include "programs/tables/batch.hpp"
+#include "client/records.hpp"
+#include "tables/batch.hpp"
 
-namespace programs {
+namespace tables {
 
 /// What an action would do.
 struct ActionEffect {
@@ -26,12 +26,12 @@ struct ActionEffect {
 /// Asks a node what actions would do.  The node gets only the digests of private arguments.
 class DryRunner {
   public:
-    DryRunner(CommonOptions common, jose::Signer& signer, contract::Schema schema);
+    DryRunner(client::CommonOptions common, jose::Signer& signer, contract::Schema schema);
 
     /// Returns the effect of each action, with the private values that the user may read.  An
     /// action sees the changes of those before it, as far as they fit into one transaction.
     std::vector<ActionEffect> run(const base::Json::Array& actions);
-    RecordReader& reader(const std::string& collection);
+    client::RecordReader& reader(const std::string& collection);
 
   private:
     using PlainValues = std::map<std::string, base::Json>;  // by digest
@@ -40,14 +40,14 @@ class DryRunner {
     std::vector<ActionEffect> run_batch(const ActionBatch& batch);
     PlainValues read_replaced_values(const std::vector<ActionEffect>& effects);
 
-    CommonOptions common_;
+    client::CommonOptions common_;
     jose::Signer& signer_;
     std::string wallet_;
     contract::Schema schema_;
-    std::map<std::string, RecordReader> readers_;
+    std::map<std::string, client::RecordReader> readers_;
 };
 
 /// Returns the node's description of the wallet that has this key.
 base::Json request_own_wallet(const std::string& url, const jose::Signer& signer);
 
-}  // namespace programs
+}  // namespace tables

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/export_table.hpp"
+#include "tables/export_table.hpp"
 
 #include <algorithm>
 #include <map>
 
+#include "client/errors.hpp"
 #include "csv/table.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/tables/record_comparison.hpp"
 #include "read_model/terms.hpp"
+#include "tables/record_comparison.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -105,4 +106,4 @@ Json ExportTable::to_json(const std::vector<std::string>& columns) const {
     return rows;
 }
 
-}  // namespace programs
+}  // namespace tables

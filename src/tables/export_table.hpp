@@ -4,16 +4,17 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/records.hpp"
+#include "client/records.hpp"
 
-namespace programs {
+namespace tables {
 
 /// The records of an export as rows and columns.  A nested member is a column such as
 /// `metadata.artist`, and a record without members is the column `value`.
 class ExportTable {
   public:
-    explicit ExportTable(ListedCollection collection) : collection_{std::move(collection)} {}
-    void add(const ListedRecord& record);
+    explicit ExportTable(client::ListedCollection collection)
+        : collection_{std::move(collection)} {}
+    void add(const client::ListedRecord& record);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
 
@@ -30,11 +31,11 @@ class ExportTable {
     void check_column(const std::string& name) const;
     void add_cells(const std::string& column, const base::Json& value);
 
-    ListedCollection collection_;
+    client::ListedCollection collection_;
     std::vector<base::Json> rows_;  // objects whose members are the columns
     std::set<std::string> columns_;
     std::set<std::string> unreadable_columns_;
     bool has_private_values_ = false;
 };
 
-}  // namespace programs
+}  // namespace tables

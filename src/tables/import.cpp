@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/import.hpp"
+#include "tables/import.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <map>
 #include <thread>
 
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/transactions.hpp"
 #include "ledger/limits.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/tables/record_search.hpp"
-#include "programs/tables/row_checker.hpp"
-#include "programs/tables/row_safeguards.hpp"
+#include "log/notes.hpp"
+#include "tables/record_search.hpp"
+#include "tables/row_checker.hpp"
+#include "tables/row_safeguards.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -136,7 +137,7 @@ void Import::wait_for_pending(const std::string& wallet) {
             throw RefusedError{"Earlier transactions of this wallet are still pending, so the rows "
                                "cannot be checked. `jotchain status` shows why."};
         if (is_first)
-            print_error("note: The import waits for pending transactions of this wallet.");
+            logging::write_note("note: The import waits for pending transactions of this wallet.");
         std::this_thread::sleep_for(std::chrono::milliseconds{200});
     }
 }
@@ -192,10 +193,9 @@ void Import::wait_until_all_final() {
         if (row.receipt.height > 0) transactions[row.receipt.transaction].push_back(&row);
     for (const auto& [id, rows] : transactions) {
         const auto seconds = settings_.wait_seconds;
-        const auto found =
-            wait_until_final(url_, wait_for_block(url_, id, seconds), seconds, false);
+        const auto found = wait_until_final(url_, wait_for_block(url_, id, seconds), seconds);
         for (auto* row : rows) row->receipt.height = number_of(found, "height");
     }
 }
 
-}  // namespace programs
+}  // namespace tables

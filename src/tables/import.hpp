@@ -14,11 +14,11 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/common_options.hpp"
-#include "programs/tables/columns.hpp"
-#include "programs/tables/row_sender.hpp"
+#include "client/common_options.hpp"
+#include "tables/columns.hpp"
+#include "tables/row_sender.hpp"
 
-namespace programs {
+namespace tables {
 
 class DryRunner;
 
@@ -36,7 +36,7 @@ struct ImportSettings {
 class Import {
   public:
     /// Matches the columns and reads the rows.  Throws UsageError.
-    Import(CommonOptions common, ImportSettings settings, const csv::Table& table,
+    Import(client::CommonOptions common, ImportSettings settings, const csv::Table& table,
            ImportJournal journal);
 
     /// Gives each row its status, and changes nothing in the ledger.
@@ -57,7 +57,7 @@ class Import {
     void refuse_duplicates(std::string ImportRow::*identity);
     RowList select_rows(const std::function<bool(const ImportRow&)>& condition);
 
-    CommonOptions common_;
+    client::CommonOptions common_;
     std::string url_;
     ImportSettings settings_;
     ImportColumns columns_;
@@ -66,4 +66,4 @@ class Import {
     std::int64_t seq_ = 0;  // the wallet's next number when the check began
 };
 
-}  // namespace programs
+}  // namespace tables

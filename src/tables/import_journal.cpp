@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/import_journal.hpp"
+#include "tables/import_journal.hpp"
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -11,10 +11,12 @@
 #include <sstream>
 
 #include "base/hash.hpp"
-#include "programs/jotchain/errors.hpp"
+#include "client/errors.hpp"
 #include "store/data_dir.hpp"
 
-namespace programs {
+namespace tables {
+
+using namespace client;
 
 namespace {
 
@@ -79,4 +81,4 @@ void ImportJournal::append_line(const std::string& line) {
         store::throw_errno(path_);
 }
 
-}  // namespace programs
+}  // namespace tables

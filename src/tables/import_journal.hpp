@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "programs/tables/import_row.hpp"
+#include "tables/import_row.hpp"
 
-namespace programs {
+namespace tables {
 
 /// Remembers in which transactions rows were sent.
 ///
@@ -43,4 +43,4 @@ class ImportJournal {
     std::map<std::string, std::vector<RowReceipt>> sent_;  // by fingerprint
 };
 
-}  // namespace programs
+}  // namespace tables

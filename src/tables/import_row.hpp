@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "programs/tables/record_comparison.hpp"
+#include "tables/record_comparison.hpp"
 
-namespace programs {
+namespace tables {
 
 enum class RowStatus { added, corrected, unchanged, faulty };
 
@@ -50,4 +50,4 @@ struct ImportRow {
 
 using RowList = std::vector<ImportRow*>;
 
-}  // namespace programs
+}  // namespace tables

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/private_file.hpp"
+#include "tables/private_file.hpp"
 
 #include <filesystem>
 
 #include "base/hash.hpp"
-#include "programs/jotchain/errors.hpp"
+#include "client/errors.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 
-namespace programs {
+namespace tables {
+
+using namespace client;
 
 void write_private_file(const std::string& path, std::string_view text) {
     const auto status = std::filesystem::symlink_status(path);
@@ -23,4 +25,4 @@ void write_private_file(const std::string& path, std::string_view text) {
     std::filesystem::rename(temporary, path);
 }
 
-}  // namespace programs
+}  // namespace tables

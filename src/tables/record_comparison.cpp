@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/record_comparison.hpp"
+#include "tables/record_comparison.hpp"
 
 #include <algorithm>
 
-#include "programs/jotchain/private_values.hpp"
+#include "client/private_values.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -77,4 +78,4 @@ RecordDifference compare_records(const Json& before, const Json& after, const Js
     return difference;
 }
 
-}  // namespace programs
+}  // namespace tables

@@ -7,7 +7,7 @@
 
 #include "base/json.hpp"
 
-namespace programs {
+namespace tables {
 
 /// Returns the values of an action as a record would have them: its arguments, or the members of
 /// its only argument.
@@ -42,4 +42,4 @@ struct RecordDifference {
 RecordDifference compare_records(const base::Json& before, const base::Json& after,
                                  const base::Json& values);
 
-}  // namespace programs
+}  // namespace tables

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/record_search.hpp"
+#include "tables/record_search.hpp"
 
 #include <algorithm>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/tables/record_comparison.hpp"
+#include "client/client.hpp"
+#include "tables/record_comparison.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -104,4 +105,4 @@ bool RecordSearch::is_created_by(const std::string& action) {
     return false;
 }
 
-}  // namespace programs
+}  // namespace tables

@@ -5,16 +5,16 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/records.hpp"
-#include "programs/tables/import_row.hpp"
+#include "client/records.hpp"
+#include "tables/import_row.hpp"
 
-namespace programs {
+namespace tables {
 
 /// Finds the records that already have the values of rows.  A contract usually refuses such a row,
 /// and then the dry run names no record.
 class RecordSearch {
   public:
-    RecordSearch(RecordReader& reader, const RowList& rows);
+    RecordSearch(client::RecordReader& reader, const RowList& rows);
 
     /// Marks each row that has a record as unchanged.  A faulty row also needs evidence that
     /// `action` creates records of this collection.  Otherwise a refused `delete_course` would
@@ -25,17 +25,17 @@ class RecordSearch {
 
   private:
     /// Returns the values of `members_`.
-    [[nodiscard]] RecordSelection::Filters make_filters(const base::Json& values) const;
-    void read_matches(const RecordSelection& selection);
+    [[nodiscard]] client::RecordSelection::Filters make_filters(const base::Json& values) const;
+    void read_matches(const client::RecordSelection& selection);
     bool is_last_changed_by(const std::string& key, const std::string& action,
                             const std::string& wallet);
     bool is_created_by(const std::string& action);
 
-    RecordReader& reader_;
+    client::RecordReader& reader_;
     std::vector<std::string> members_;  // the public texts and numbers that all rows have
-    std::map<RecordSelection::Filters, RowList> rows_;
+    std::map<client::RecordSelection::Filters, RowList> rows_;
     std::map<ImportRow*, std::string> keys_;  // of the records that were found
     std::set<std::string> keys_with_state_;   // of those with such a counter or flag
 };
 
-}  // namespace programs
+}  // namespace tables

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/row_checker.hpp"
+#include "tables/row_checker.hpp"
 
 #include <algorithm>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/tables/record_comparison.hpp"
+#include "client/client.hpp"
+#include "tables/record_comparison.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -111,4 +112,4 @@ bool RowChecker::is_cumulative(const Json& action) {
     return *is_cumulative_;
 }
 
-}  // namespace programs
+}  // namespace tables

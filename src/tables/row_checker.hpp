@@ -3,10 +3,10 @@
 #include <optional>
 #include <string>
 
-#include "programs/tables/columns.hpp"
-#include "programs/tables/dry_runner.hpp"
+#include "tables/columns.hpp"
+#include "tables/dry_runner.hpp"
 
-namespace programs {
+namespace tables {
 
 /// Decides with dry runs whether rows are new, corrected, unchanged or faulty.
 class RowChecker {
@@ -34,4 +34,4 @@ class RowChecker {
     std::optional<bool> is_cumulative_;
 };
 
-}  // namespace programs
+}  // namespace tables

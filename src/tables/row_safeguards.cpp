@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/row_safeguards.hpp"
+#include "tables/row_safeguards.hpp"
 
 #include <fmt/core.h>
 
@@ -7,11 +7,12 @@
 #include <cctype>
 #include <utility>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -107,4 +108,4 @@ void warn_of_similar_keys(RecordReader reader, const RowList& rows) {
                              " only in capitalisation, and becomes a second record.");
 }
 
-}  // namespace programs
+}  // namespace tables

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/row_sender.hpp"
+#include "tables/row_sender.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <thread>
 #include <utility>
 
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/node_reply.hpp"
+#include "client/transactions.hpp"
 #include "contract/contract.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/node_reply.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "log/notes.hpp"
 
-namespace programs {
+namespace tables {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -73,7 +74,7 @@ bool RowSender::submit_next() {
         return true;
     }
     if (read_reply(reply).find("warning") && std::exchange(settings_.prints_warning, false))
-        print_error("warning: " + text_of(answer, "warning"));
+        logging::write_note("warning: " + text_of(answer, "warning"));
     for (std::int64_t index = 0; auto* row : sent.rows) row->receipt = {sent.id, index++};
     pending_.push_back(std::move(sent));
     return true;
@@ -122,4 +123,4 @@ RowList RowSender::remove_failed_row(RowList rows, const Json& answer) {
     return rows;
 }
 
-}  // namespace programs
+}  // namespace tables

@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "jose/jws.hpp"
-#include "programs/tables/batch.hpp"
-#include "programs/tables/import_journal.hpp"
+#include "tables/batch.hpp"
+#include "tables/import_journal.hpp"
 
-namespace programs {
+namespace tables {
 
 /// Gets how many of all rows a step has finished.  It may be empty.
 using RowProgress = std::function<void(std::size_t done, std::size_t all)>;
@@ -56,4 +56,4 @@ class RowSender {
     std::vector<Submission> pending_;
 };
 
-}  // namespace programs
+}  // namespace tables

@@ -14,9 +14,9 @@ jot_fuzz(base64url USES base)
 jot_fuzz(base_file USES ledger)
 jot_fuzz(block     USES chain)
 jot_fuzz(compiler  USES workbench)
-# Uses single files and not their modules, because `node` depends on libtorrent and most other modules.
-set(http_sources node/http_server.cpp node/detached_connection.cpp node/http_tls.cpp
-    node/addresses.cpp api/problems.cpp api/request.cpp)
+# Uses single files and not their modules, because `api` depends on most other modules.
+set(http_sources http/http_server.cpp http/detached_connection.cpp http/http_tls.cpp
+    http/addresses.cpp api/problems.cpp api/request.cpp)
 list(TRANSFORM http_sources PREPEND ${PROJECT_SOURCE_DIR}/src/)
 jot_fuzz(http      USES base store OpenSSL::SSL SOURCES ${http_sources})
 jot_fuzz(image     USES lang contract)

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "fuzz.hpp"
-#include "node/http_server.hpp"
+#include "http/http_server.hpp"
 
 namespace {
 
@@ -24,12 +24,12 @@ constexpr timeval kReadTimeout{10, 0};  // for one read; longer than the timeout
 struct TestServer {
     std::mutex mutex;
     std::vector<api::Request> requests;  // guarded by mutex
-    node::HttpServer server{{.threads = 1, .header_seconds = 5, .body_seconds = 5},
-                            [this](const api::Request& request, node::Respond respond) {
+    http::HttpServer server{{.threads = 1, .header_seconds = 5, .body_seconds = 5},
+                            [this](const api::Request& request, http::Respond respond) {
                                 handle(request, std::move(respond));
                             }};
 
-    void handle(const api::Request& request, node::Respond respond) {
+    void handle(const api::Request& request, http::Respond respond) {
         CHECK(request.body.size() <= api::kHttpBodyBytesMax);
         CHECK(request.path.size() + request.query.size() <= api::kHttpHeaderBytesMax);
         CHECK(request.loopback && request.client == "127.0.0.1");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/command_line.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -9,11 +9,13 @@
 #include "base/assert.hpp"
 #include "base/id.hpp"
 #include "base/nearest.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/old_names.hpp"
-#include "programs/jotchain/text_layout.hpp"
+#include "client/errors.hpp"
+#include "programs/jotchain/cli/old_names.hpp"
+#include "programs/jotchain/cli/text_layout.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

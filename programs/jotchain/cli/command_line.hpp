@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "programs/jotchain/option_info.hpp"
+#include "programs/jotchain/cli/option_info.hpp"
 
 namespace CLI {
 class App;

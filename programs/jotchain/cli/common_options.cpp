@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
 
 #include <cstdlib>
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

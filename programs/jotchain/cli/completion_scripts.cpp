@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/completion_scripts.hpp"
+#include "programs/jotchain/cli/completion_scripts.hpp"
 
 #include <algorithm>
 #include <vector>
 
-#include "programs/jotchain/text_layout.hpp"
+#include "programs/jotchain/cli/text_layout.hpp"
 
 namespace programs {
 

@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "programs/jotchain/command_line.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
 
 namespace programs {
 

@@ -1,25 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/config_file.hpp"
+#include "programs/jotchain/cli/config_file.hpp"
 
 #include <toml++/toml.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
 
 namespace programs {
 
-namespace {
+using namespace client;
 
-/// Also true for a file that cannot be examined, and for a broken link.  The node must then report
-/// the error, and not start with other settings.
-bool may_exist(const std::string& path) {
-    std::error_code ignored;
-    return std::filesystem::symlink_status(path, ignored).type() !=
-           std::filesystem::file_type::not_found;
-}
+namespace {
 
 ConfigEntry make_config_entry(const toml::key& key, const toml::node& value) {
     using enum ConfigEntry::Type;
@@ -45,19 +39,6 @@ ConfigEntry make_config_entry(const toml::key& key, const toml::node& value) {
 }
 
 }  // namespace
-
-bool is_service_home(const std::string& home) {
-    std::error_code ignored;
-    const auto path = std::filesystem::absolute(home, ignored) / "";
-    return path.lexically_normal() == std::filesystem::path{kServiceHome} / "" ||
-           std::filesystem::equivalent(home, kServiceHome, ignored);
-}
-
-std::string find_config_file(const std::string& home) {
-    const auto own = (std::filesystem::path{home} / "jotchain.toml").string();
-    if (may_exist(own)) return own;
-    return is_service_home(home) && may_exist(kServiceConfigFile) ? kServiceConfigFile : "";
-}
 
 std::vector<ConfigEntry> read_config_file(const std::string& path) {
     std::error_code error;

@@ -1,20 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/io.hpp"
-
-#include <fmt/core.h>
+#include "programs/jotchain/cli/io.hpp"
 
 #include <algorithm>
-#include <cerrno>
 #include <cstdio>
-#include <cstring>
-#include <ctime>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
-#include <utility>
 
 #include "base/invisible.hpp"
-#include "programs/jotchain/errors.hpp"
 
 namespace programs {
 
@@ -28,40 +18,6 @@ void print_to(std::FILE* file, std::string_view text) {
 
 }  // namespace
 
-std::string read_text(const std::string& path) {
-    if (std::filesystem::is_directory(path))
-        throw UsageError{path + " cannot be read: it is a directory."};
-    errno = 0;
-    std::ifstream in{path == "-" ? "/dev/stdin" : path, std::ios::binary};
-    if (!in) throw UsageError{path + " cannot be read: " + std::strerror(errno) + '.'};
-    std::string text;
-    if (std::filesystem::is_regular_file(path)) text.reserve(std::filesystem::file_size(path));
-    in.exceptions(std::ios::badbit);
-    for (std::string piece(64 * 1024, '\0'); in;) {
-        in.read(piece.data(), std::ssize(piece));
-        text.append(piece, 0, static_cast<std::size_t>(in.gcount()));
-    }
-    return text;
-}
-
-base::Json parse_user_json(std::string_view text, const std::string& name) {
-    auto json = base::parse_json(text);
-    if (json) return std::move(*json);
-    const auto before = text.substr(0, base::json_fault_position(text));
-    const auto line = before.substr(before.rfind('\n') + 1);  // the whole text if there is none
-    throw RefusedError{base::Refusal{json.fault(), fmt::format("{}, line {}, column {}", name,
-                                                               std::ranges::count(before, '\n') + 1,
-                                                               base::code_points(line) + 1)}};
-}
-
-void write_text(const std::string& path, std::string_view text) {
-    errno = 0;
-    std::ofstream out{path, std::ios::binary};
-    out << text;
-    if (!out.flush())
-        throw std::runtime_error{path + " cannot be written: " + std::strerror(errno) + '.'};
-}
-
 void print(std::string_view line) { print_to(stdout, line); }
 
 void print_error(std::string_view line) { print_to(stderr, line); }
@@ -74,7 +30,5 @@ void print_row(std::string_view name, std::string_view value) {
 }
 
 void print_json(const base::Json& json) { print(base::write_json(json)); }
-
-base::Time now() { return {static_cast<std::int64_t>(std::time(nullptr))}; }
 
 }  // namespace programs

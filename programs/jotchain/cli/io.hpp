@@ -1,22 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <string>
 #include <string_view>
 
-#include "base/id.hpp"
 #include "base/json.hpp"
 
 namespace programs {
 
-// The files, the output and the clock that commands use.
-
-/// Returns the content of a file, or of stdin if `path` is "-".  Throws UsageError.
-std::string read_text(const std::string& path);
-/// Parses JSON that the user has written.  `name` says in error messages where the text is from.
-/// Throws RefusedError with the line and the column of the mistake.
-base::Json parse_user_json(std::string_view text, const std::string& name);
-/// Throws std::runtime_error.
-void write_text(const std::string& path, std::string_view text);
+// The output of commands.
 
 /// Prints a line to stdout.  Escapes characters that would change how a terminal shows the rest:
 /// anyone who writes a contract or a record can put them into its texts.
@@ -27,7 +17,5 @@ void print_error(std::string_view line);
 void print_row(std::string_view name, std::string_view value);
 /// Prints the JSON value in a line.
 void print_json(const base::Json& json);
-
-base::Time now();
 
 }  // namespace programs

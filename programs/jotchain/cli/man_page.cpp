@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/man_page.hpp"
+#include "programs/jotchain/cli/man_page.hpp"
 
 #include <algorithm>
 
-#include "programs/jotchain/text_layout.hpp"
+#include "programs/jotchain/cli/text_layout.hpp"
 
 // programs/CMakeLists.txt adds the folder of this file to the search path of the assembler.
 asm(R"(

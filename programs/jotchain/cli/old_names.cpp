@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/old_names.hpp"
+#include "programs/jotchain/cli/old_names.hpp"
 
 #include <algorithm>
 #include <array>
 #include <string_view>
 
-#include "programs/jotchain/errors.hpp"
+#include "client/errors.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

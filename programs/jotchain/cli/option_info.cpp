@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/option_info.hpp"
+#include "programs/jotchain/cli/option_info.hpp"
 
 #include <algorithm>
 #include <cctype>
 #include <charconv>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/text_layout.hpp"
+#include "client/errors.hpp"
+#include "programs/jotchain/cli/text_layout.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

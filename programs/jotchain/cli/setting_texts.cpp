@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/setting_texts.hpp"
+#include "programs/jotchain/cli/setting_texts.hpp"
 
 #include <algorithm>
 #include <cctype>
 
-#include "programs/jotchain/text_layout.hpp"
+#include "programs/jotchain/cli/text_layout.hpp"
 
 namespace programs {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "base/json.hpp"
-#include "programs/jotchain/command_line.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
 
 namespace programs {
 

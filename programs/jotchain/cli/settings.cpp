@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/settings.hpp"
+#include "programs/jotchain/cli/settings.hpp"
 
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
 #include "base/nearest.hpp"
-#include "programs/jotchain/config_file.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/text_layout.hpp"
+#include "client/errors.hpp"
+#include "programs/jotchain/cli/config_file.hpp"
+#include "programs/jotchain/cli/text_layout.hpp"
+#include "store/config_location.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
@@ -24,7 +27,7 @@ std::string choose_config_file(const SettingSources& sources, const std::string&
     if (sources.only_command_line) return {};
     if (!sources.file.empty()) return sources.file;
     const auto named = read_variable("JOTCHAIN_CONFIG");
-    return named.empty() ? find_config_file(home) : named;
+    return named.empty() ? store::find_config_file(home) : named;
 }
 
 std::string describe_unknown_key(const Command& command, const std::string& key) {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/command_line.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
 
 namespace programs {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/text_layout.hpp"
+#include "programs/jotchain/cli/text_layout.hpp"
 
 #include <ranges>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/demo/actions.hpp"
+#include "programs/jotchain/demo/actions.hpp"
 
 #include <utility>
 

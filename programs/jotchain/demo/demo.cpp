@@ -2,7 +2,7 @@
 // Runs the steps that the prototype showed, in a real network.  Each peer is a separate process.
 // The demo only submits transactions and reads the results back from the peers, and it prints a
 // line when the peers have confirmed it.
-#include "programs/demo/demo.hpp"
+#include "programs/jotchain/demo/demo.hpp"
 
 #include <fmt/core.h>
 
@@ -15,21 +15,24 @@
 
 #include "chain/block.hpp"
 #include "chain/segment.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/sign_in.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "http/http_client.hpp"
 #include "ledger/tx.hpp"
-#include "node/http_client.hpp"
-#include "programs/demo/actions.hpp"
-#include "programs/demo/peer.hpp"
-#include "programs/demo/tamper.hpp"
-#include "programs/dev/sample.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/sign_in.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/demo/actions.hpp"
+#include "programs/jotchain/demo/peer.hpp"
+#include "programs/jotchain/demo/tamper.hpp"
+#include "programs/jotchain/dev/sample.hpp"
 #include "store/data_dir.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 using Clock = std::chrono::steady_clock;
 
@@ -260,7 +263,7 @@ class Demo {
         const auto path = "/v1/transactions/" + text_of(answer.document, "id");
         wait_until("all peers have a block with " + path, [&] {
             return all_peers([&](const DemoPeer& other) {
-                const auto reply = node::http_request("GET", other.api + path);
+                const auto reply = http::http_request("GET", other.api + path);
                 const auto json = base::parse_json(reply.body);
                 return reply.status == 200 && text_of(*json, "status") == "in_block";
             });

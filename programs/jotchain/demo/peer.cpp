@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/demo/peer.hpp"
+#include "programs/jotchain/demo/peer.hpp"
 
-#include "node/http_client.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/records.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/records.hpp"
+#include "client/transactions.hpp"
+#include "http/http_client.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/random.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 constexpr const char* kDemoCollections[]{"students", "courses", "proposals", "nfts"};
@@ -48,14 +49,14 @@ void DemoPeer::start(const std::string& link, const DemoOptions& options,
     swarm_port = number_of(ready, "swarm");
 }
 
-Json DemoPeer::get(const std::string& path) const { return programs::get(api, path); }
+Json DemoPeer::get(const std::string& path) const { return client::get(api, path); }
 
 std::string DemoPeer::sign_transaction(std::vector<Json> actions) const {
-    return programs::sign_transaction(*signer, api, std::move(actions));
+    return client::sign_transaction(*signer, api, std::move(actions));
 }
 
 DemoPeer::Answer DemoPeer::post(const std::string& token) const {
-    const auto reply = node::http_request("POST", api + "/v1/tokens", {"application/jwt", token});
+    const auto reply = http::http_request("POST", api + "/v1/tokens", {"application/jwt", token});
     auto json = base::parse_json(reply.body);
     return {reply.status, json ? std::move(*json) : Json::object()};
 }

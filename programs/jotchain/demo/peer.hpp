@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/private_values.hpp"
 #include "jose/jws.hpp"
-#include "programs/demo/demo.hpp"
-#include "programs/jotchain/private_values.hpp"
-#include "programs/jotchain/process.hpp"
+#include "programs/jotchain/demo/demo.hpp"
+#include "programs/jotchain/dev/process.hpp"
 
 namespace programs {
 
@@ -38,7 +38,8 @@ class DemoPeer {
     [[nodiscard]] std::int64_t votes() const;
     /// Returns the private values that the node shows to its operator: those of one student after a
     /// block.  There are none if the node refuses.
-    [[nodiscard]] PrivateValues read_student(const std::string& key, std::int64_t height) const;
+    [[nodiscard]] client::PrivateValues read_student(const std::string& key,
+                                                     std::int64_t height) const;
     /// The records of the four collections that the demo uses, as the operator sees them.
     [[nodiscard]] std::string records() const;
     /// The same with one line for each record, and without the wallets that have changed it.
@@ -62,7 +63,7 @@ class DemoPeer {
     std::unique_ptr<Process> process;
 
   private:
-    [[nodiscard]] CommonOptions command_options() const;
+    [[nodiscard]] client::CommonOptions command_options() const;
     /// The records of all contracts, by collection and key.
     [[nodiscard]] base::Json read_state(bool with_private_values) const;
 };

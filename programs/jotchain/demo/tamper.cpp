@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/demo/tamper.hpp"
+#include "programs/jotchain/demo/tamper.hpp"
 
 #include "base/base64url.hpp"
 

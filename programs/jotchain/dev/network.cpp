@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/dev/network.hpp"
+#include "programs/jotchain/dev/network.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -7,13 +7,16 @@
 #include <filesystem>
 #include <system_error>
 
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/sealing.hpp"
 #include "contract/contract.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/sealing.hpp"
+#include "contracts.hpp"
 #include "store/data_dir.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace fs = std::filesystem;
 using base::Json;
@@ -53,12 +56,13 @@ bool StopSignals::wait(std::chrono::milliseconds timeout) const {
 
 DevNetwork::DevNetwork(const DevNetworkOptions& options)
     : api_port_{options.api_port}, keeps_home_{options.keep || !options.home.empty()} {
-    auto roles = find_bundled_reader_roles();
+    auto roles = find_bundled_reader_roles(contract_payloads());
     roles.insert({"admin", "miner", "witness"});
     wallets_.push_back({kFounder, {roles.begin(), roles.end()}, {}, {}});
     if (options.wallets.empty()) {
         std::string registrar = "alice=registrar";
-        for (const auto& role : find_bundled_reader_roles()) registrar += ',' + role;
+        for (const auto& role : find_bundled_reader_roles(contract_payloads()))
+            registrar += ',' + role;
         add_wallet(registrar);
         add_wallet("bob");
     }

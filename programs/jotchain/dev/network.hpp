@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/process.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/dev/process.hpp"
 
 namespace programs {
 
@@ -60,7 +60,7 @@ class DevNetwork {
     [[nodiscard]] const std::string& url() const { return url_; }
     [[nodiscard]] const std::string& home() const { return common_.home; }
     /// Options for commands that sign with the first wallet.
-    [[nodiscard]] const CommonOptions& common() const { return common_; }
+    [[nodiscard]] const client::CommonOptions& common() const { return common_; }
     [[nodiscard]] bool keeps_home() const { return keeps_home_; }
 
   private:
@@ -69,7 +69,7 @@ class DevNetwork {
     void create_network() const;
     void start_node();
 
-    CommonOptions common_;
+    client::CommonOptions common_;
     int api_port_;
     bool keeps_home_;
     std::vector<Wallet> wallets_;

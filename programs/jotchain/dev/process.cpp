@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/process.hpp"
+#include "programs/jotchain/dev/process.hpp"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/dev/sample.hpp"
+#include "programs/jotchain/dev/sample.hpp"
 
 #include <fmt/core.h>
 
 #include <array>
 
 #include "base/hash.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/tables/import.hpp"
+#include "client/errors.hpp"
+#include "tables/import.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
@@ -143,12 +145,12 @@ std::string import_sample(const CommonOptions& common, jose::Signer& signer) {
     for (const auto& department : kSampleDepartments) files.add_courses(department);
     for (std::size_t number = 0; number < kSampleStudents; ++number) files.add_student(number);
     const auto import_file = [&](const std::string& action, const std::string& text) {
-        Import job{
+        tables::Import job{
             common, {.action = action, .prints_warning = false}, csv::read_table(text).value(), {}};
         job.check(signer, {});
         job.send(signer, {});
         for (const auto& row : job.rows())
-            if (row.status == RowStatus::faulty)
+            if (row.status == tables::RowStatus::faulty)
                 throw RefusedError{action + " has refused a row of the sample data: " + row.note};
         return job.rows().size();
     };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/access_log.hpp"
+#include "api/access/access_log.hpp"
 
-#include "api/history_status.hpp"
 #include "api/respond.hpp"
+#include "api/status/history_status.hpp"
 
 namespace api {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/browser_sessions.hpp"
+#include "api/access/browser_sessions.hpp"
 
 #include <algorithm>
 
-#include "api/credentials.hpp"
+#include "api/access/credentials.hpp"
 
 namespace api {
 

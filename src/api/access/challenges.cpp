@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/challenges.hpp"
+#include "api/access/challenges.hpp"
 
 #include <charconv>
 
-#include "api/credentials.hpp"
+#include "api/access/credentials.hpp"
 
 namespace api {
 

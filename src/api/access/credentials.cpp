@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/credentials.hpp"
+#include "api/access/credentials.hpp"
 
 #include <algorithm>
 #include <charconv>

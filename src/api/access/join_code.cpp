@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/join_code.hpp"
+#include "api/access/join_code.hpp"
 
 #include "base/json.hpp"
 #include "ledger/tx.hpp"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/join_requests.hpp"
+#include "api/access/join_requests.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
-#include "api/address_key.hpp"
-#include "api/credentials.hpp"
+#include "api/access/address_key.hpp"
+#include "api/access/credentials.hpp"
 #include "api/json_response.hpp"
 #include "api/respond.hpp"
 #include "ledger/members.hpp"

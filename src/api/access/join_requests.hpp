@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "api/join_code.hpp"
+#include "api/access/join_code.hpp"
 #include "api/request.hpp"
 #include "ledger/apply.hpp"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/limits.hpp"
+#include "api/access/limits.hpp"
 
 #include <algorithm>
 
-#include "api/address_key.hpp"
+#include "api/access/address_key.hpp"
 
 namespace api {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/limits.hpp"
+#include "api/access/limits.hpp"
 
 #include <gtest/gtest.h>
 

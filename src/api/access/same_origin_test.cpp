@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/same_origin.hpp"
+#include "api/access/same_origin.hpp"
 
 #include <gtest/gtest.h>
 

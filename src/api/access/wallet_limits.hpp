@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "api/limits.hpp"
+#include "api/access/limits.hpp"
 #include "base/buckets.hpp"
 
 namespace api {

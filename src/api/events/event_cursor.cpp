@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/event_cursor.hpp"
+#include "api/events/event_cursor.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <utility>
 
-#include "api/functions.hpp"
-#include "api/old_blocks.hpp"
+#include "api/functions/functions.hpp"
+#include "api/records/old_blocks.hpp"
 
 namespace api {
 

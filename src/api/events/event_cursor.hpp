@@ -12,8 +12,8 @@
 #include <string>
 #include <string_view>
 
-#include "api/event_index.hpp"
-#include "api/event_request.hpp"
+#include "api/events/event_index.hpp"
+#include "api/events/event_request.hpp"
 
 namespace api {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/event_index.hpp"
+#include "api/events/event_index.hpp"
 
 #include <algorithm>
 #include <set>
 #include <string_view>
 
-#include "api/lost.hpp"
-#include "api/old_blocks.hpp"
+#include "api/records/lost.hpp"
+#include "api/records/old_blocks.hpp"
 
 namespace api {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/event_request.hpp"
+#include "api/events/event_request.hpp"
 
 #include <algorithm>
 #include <optional>

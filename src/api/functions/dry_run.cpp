@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/dry_run.hpp"
+#include "api/functions/dry_run.hpp"
 
 #include <algorithm>
 
-#include "api/documents.hpp"
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
+#include "api/records/documents.hpp"
 #include "api/respond.hpp"
 #include "chain/next_block.hpp"
 #include "contract/disclosure.hpp"

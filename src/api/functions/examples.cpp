@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/examples.hpp"
+#include "api/functions/examples.hpp"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/function_catalog.hpp"
+#include "api/functions/function_catalog.hpp"
 
 #include <algorithm>
 
-#include "api/examples.hpp"
-#include "api/functions.hpp"
+#include "api/functions/examples.hpp"
+#include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
 #include "lang/documentation.hpp"
 

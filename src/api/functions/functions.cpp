@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
 
-#include "api/documents.hpp"
-#include "api/old_blocks.hpp"
+#include "api/records/documents.hpp"
+#include "api/records/old_blocks.hpp"
 #include "lang/compiler.hpp"
 
 namespace api {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/documents.hpp"
+#include "api/records/documents.hpp"
 
 #include <algorithm>
 #include <set>
 #include <utility>
 
-#include "api/functions.hpp"
-#include "api/lost.hpp"
-#include "api/old_blocks.hpp"
+#include "api/functions/functions.hpp"
+#include "api/records/lost.hpp"
+#include "api/records/old_blocks.hpp"
 #include "api/request.hpp"
 #include "chain/genesis.hpp"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "base/json.hpp"
 #include "chain/chain.hpp"
 #include "engine/view.hpp"
@@ -35,7 +35,7 @@ base::Json jwks_document(const ledger::State& state);
 base::Json wallet_document(const engine::View& view, const ledger::Wallet& wallet);
 base::Json network_document(const engine::View& view, const NodeInfo& info);
 base::Json rule_document(const base::Refusal& why);
-/// The refusal in one sentence.  docs/PROTOTYPE.md lists the messages that must stay as they are.
+/// The refusal in one sentence.  Programs match the messages that api_test.cpp pins, so keep them.
 std::string sentence(const base::Refusal& why);
 
 }  // namespace api

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/entry_search.hpp"
+#include "api/records/entry_search.hpp"
 
 #include <algorithm>
 #include <ranges>
 
 #include "api/handler_checks.hpp"
-#include "api/old_blocks.hpp"
 #include "api/problems.hpp"
+#include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
 
 namespace api {

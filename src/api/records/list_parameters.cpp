@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/list_parameters.hpp"
+#include "api/records/list_parameters.hpp"
 
 #include <algorithm>
 #include <charconv>

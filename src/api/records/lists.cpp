@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/lists.hpp"
+#include "api/records/lists.hpp"
 
 #include <algorithm>
 #include <set>
 
-#include "api/documents.hpp"
-#include "api/list_parameters.hpp"
-#include "api/private_values.hpp"
+#include "api/records/documents.hpp"
+#include "api/records/list_parameters.hpp"
+#include "api/records/private_values.hpp"
 #include "base/nearest.hpp"
 
 namespace api {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/lost.hpp"
+#include "api/records/lost.hpp"
 
 #include <algorithm>
 #include <ranges>
 #include <utility>
 #include <vector>
 
-#include "api/documents.hpp"
-#include "api/functions.hpp"
+#include "api/functions/functions.hpp"
+#include "api/records/documents.hpp"
 
 namespace api {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/old_blocks.hpp"
+#include "api/records/old_blocks.hpp"
 
 #include <algorithm>
 

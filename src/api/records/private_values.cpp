@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/private_values.hpp"
+#include "api/records/private_values.hpp"
 
 #include <algorithm>
 
-#include "api/documents.hpp"
 #include "api/handler_checks.hpp"
-#include "api/history_status.hpp"
-#include "api/old_blocks.hpp"
 #include "api/problems.hpp"
+#include "api/records/documents.hpp"
+#include "api/records/old_blocks.hpp"
+#include "api/status/history_status.hpp"
 #include "contract/disclosure.hpp"
 #include "private_data/snapshot.hpp"
 

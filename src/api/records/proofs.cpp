@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/proofs.hpp"
+#include "api/records/proofs.hpp"
 
 #include <expected>
 #include <optional>
 #include <set>
 
-#include "api/entry_search.hpp"
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
-#include "api/lists.hpp"
-#include "api/old_blocks.hpp"
 #include "api/problems.hpp"
+#include "api/records/entry_search.hpp"
+#include "api/records/lists.hpp"
+#include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
 #include "chain/proof_token.hpp"
 

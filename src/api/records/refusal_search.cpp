@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/refusal_search.hpp"
+#include "api/records/refusal_search.hpp"
 
 namespace api {
 

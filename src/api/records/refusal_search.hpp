@@ -6,7 +6,7 @@
 #include <optional>
 #include <set>
 
-#include "api/old_blocks.hpp"
+#include "api/records/old_blocks.hpp"
 
 namespace api {
 

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/advice.hpp"
+#include "api/status/advice.hpp"
 
 #include <algorithm>
 #include <ranges>
 #include <utility>
 
-#include "api/history_status.hpp"
-#include "api/mining_advice.hpp"
-#include "api/protocol_advice.hpp"
-#include "api/recovery_advice.hpp"
-#include "api/second_copy_status.hpp"
-#include "api/storage_status.hpp"
-#include "api/time_text.hpp"
+#include "api/status/history_status.hpp"
+#include "api/status/mining_advice.hpp"
+#include "api/status/protocol_advice.hpp"
+#include "api/status/recovery_advice.hpp"
+#include "api/status/second_copy_status.hpp"
+#include "api/status/storage_status.hpp"
+#include "api/status/time_text.hpp"
 #include "chain/finality.hpp"
-#include "engine/unfinal_memory.hpp"
+#include "engine/transactions/unfinal_memory.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol_version.hpp"
 #include "ledger/witnesses.hpp"

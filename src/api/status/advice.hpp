@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "engine/view.hpp"
 #include "ledger/members.hpp"
 

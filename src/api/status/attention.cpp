@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/attention.hpp"
+#include "api/status/attention.hpp"
 
 #include <algorithm>
 #include <map>
 #include <ranges>
 
-#include "api/change_warnings.hpp"
-#include "api/documents.hpp"
-#include "api/dry_run.hpp"
-#include "api/functions.hpp"
+#include "api/functions/dry_run.hpp"
+#include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
-#include "api/lost.hpp"
+#include "api/records/documents.hpp"
+#include "api/records/lost.hpp"
 #include "api/respond.hpp"
+#include "api/status/change_warnings.hpp"
 #include "chain/next_block.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"

@@ -2,9 +2,9 @@
 #pragma once
 #include <string_view>
 
-#include "api/key_replacements.hpp"
-#include "api/refusal_search.hpp"
+#include "api/records/refusal_search.hpp"
 #include "api/request.hpp"
+#include "api/status/key_replacements.hpp"
 #include "engine/view.hpp"
 
 namespace api {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/chain_totals.hpp"
+#include "api/status/chain_totals.hpp"
 
 #include <gtest/gtest.h>
 

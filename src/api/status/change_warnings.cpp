@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/change_warnings.hpp"
+#include "api/status/change_warnings.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "api/time_text.hpp"
+#include "api/status/time_text.hpp"
 #include "ledger/members.hpp"
 #include "ledger/protocol_version.hpp"
 

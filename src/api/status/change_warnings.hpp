@@ -4,7 +4,7 @@
 #pragma once
 #include <string>
 
-#include "api/key_replacements.hpp"
+#include "api/status/key_replacements.hpp"
 #include "ledger/approvals.hpp"
 
 namespace api {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/disk_forecast.hpp"
+#include "api/status/disk_forecast.hpp"
 
 #include <algorithm>
 #include <cstddef>

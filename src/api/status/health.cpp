@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/health.hpp"
+#include "api/status/health.hpp"
 
 #include <algorithm>
 #include <ranges>
 #include <string>
 
-#include "api/time_text.hpp"
-#include "engine/clock_check.hpp"
+#include "api/status/time_text.hpp"
+#include "engine/consensus/clock_check.hpp"
 #include "ledger/protocol_version.hpp"
 
 namespace api {

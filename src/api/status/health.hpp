@@ -2,8 +2,8 @@
 #pragma once
 #include <cstdint>
 
-#include "api/node_info.hpp"
 #include "api/request.hpp"
+#include "api/status/node_info.hpp"
 #include "engine/view.hpp"
 
 namespace api {

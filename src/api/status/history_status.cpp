@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/history_status.hpp"
+#include "api/status/history_status.hpp"
 
 #include <utility>
 

@@ -3,7 +3,7 @@
 #pragma once
 #include <string>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "base/json.hpp"
 
 namespace api {

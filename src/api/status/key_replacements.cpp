@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/key_replacements.hpp"
+#include "api/status/key_replacements.hpp"
 
 namespace api {
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "api/old_blocks.hpp"
+#include "api/records/old_blocks.hpp"
 
 namespace api {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // To add a metric, add a row, and run `jotchain metrics --reference > docs/METRICS.md`.  Names
 // follow https://prometheus.io/docs/practices/naming/.
-#include "api/metrics.hpp"
+#include "api/status/metrics.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "api/advice.hpp"
+#include "api/status/advice.hpp"
 #include "private_data/snapshot.hpp"
 
 namespace api {

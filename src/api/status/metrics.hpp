@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "api/chain_totals.hpp"
-#include "api/node_info.hpp"
+#include "api/status/chain_totals.hpp"
+#include "api/status/node_info.hpp"
 #include "engine/view.hpp"
 
 namespace api {

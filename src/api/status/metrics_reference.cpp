@@ -2,7 +2,7 @@
 #include <string>
 #include <utility>
 
-#include "api/metrics.hpp"
+#include "api/status/metrics.hpp"
 
 namespace api {
 
@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kMetricsIntroduction = R"(# Metrics
 
-<!-- `jotchain metrics --reference` writes this page from the table in src/api/metrics.cpp. -->
+<!-- `jotchain metrics --reference` writes this page from src/api/status/metrics.cpp. -->
 
 A node serves these metrics at `GET /metrics`, in the text format of Prometheus.
 [MONITORING.md](MONITORING.md) explains how to collect them, and what the alerts mean.

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/mining_advice.hpp"
+#include "api/status/mining_advice.hpp"
 
 #include <algorithm>
 #include <cstddef>
 #include <ranges>
 #include <vector>
 
-#include "api/advice.hpp"
-#include "api/time_text.hpp"
-#include "engine/clock_check.hpp"
+#include "api/status/advice.hpp"
+#include "api/status/time_text.hpp"
+#include "engine/consensus/clock_check.hpp"
 #include "ledger/members.hpp"
 
 namespace api {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/recovery_advice.hpp"
+#include "api/status/recovery_advice.hpp"
 
 #include <algorithm>
 #include <ranges>
 
-#include "api/time_text.hpp"
+#include "api/status/time_text.hpp"
 #include "ledger/members.hpp"
 #include "private_data/snapshot.hpp"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/second_copy_status.hpp"
+#include "api/status/second_copy_status.hpp"
 
 #include <algorithm>
 
-#include "api/advice.hpp"
+#include "api/status/advice.hpp"
 
 namespace api {
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status.hpp"
+#include "api/status/status.hpp"
 
 #include <set>
 #include <string_view>
 #include <utility>
 
-#include "api/advice.hpp"
-#include "api/documents.hpp"
-#include "api/history_status.hpp"
-#include "api/lost.hpp"
-#include "api/private_values.hpp"
-#include "api/second_copy_status.hpp"
-#include "api/storage_status.hpp"
+#include "api/records/documents.hpp"
+#include "api/records/lost.hpp"
+#include "api/records/private_values.hpp"
+#include "api/status/advice.hpp"
+#include "api/status/history_status.hpp"
+#include "api/status/second_copy_status.hpp"
+#include "api/status/storage_status.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
 #include "ledger/approvals.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "base/json.hpp"
 #include "engine/view.hpp"
 

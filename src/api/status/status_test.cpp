@@ -3,11 +3,11 @@
 
 #include <functional>
 
-#include "api/advice.hpp"
-#include "api/disk_forecast.hpp"
-#include "api/health.hpp"
-#include "api/status.hpp"
-#include "api/time_text.hpp"
+#include "api/status/advice.hpp"
+#include "api/status/disk_forecast.hpp"
+#include "api/status/health.hpp"
+#include "api/status/status.hpp"
+#include "api/status/time_text.hpp"
 #include "chain/test_network.hpp"
 #include "tests/keys/test_keys.hpp"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/storage_status.hpp"
+#include "api/status/storage_status.hpp"
 
 #include <algorithm>
 
-#include "api/time_text.hpp"
+#include "api/status/time_text.hpp"
 
 namespace api {
 

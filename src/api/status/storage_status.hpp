@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "base/json.hpp"
 
 namespace api {

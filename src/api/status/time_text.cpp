@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/time_text.hpp"
+#include "api/status/time_text.hpp"
 
 #include <fmt/core.h>
 

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/key_files.hpp"
+#include "client/wallets/key_files.hpp"
 
-#include <chrono>
 #include <filesystem>
 
-#include "node/private_file.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/recovery_sheet.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "log/notes.hpp"
+#include "node/files/private_file.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/data_key_file.hpp"
 #include "wallet/file.hpp"
@@ -16,7 +14,7 @@
 #include "wallet/key_file.hpp"
 #include "wallet/replace_files.hpp"
 
-namespace programs {
+namespace client {
 
 namespace fs = std::filesystem;
 
@@ -69,7 +67,7 @@ std::unique_ptr<DecryptedFile> decrypt_with_old_passphrase(const std::string& pa
     const auto problem =
         path + " has a different passphrase from the wallet, probably that of an earlier wallet.";
     if (!may_ask) throw RefusedError{problem + " Pass it once with --previous-passphrase-file."};
-    print_error(problem);
+    logging::write_note(problem);
     return decrypt_file(path, text, nullptr);
 }
 
@@ -92,12 +90,19 @@ std::shared_ptr<const jose::DataKeys> open_data_keys(const CommonOptions& common
             common.home,
             {{kDataKeysFile, text,
               wallet::encrypt_keys(file->plaintext.bytes, current->bytes, wallet::kJwkSetType)}});
-        print_error(path + " now has the passphrase of the wallet.");
+        logging::write_note(path + " now has the passphrase of the wallet.");
     }
     return *keys;
 }
 
 }  // namespace
+
+fs::path recovery_path(const fs::path& key_file) {
+    const auto name = key_file.filename();
+    const bool follows_wallet = name == kDataKeysFile || name == kPreviousKeyFile;
+    return key_file.parent_path() /
+           (follows_wallet ? std::string{"wallet"} : name.stem().string()).append(kRecoverySuffix);
+}
 
 std::string find_wallet_file(const CommonOptions& common) {
     auto path = wallet_path(common);
@@ -125,18 +130,6 @@ UnlockedKey unlock_key(const CommonOptions& common, const std::string& path, Key
     return {std::move(*signer), file->passphrase};
 }
 
-UnlockedKey create_file_wallet(const CommonOptions& common, const SheetOptions& sheet_options,
-                               const std::string& generated_file, int bits) {
-    const auto path = prepare_wallet_file(common);
-    RecoverySheet sheet{sheet_options, path};
-    const auto passphrase = generated_file.empty()
-                                ? choose_passphrase(given_passphrase(common), path)
-                                : generate_passphrase_file(generated_file);
-    auto signer = wallet::create_key_file(path, passphrase->bytes, bits);
-    sheet.save_and_print(passphrase);
-    return {std::move(signer), passphrase};
-}
-
 std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, const std::string& uri,
                                                 std::optional<int> bits) {
     const auto parsed = parse_hsm_uri(uri);
@@ -145,23 +138,6 @@ std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, con
     } catch (const wallet::PinError& error) {
         throw RefusedError{error.what()};
     }
-}
-
-void print_hsm_wallet(const CommonOptions& common, jose::Signer& signer) {
-    using Clock = std::chrono::steady_clock;
-    constexpr int kSignaturesMax = 100;
-    const auto start = Clock::now();
-    std::int64_t signatures = 0;
-    do signer.sign("test");
-    while (++signatures < kSignaturesMax && Clock::now() - start < std::chrono::seconds{1});
-    const std::int64_t rate = std::chrono::seconds{signatures} / (Clock::now() - start);
-    auto document = key_document(signer.key());
-    document.set("signatures_per_second", rate);
-    if (common.json) return print_json(document);
-    print("Created the wallet " + wallet_path(common) +
-          ". The private key is in the HSM, and this file only refers to it.\nThe HSM makes " +
-          (rate < 2 ? "fewer than 2" : std::to_string(rate)) + " signatures per second.\nid " +
-          base::text(signer.key().id()));
 }
 
 NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous_passphrase_file,
@@ -181,4 +157,4 @@ NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous
             open_data_keys(common, current.passphrase, previous.passphrase)};
 }
 
-}  // namespace programs
+}  // namespace client

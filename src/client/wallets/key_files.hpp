@@ -1,21 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
+#include "client/wallets/passphrases.hpp"
 #include "jose/data_keys.hpp"
 #include "jose/jws.hpp"
-#include "programs/jotchain/passphrases.hpp"
 
-namespace programs {
-
-struct SheetOptions;
+namespace client {
 
 // For the node and the commands that manage keys.  Other commands need only `open_wallet`.
 
 inline constexpr const char* kDataKeysFile = "private.jwe";
 inline constexpr const char* kPreviousKeyFile = "previous.jwe";
+inline constexpr std::string_view kRecoverySuffix = ".recovery.jwe";
+
+/// Returns the file in which a recovery code finds the passphrase of this key file.
+std::filesystem::path recovery_path(const std::filesystem::path& key_file);
 
 /// Returns `wallet_path`.  Throws UsageError if the wallet does not exist.
 std::string find_wallet_file(const CommonOptions& common);
@@ -35,16 +39,9 @@ enum class KeyUser { command, node };
 UnlockedKey unlock_key(const CommonOptions& common, const std::string& path,
                        KeyUser user = KeyUser::command, const Passphrase& known = nullptr);
 
-/// Creates a wallet with a new key, and its recovery sheet.  If `generated_file` is not empty, the
-/// passphrase is random, and is written to this file.
-UnlockedKey create_file_wallet(const CommonOptions& common, const SheetOptions& sheet_options,
-                               const std::string& generated_file, int bits);
-
 /// Creates the wallet for a key in an HSM.  With `bits`, it first creates the key there.
 std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, const std::string& uri,
                                                 std::optional<int> bits);
-/// Measures how fast the HSM signs, and prints the result of the command that created the wallet.
-void print_hsm_wallet(const CommonOptions& common, jose::Signer& signer);
 
 struct NodeKeys {
     std::unique_ptr<jose::Signer> signer;
@@ -59,4 +56,4 @@ struct NodeKeys {
 NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous_passphrase_file,
                         bool votes, const Passphrase& known);
 
-}  // namespace programs
+}  // namespace client

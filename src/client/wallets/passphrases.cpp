@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/passphrases.hpp"
+#include "client/wallets/passphrases.hpp"
 
 #include <filesystem>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/recovery_sheet.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "log/notes.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/passphrase.hpp"
 
-namespace programs {
+namespace client {
 
 namespace {
 
@@ -49,11 +49,6 @@ Passphrase choose_passphrase(Passphrase given, const std::string& path) {
     return given;
 }
 
-Option add_generate_option(Command& command, std::string& file) {
-    return command.add_text("--generate-passphrase FILE", file,
-                            "use a random passphrase, and write it to this new file");
-}
-
 Passphrase generate_passphrase_file(const std::string& file) {
     auto passphrase = std::make_shared<jose::Secret>(wallet::generate_passphrase());
     wallet::write_new_file(file, passphrase->bytes);
@@ -82,8 +77,8 @@ std::unique_ptr<DecryptedFile> decrypt_file(const std::string& path, const std::
         if (auto file = try_passphrases(path, text, {given ? given : ask_passphrase(path)}))
             return file;
         if (given || attempt == kAttempts) throw RefusedError{describe_wrong_passphrase(path)};
-        print_error("This passphrase does not open " + path + ". Try again.");
+        logging::write_note("This passphrase does not open " + path + ". Try again.");
     }
 }
 
-}  // namespace programs
+}  // namespace client

@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
+#include "client/common_options.hpp"
 #include "jose/secret.hpp"
-#include "programs/jotchain/common_options.hpp"
 
-namespace programs {
+namespace client {
 
 /// A passphrase, which is wiped when its last user is gone.
 using Passphrase = std::shared_ptr<const jose::Secret>;
@@ -22,8 +22,6 @@ Passphrase ask_passphrase(const std::string& path);
 /// Returns the passphrase for a new file `path`: `given`, or one from a prompt if that is null.
 /// Throws UsageError if `given` is too short.
 Passphrase choose_passphrase(Passphrase given, const std::string& path);
-/// Adds the option --generate-passphrase.
-Option add_generate_option(Command& command, std::string& file);
 /// Writes a random passphrase to a new file, and returns it.
 Passphrase generate_passphrase_file(const std::string& file);
 
@@ -42,4 +40,4 @@ std::unique_ptr<DecryptedFile> try_passphrases(const std::string& path, const st
 std::unique_ptr<DecryptedFile> decrypt_file(const std::string& path, const std::string& text,
                                             const Passphrase& given);
 
-}  // namespace programs
+}  // namespace client

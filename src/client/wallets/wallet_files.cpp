@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/wallets/wallet_files.hpp"
 
 #include <filesystem>
 #include <fstream>
 
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/key_files.hpp"
 #include "ledger/tx.hpp"
-#include "node/vote_store.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
-#include "programs/jotchain/recovery_sheet.hpp"
+#include "node/files/vote_store.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 
-namespace programs {
+namespace client {
 
 namespace {
 
@@ -101,4 +101,4 @@ std::string read_wallet_token(const std::string& file) {
     return token;
 }
 
-}  // namespace programs
+}  // namespace client

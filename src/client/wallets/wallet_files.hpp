@@ -4,10 +4,10 @@
 #include <string>
 
 #include "base/id.hpp"
+#include "client/common_options.hpp"
 #include "jose/jws.hpp"
-#include "programs/jotchain/common_options.hpp"
 
-namespace programs {
+namespace client {
 
 // The encrypted key files in a data directory.
 
@@ -48,4 +48,4 @@ base::WalletId parse_wallet_id(const std::string& text);
 /// Reads a wallet token from a file.  Throws UsageError if the file does not contain a token.
 std::string read_wallet_token(const std::string& file);
 
-}  // namespace programs
+}  // namespace client

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/chain_updates.hpp"
+#include "engine/consensus/chain_updates.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "engine/answers.hpp"
-#include "engine/known_blocks.hpp"
+#include "engine/consensus/known_blocks.hpp"
+#include "engine/peers/answers.hpp"
 
 namespace engine {
 

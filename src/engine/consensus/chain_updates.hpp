@@ -3,12 +3,12 @@
 #include <optional>
 #include <string>
 
-#include "engine/connections.hpp"
-#include "engine/detached_blocks.hpp"
-#include "engine/early_votes.hpp"
-#include "engine/mining.hpp"
-#include "engine/transactions.hpp"
-#include "engine/voting.hpp"
+#include "engine/consensus/detached_blocks.hpp"
+#include "engine/consensus/early_votes.hpp"
+#include "engine/consensus/mining.hpp"
+#include "engine/consensus/voting.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/transactions/transactions.hpp"
 
 namespace engine {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/clock_check.hpp"
+#include "engine/consensus/clock_check.hpp"
 
 #include <gtest/gtest.h>
 

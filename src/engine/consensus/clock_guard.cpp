@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/clock_guard.hpp"
+#include "engine/consensus/clock_guard.hpp"
 
 #include <algorithm>
 #include <utility>

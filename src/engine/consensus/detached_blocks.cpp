@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/detached_blocks.hpp"
+#include "engine/consensus/detached_blocks.hpp"
 
 #include <utility>
 

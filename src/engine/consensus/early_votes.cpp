@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/early_votes.hpp"
+#include "engine/consensus/early_votes.hpp"
 
 #include <algorithm>
 #include <utility>

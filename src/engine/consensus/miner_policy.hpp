@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "chain/chain.hpp"
+#include "engine/consensus/miner_turns.hpp"
 #include "engine/event.hpp"
-#include "engine/miner_turns.hpp"
 
 namespace engine {
 

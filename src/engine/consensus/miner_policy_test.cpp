@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/miner_policy.hpp"
+#include "engine/consensus/miner_policy.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/miner_turns.hpp"
+#include "engine/consensus/miner_turns.hpp"
 
 #include <algorithm>
 #include <ranges>

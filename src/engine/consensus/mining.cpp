@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/mining.hpp"
+#include "engine/consensus/mining.hpp"
 
 #include <algorithm>
 #include <iterator>

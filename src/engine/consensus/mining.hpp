@@ -4,10 +4,10 @@
 #include <optional>
 #include <utility>
 
-#include "engine/clock_check.hpp"
-#include "engine/miner_policy.hpp"
-#include "engine/pool.hpp"
-#include "engine/voting.hpp"
+#include "engine/consensus/clock_check.hpp"
+#include "engine/consensus/miner_policy.hpp"
+#include "engine/consensus/voting.hpp"
+#include "engine/transactions/pool.hpp"
 
 namespace engine {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/vote_recovery.hpp"
+#include "engine/consensus/vote_recovery.hpp"
 
 #include <algorithm>
 
-#include "engine/known_blocks.hpp"
+#include "engine/consensus/known_blocks.hpp"
 
 namespace engine {
 

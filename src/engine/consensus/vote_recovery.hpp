@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "chain/chain.hpp"
-#include "engine/voter.hpp"
+#include "engine/consensus/voter.hpp"
 #include "wire/messages.hpp"
 
 namespace engine {

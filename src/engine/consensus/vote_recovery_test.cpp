@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/vote_recovery.hpp"
+#include "engine/consensus/vote_recovery.hpp"
 
 #include <gtest/gtest.h>
 

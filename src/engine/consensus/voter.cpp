@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/voter.hpp"
+#include "engine/consensus/voter.hpp"
 
 #include <algorithm>
 
-#include "engine/clock_guard.hpp"
+#include "engine/consensus/clock_guard.hpp"
 
 namespace engine {
 

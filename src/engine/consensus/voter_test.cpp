@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/voter.hpp"
+#include "engine/consensus/voter.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/voting.hpp"
+#include "engine/consensus/voting.hpp"
 
 #include <algorithm>
 

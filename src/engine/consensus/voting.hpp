@@ -5,11 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "engine/connections.hpp"
-#include "engine/private_values.hpp"
-#include "engine/sync.hpp"
-#include "engine/vote_recovery.hpp"
-#include "engine/voter.hpp"
+#include "engine/consensus/vote_recovery.hpp"
+#include "engine/consensus/voter.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/sync/sync.hpp"
+#include "engine/transactions/private_values.hpp"
 
 namespace engine {
 

@@ -14,13 +14,13 @@
 //
 // The loop cannot answer `get` while it executes a block.  So the node also sends the entries that
 // it lacked itself.  They have a message of their own, because `entries` must be valid tokens.
-#include "engine/block_gossip.hpp"
+#include "engine/gossip/block_gossip.hpp"
 
 #include <utility>
 
 #include "base/work.hpp"
-#include "engine/answers.hpp"
-#include "engine/known_blocks.hpp"
+#include "engine/consensus/known_blocks.hpp"
+#include "engine/peers/answers.hpp"
 #include "ledger/protocol_version.hpp"
 
 namespace engine {

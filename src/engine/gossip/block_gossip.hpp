@@ -4,13 +4,13 @@
 #include <string>
 #include <vector>
 
-#include "engine/chain_updates.hpp"
-#include "engine/clock_check.hpp"
-#include "engine/connections.hpp"
-#include "engine/failed_miners.hpp"
-#include "engine/pool.hpp"
-#include "engine/relay.hpp"
-#include "engine/sync.hpp"
+#include "engine/consensus/chain_updates.hpp"
+#include "engine/consensus/clock_check.hpp"
+#include "engine/gossip/failed_miners.hpp"
+#include "engine/gossip/relay.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/sync/sync.hpp"
+#include "engine/transactions/pool.hpp"
 
 namespace engine {
 

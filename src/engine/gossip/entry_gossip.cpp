@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/entry_gossip.hpp"
+#include "engine/gossip/entry_gossip.hpp"
 
 #include <utility>
 
-#include "engine/answers.hpp"
+#include "engine/peers/answers.hpp"
 
 namespace engine {
 

@@ -3,10 +3,10 @@
 #include <string>
 #include <vector>
 
-#include "engine/block_gossip.hpp"
-#include "engine/chain_updates.hpp"
-#include "engine/connections.hpp"
-#include "engine/transactions.hpp"
+#include "engine/consensus/chain_updates.hpp"
+#include "engine/gossip/block_gossip.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/transactions/transactions.hpp"
 
 namespace engine {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/relay.hpp"
+#include "engine/gossip/relay.hpp"
 
 #include <utility>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/answers.hpp"
+#include "engine/peers/answers.hpp"
 
 #include <algorithm>
 #include <ranges>
 
-#include "engine/known_blocks.hpp"
+#include "engine/consensus/known_blocks.hpp"
 
 namespace engine {
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "chain/chain.hpp"
-#include "engine/pool.hpp"
-#include "engine/scheduler.hpp"
+#include "engine/peers/scheduler.hpp"
+#include "engine/transactions/pool.hpp"
 #include "wire/messages.hpp"
 
 namespace engine {

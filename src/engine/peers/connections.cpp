@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/connections.hpp"
+#include "engine/peers/connections.hpp"
 
 #include <algorithm>
 #include <utility>

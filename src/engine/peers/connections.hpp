@@ -4,14 +4,14 @@
 #include <string>
 #include <vector>
 
-#include "engine/files.hpp"
+#include "engine/gossip/relay.hpp"
 #include "engine/handler.hpp"
-#include "engine/peer_fault.hpp"
-#include "engine/peer_progress.hpp"
-#include "engine/peer_wallets.hpp"
-#include "engine/peers.hpp"
-#include "engine/relay.hpp"
-#include "engine/sync.hpp"
+#include "engine/peers/peer_fault.hpp"
+#include "engine/peers/peer_progress.hpp"
+#include "engine/peers/peer_wallets.hpp"
+#include "engine/peers/peers.hpp"
+#include "engine/sync/files.hpp"
+#include "engine/sync/sync.hpp"
 
 namespace engine {
 

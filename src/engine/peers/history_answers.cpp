@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/history_answers.hpp"
+#include "engine/peers/history_answers.hpp"
 
 namespace engine {
 

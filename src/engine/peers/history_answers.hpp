@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "chain/valid_block.hpp"
-#include "engine/scheduler.hpp"
+#include "engine/peers/scheduler.hpp"
 #include "wire/messages.hpp"
 
 namespace engine {

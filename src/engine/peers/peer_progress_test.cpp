@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/peer_progress.hpp"
+#include "engine/peers/peer_progress.hpp"
 
 #include <gtest/gtest.h>
 

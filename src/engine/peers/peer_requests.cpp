@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/peer_requests.hpp"
+#include "engine/peers/peer_requests.hpp"
 
-#include "engine/answers.hpp"
-#include "engine/history_answers.hpp"
+#include "engine/peers/answers.hpp"
+#include "engine/peers/history_answers.hpp"
 
 namespace engine {
 

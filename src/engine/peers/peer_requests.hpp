@@ -2,9 +2,9 @@
 #pragma once
 #include <utility>
 
-#include "engine/files.hpp"
 #include "engine/handler.hpp"
-#include "engine/snapshot_offers.hpp"
+#include "engine/peers/snapshot_offers.hpp"
+#include "engine/sync/files.hpp"
 
 namespace engine {
 

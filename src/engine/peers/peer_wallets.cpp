@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/peer_wallets.hpp"
+#include "engine/peers/peer_wallets.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "engine/clock_guard.hpp"
+#include "engine/consensus/clock_guard.hpp"
 
 namespace engine {
 

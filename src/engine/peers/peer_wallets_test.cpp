@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/peer_wallets.hpp"
+#include "engine/peers/peer_wallets.hpp"
 
 #include <gtest/gtest.h>
 

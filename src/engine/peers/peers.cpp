@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/peers.hpp"
+#include "engine/peers/peers.hpp"
 
 #include <set>
 #include <utility>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/scheduler.hpp"
+#include "engine/peers/scheduler.hpp"
 
 #include <gtest/gtest.h>
 

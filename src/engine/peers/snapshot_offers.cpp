@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/snapshot_offers.hpp"
+#include "engine/peers/snapshot_offers.hpp"
 
 #include <algorithm>
 

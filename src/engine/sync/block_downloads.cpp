@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/block_downloads.hpp"
+#include "engine/sync/block_downloads.hpp"
 
 #include <algorithm>
 #include <ranges>

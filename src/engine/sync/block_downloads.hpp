@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "chain/chain.hpp"
-#include "engine/peer_fault.hpp"
+#include "engine/peers/peer_fault.hpp"
 #include "wire/messages.hpp"
 
 namespace engine {

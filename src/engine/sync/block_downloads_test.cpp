@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How a node that is behind divides its downloads among several peers.
-#include "engine/answers.hpp"
 #include "engine/engine_fixture.hpp"
+#include "engine/peers/answers.hpp"
 
 namespace engine {
 

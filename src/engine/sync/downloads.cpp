@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/downloads.hpp"
+#include "engine/sync/downloads.hpp"
 
 #include <utility>
 
-#include "engine/files.hpp"
+#include "engine/sync/files.hpp"
 
 namespace engine {
 

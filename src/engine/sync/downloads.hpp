@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include "engine/chain_updates.hpp"
-#include "engine/connections.hpp"
-#include "engine/sync.hpp"
+#include "engine/consensus/chain_updates.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/sync/sync.hpp"
 
 namespace engine {
 

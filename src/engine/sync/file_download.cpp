@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/file_download.hpp"
+#include "engine/sync/file_download.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/file_transfers.hpp"
+#include "engine/sync/file_transfers.hpp"
 
 #include <utility>
 
 #include "base/torrent.hpp"
-#include "engine/known_blocks.hpp"
+#include "engine/consensus/known_blocks.hpp"
 
 namespace engine {
 

@@ -2,10 +2,10 @@
 #pragma once
 #include <cstdint>
 
-#include "engine/chain_updates.hpp"
-#include "engine/connections.hpp"
-#include "engine/files.hpp"
-#include "engine/sync.hpp"
+#include "engine/consensus/chain_updates.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/sync/files.hpp"
+#include "engine/sync/sync.hpp"
 
 namespace engine {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/files.hpp"
+#include "engine/sync/files.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/fork_search.hpp"
+#include "engine/sync/fork_search.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/history_download.hpp"
+#include "engine/sync/history_download.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "engine/history_answers.hpp"
+#include "engine/peers/history_answers.hpp"
 #include "ledger/limits.hpp"
 
 namespace engine {

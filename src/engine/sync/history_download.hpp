@@ -5,8 +5,8 @@
 #include <variant>
 #include <vector>
 
-#include "engine/file_download.hpp"
-#include "engine/old_blocks.hpp"
+#include "engine/sync/file_download.hpp"
+#include "engine/sync/old_blocks.hpp"
 
 namespace engine {
 

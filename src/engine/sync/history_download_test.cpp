@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/history_download.hpp"
+#include "engine/sync/history_download.hpp"
 
 #include <gtest/gtest.h>
 
 #include "chain/test_network.hpp"
-#include "engine/history_answers.hpp"
+#include "engine/peers/history_answers.hpp"
 
 namespace engine {
 namespace {

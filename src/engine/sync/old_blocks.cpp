@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/old_blocks.hpp"
+#include "engine/sync/old_blocks.hpp"
 
 #include <utility>
 

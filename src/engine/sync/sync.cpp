@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/sync.hpp"
+#include "engine/sync/sync.hpp"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
-#include "engine/known_blocks.hpp"
+#include "engine/consensus/known_blocks.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/protocol.hpp"
 

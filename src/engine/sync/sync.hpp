@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "chain/chain.hpp"
-#include "engine/block_downloads.hpp"
-#include "engine/file_download.hpp"
-#include "engine/fork_search.hpp"
-#include "engine/peer_fault.hpp"
+#include "engine/peers/peer_fault.hpp"
+#include "engine/sync/block_downloads.hpp"
+#include "engine/sync/file_download.hpp"
+#include "engine/sync/fork_search.hpp"
 #include "wire/messages.hpp"
 
 namespace engine {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/sync.hpp"
+#include "engine/sync/sync.hpp"
 
 #include <gtest/gtest.h>
 
 #include "chain/test_network.hpp"
-#include "engine/answers.hpp"
+#include "engine/peers/answers.hpp"
 #include "ledger/limits.hpp"
 
 namespace engine {

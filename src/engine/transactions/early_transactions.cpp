@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/early_transactions.hpp"
+#include "engine/transactions/early_transactions.hpp"
 
 #include <utility>
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <set>
 
-#include "engine/wallet_bytes.hpp"
+#include "engine/transactions/wallet_bytes.hpp"
 
 namespace engine {
 

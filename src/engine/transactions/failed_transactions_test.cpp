@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/failed_transactions.hpp"
+#include "engine/transactions/failed_transactions.hpp"
 
 #include <gtest/gtest.h>
 

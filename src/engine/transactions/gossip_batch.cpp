@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/gossip_batch.hpp"
+#include "engine/transactions/gossip_batch.hpp"
 
 namespace engine {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/lost_transactions.hpp"
+#include "engine/transactions/lost_transactions.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -12,11 +12,11 @@
 #include <variant>
 #include <vector>
 
-#include "engine/failed_transactions.hpp"
-#include "engine/lost_transactions.hpp"
-#include "engine/recorded_execution.hpp"
+#include "engine/transactions/failed_transactions.hpp"
+#include "engine/transactions/lost_transactions.hpp"
+#include "engine/transactions/recorded_execution.hpp"
+#include "engine/transactions/wallet_bytes.hpp"
 #include "engine/view.hpp"
-#include "engine/wallet_bytes.hpp"
 #include "ledger/apply.hpp"
 #include "ledger/limits.hpp"
 

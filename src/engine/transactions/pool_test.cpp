@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/pool.hpp"
+#include "engine/transactions/pool.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/private_values.hpp"
+#include "engine/transactions/private_values.hpp"
 
 #include <ranges>
 

@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "engine/clock_check.hpp"
-#include "engine/connections.hpp"
-#include "engine/pool.hpp"
+#include "engine/consensus/clock_check.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/transactions/pool.hpp"
 
 namespace private_data {
 class Exchange;

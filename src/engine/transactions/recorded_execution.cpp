@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/recorded_execution.hpp"
+#include "engine/transactions/recorded_execution.hpp"
 
 #include "ledger/actions.hpp"
 #include "ledger/functions.hpp"

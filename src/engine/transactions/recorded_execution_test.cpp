@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "chain/test_network.hpp"
-#include "engine/pool.hpp"
+#include "engine/transactions/pool.hpp"
 
 namespace engine {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/submissions.hpp"
+#include "engine/transactions/submissions.hpp"
 
 #include <utility>
 

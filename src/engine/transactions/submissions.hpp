@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include "engine/clock_check.hpp"
-#include "engine/private_values.hpp"
-#include "engine/transactions.hpp"
+#include "engine/consensus/clock_check.hpp"
+#include "engine/transactions/private_values.hpp"
+#include "engine/transactions/transactions.hpp"
 
 namespace engine {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/transactions.hpp"
+#include "engine/transactions/transactions.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "engine/answers.hpp"
+#include "engine/peers/answers.hpp"
 #include "ledger/actions.hpp"
 
 namespace engine {

@@ -4,12 +4,12 @@
 #include <string>
 #include <vector>
 
-#include "engine/connections.hpp"
-#include "engine/early_transactions.hpp"
-#include "engine/gossip_batch.hpp"
-#include "engine/lost_transactions.hpp"
-#include "engine/pool.hpp"
-#include "engine/unfinal_memory.hpp"
+#include "engine/peers/connections.hpp"
+#include "engine/transactions/early_transactions.hpp"
+#include "engine/transactions/gossip_batch.hpp"
+#include "engine/transactions/lost_transactions.hpp"
+#include "engine/transactions/pool.hpp"
+#include "engine/transactions/unfinal_memory.hpp"
 
 namespace engine {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/unfinal_memory.hpp"
+#include "engine/transactions/unfinal_memory.hpp"
 
 #include <gtest/gtest.h>
 

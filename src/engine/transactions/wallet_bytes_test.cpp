@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "engine/wallet_bytes.hpp"
+#include "engine/transactions/wallet_bytes.hpp"
 
 #include <gtest/gtest.h>
 

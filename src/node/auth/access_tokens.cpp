@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/access_tokens.hpp"
+#include "node/auth/access_tokens.hpp"
 
 #include <algorithm>
 #include <filesystem>

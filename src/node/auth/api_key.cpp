@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/api_key.hpp"
+#include "node/auth/api_key.hpp"
 
 #include <cstdio>
 #include <fstream>
 
-#include "api/credentials.hpp"
+#include "api/access/credentials.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 

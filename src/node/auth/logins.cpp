@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/logins.hpp"
+#include "node/auth/logins.hpp"
 
 #include <utility>
 
-#include "api/credentials.hpp"
+#include "api/access/credentials.hpp"
 #include "api/respond.hpp"
 #include "chain/valid_block.hpp"
 #include "wallet/random.hpp"

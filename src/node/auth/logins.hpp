@@ -5,12 +5,12 @@
 #include <optional>
 #include <string>
 
-#include "api/browser_sessions.hpp"
-#include "api/challenges.hpp"
-#include "api/login_request.hpp"
+#include "api/access/browser_sessions.hpp"
+#include "api/access/challenges.hpp"
+#include "api/access/login_request.hpp"
+#include "api/access/wallet_limits.hpp"
 #include "api/request.hpp"
-#include "api/wallet_limits.hpp"
-#include "node/access_tokens.hpp"
+#include "node/auth/access_tokens.hpp"
 
 namespace node {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts of the login that depend on time or on the client's address.  The scripts
-// tests/functional/login_*.py test the whole.
-#include "node/logins.hpp"
+// tests/functional/api/login_*.py test the whole.
+#include "node/auth/logins.hpp"
 
 #include <gtest/gtest.h>
 
-#include "node/own_origins.hpp"
+#include "node/auth/own_origins.hpp"
 
 namespace node {
 

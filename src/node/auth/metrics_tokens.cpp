@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/metrics_tokens.hpp"
+#include "node/auth/metrics_tokens.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "api/credentials.hpp"
-#include "node/addresses.hpp"
+#include "api/access/credentials.hpp"
+#include "http/addresses.hpp"
 
 namespace node {
 
@@ -19,11 +19,11 @@ class OwnOrigins {
     /// all other origins.
     OwnOrigins(const std::string& listen, std::vector<std::string> names,
                std::vector<std::string> configured)
-        : addresses_{addresses_of(listen)},
+        : addresses_{http::addresses_of(listen)},
           names_{std::move(names)},
           configured_{std::move(configured)},
           has_own_loopback_socket_{listen != "0.0.0.0" && listen != "::" &&
-                                   !is_loopback_host(listen)} {
+                                   !http::is_loopback_host(listen)} {
         if (listen == "0.0.0.0" || listen == "::") addresses_.emplace_back("127.0.0.1");
         if (listen == "::") addresses_.emplace_back("[::1]");
     }

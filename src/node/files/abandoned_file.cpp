@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/abandoned_file.hpp"
+#include "node/files/abandoned_file.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -7,7 +7,7 @@
 #include <sstream>
 #include <utility>
 
-#include "engine/pool.hpp"
+#include "engine/transactions/pool.hpp"
 #include "node/no_space.hpp"
 
 namespace node {

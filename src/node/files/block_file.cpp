@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/block_file.hpp"
+#include "node/files/block_file.hpp"
 
 #include <array>
 #include <cerrno>

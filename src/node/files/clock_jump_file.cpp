@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/clock_jump_file.hpp"
+#include "node/files/clock_jump_file.hpp"
 
 #include <filesystem>
 #include <fstream>
 #include <utility>
 
-#include "api/time_text.hpp"
+#include "api/status/time_text.hpp"
 #include "node/no_space.hpp"
 #include "store/data_dir.hpp"
 
@@ -39,7 +39,8 @@ bool ClockJumpFile::update(const engine::ClockGuard& guard, base::Time now) {
     log_.write("clock_jump",
                cause + " The node neither mines nor votes until a newer block, another member or "
                        "`jotchain resume` confirms the time, or the clock is set back.",
-               base::Json::object(), guard.is_starting() ? Level::info : Level::warning);
+               base::Json::object(),
+               guard.is_starting() ? logging::Level::info : logging::Level::warning);
     return false;
 }
 

@@ -3,8 +3,8 @@
 #include <optional>
 #include <string>
 
-#include "engine/clock_guard.hpp"
-#include "node/logger.hpp"
+#include "engine/consensus/clock_guard.hpp"
+#include "log/logger.hpp"
 
 namespace node {
 
@@ -15,7 +15,7 @@ inline constexpr const char* kClockJumpFile = "clock_jump";
 /// jump.  The file has the held time and the time of the clock, if the node has seen the jump.
 class ClockJumpFile {
   public:
-    ClockJumpFile(const std::string& home, const Logger& log)
+    ClockJumpFile(const std::string& home, const logging::Logger& log)
         : path_{home + '/' + kClockJumpFile}, log_{log} {}
 
     /// Returns the time that the node held when it stopped, unless the clock was set back since.
@@ -25,7 +25,7 @@ class ClockJumpFile {
 
   private:
     std::string path_;
-    const Logger& log_;
+    const logging::Logger& log_;
     bool is_written_ = false;
 };
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/file_torrents.hpp"
+#include "node/files/file_torrents.hpp"
 
 #include <filesystem>
 
 #include "base/torrent.hpp"
-#include "node/block_file.hpp"
+#include "node/files/block_file.hpp"
 #include "node/no_space.hpp"
 #include "store/data_dir.hpp"
 

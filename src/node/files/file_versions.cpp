@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/file_versions.hpp"
+#include "node/files/file_versions.hpp"
 
 #include <fstream>
 

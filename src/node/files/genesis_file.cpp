@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/genesis_file.hpp"
+#include "node/files/genesis_file.hpp"
 
 #include <algorithm>
 
-#include "api/documents.hpp"
+#include "api/records/documents.hpp"
 #include "chain/genesis.hpp"
 #include "chain/verify.hpp"
-#include "node/node.hpp"
+#include "node/options.hpp"
 #include "store/format_0.hpp"
 
 namespace node {
@@ -14,7 +14,7 @@ namespace node {
 using base::Json;
 
 GenesisBlocks read_genesis_file(const std::string& name, const std::string& text, base::Time now,
-                                Logger& log) {
+                                logging::Logger& log) {
     if (store::begins_with_format_0_block(text))
         throw StartupError{"This network has format 0, which this program cannot run. Ask its "
                            "admins to migrate it, and join the new network. See \"Networks of "

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "chain/chain.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 
 namespace node {
 
@@ -20,6 +20,6 @@ struct GenesisBlocks {
 /// Validates the text of a genesis file and logs the result.  `name` is the file name for messages.
 /// Throws StartupError if the file is not valid.
 GenesisBlocks read_genesis_file(const std::string& name, const std::string& text, base::Time now,
-                                Logger& log);
+                                logging::Logger& log);
 
 }  // namespace node

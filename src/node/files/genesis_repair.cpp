@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/genesis_repair.hpp"
+#include "node/files/genesis_repair.hpp"
 
 #include <fstream>
 
 #include "chain/verify.hpp"
-#include "node/genesis_file.hpp"
+#include "node/files/genesis_file.hpp"
 #include "store/data_dir.hpp"
 
 namespace node {
@@ -27,7 +27,7 @@ std::string read_start_of_segment(const std::string& path) {
 
 }  // namespace
 
-bool repair_genesis_file(const std::string& home, base::Time now, Logger& log) {
+bool repair_genesis_file(const std::string& home, base::Time now, logging::Logger& log) {
     for (const char* segment : {"segments/blocks-000000.txt", "state/blocks-000000.txt"}) {
         const auto text = read_start_of_segment(home + '/' + segment);
         ledger::ValidationCache cache;
@@ -36,7 +36,7 @@ bool repair_genesis_file(const std::string& home, base::Time now, Logger& log) {
         log.write("damaged",
                   std::string{kGenesisFile} +
                       " was damaged or missing. The node has restored it from " + segment + '.',
-                  base::Json::object(), Level::warning);
+                  base::Json::object(), logging::Level::warning);
         return true;
     }
     return false;

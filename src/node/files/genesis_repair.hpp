@@ -3,12 +3,12 @@
 #include <string>
 
 #include "chain/chain.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 
 namespace node {
 
 /// Writes the genesis file again with blocks 0 to 2 of the first segment.  Returns false and
 /// changes nothing if the data directory has no valid copy of them.
-bool repair_genesis_file(const std::string& home, base::Time now, Logger& log);
+bool repair_genesis_file(const std::string& home, base::Time now, logging::Logger& log);
 
 }  // namespace node

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/lost_file.hpp"
+#include "node/files/lost_file.hpp"
 
 #include <sstream>
 #include <utility>

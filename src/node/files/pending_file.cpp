@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/pending_file.hpp"
+#include "node/files/pending_file.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -8,7 +8,7 @@
 #include <sstream>
 #include <utility>
 
-#include "engine/pool.hpp"
+#include "engine/transactions/pool.hpp"
 #include "node/no_space.hpp"
 #include "node/tick.hpp"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/pinned_block.hpp"
+#include "node/files/pinned_block.hpp"
 
 #include <algorithm>
 #include <span>
 #include <sstream>
 #include <stdexcept>
 
-#include "node/checked_json.hpp"
+#include "node/files/checked_json.hpp"
 
 namespace node {
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/private_file.hpp"
+#include "node/files/private_file.hpp"
 
-#include "node/node.hpp"
+#include "node/options.hpp"
 
 namespace node {
 
 PrivateFile::PrivateFile(const std::string& home, std::shared_ptr<const jose::DataKeys> keys,
                          jose::RandomBytes random_bytes, private_data::Exchange& exchange,
-                         Logger& log)
+                         logging::Logger& log)
     : keys_{std::move(keys)}, random_bytes_{std::move(random_bytes)} {
     const auto path = home + "/private.log";
     std::int64_t intact = 0;
@@ -37,7 +37,7 @@ PrivateFile::PrivateFile(const std::string& home, std::shared_ptr<const jose::Da
         log.write("damaged",
                   path + " had damaged lines: " + std::to_string(damaged) +
                       ". The node asks other members for the values that it lacks.",
-                  base::Json::object(), Level::warning);
+                  base::Json::object(), logging::Level::warning);
     file_->compact();
 }
 

@@ -3,7 +3,7 @@
 #include <memory>
 #include <string>
 
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 #include "private_data/exchange.hpp"
 #include "store/erasable_log.hpp"
 
@@ -18,7 +18,8 @@ class PrivateFile {
     /// Gives the content to the exchange.  Throws StartupError if the file was written with another
     /// key, and std::system_error.
     PrivateFile(const std::string& home, std::shared_ptr<const jose::DataKeys> keys,
-                jose::RandomBytes random_bytes, private_data::Exchange& exchange, Logger& log);
+                jose::RandomBytes random_bytes, private_data::Exchange& exchange,
+                logging::Logger& log);
 
     /// Returns when the changes are on the disk.
     void write(private_data::Writes writes);

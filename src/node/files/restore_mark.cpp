@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/restore_mark.hpp"
+#include "node/files/restore_mark.hpp"
 
-#include "node/checked_json.hpp"
+#include "node/files/checked_json.hpp"
 
 namespace node {
 

@@ -2,7 +2,7 @@
 #pragma once
 #include <optional>
 
-#include "engine/voter.hpp"
+#include "engine/consensus/voter.hpp"
 #include "store/data_dir.hpp"
 
 namespace node {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/second_copy_file.hpp"
+#include "node/files/second_copy_file.hpp"
 
 #include <algorithm>
 #include <filesystem>

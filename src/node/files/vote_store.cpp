@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/vote_store.hpp"
+#include "node/files/vote_store.hpp"
 
 #include <stdexcept>
 
-#include "node/checked_json.hpp"
+#include "node/files/checked_json.hpp"
 
 namespace node {
 

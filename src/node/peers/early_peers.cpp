@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/early_peers.hpp"
+#include "node/peers/early_peers.hpp"
 
 #include <utility>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/invite_links.hpp"
+#include "node/peers/invite_links.hpp"
 
 #include <algorithm>
 
-#include "api/node_info.hpp"
-#include "node/addresses.hpp"
+#include "api/status/node_info.hpp"
+#include "http/addresses.hpp"
 
 namespace node {
 
@@ -13,7 +13,7 @@ void InviteLinks::set_addresses(const Options& options, int port,
     auto& addresses = magnet.peers;
     addresses = options.announce;
     if (addresses.empty())
-        for (const auto& host : addresses_of(options.listen))
+        for (const auto& host : http::addresses_of(options.listen))
             addresses.push_back(host + ':' + std::to_string(port));
     addresses.resize(std::min(addresses.size(), wire::kMagnetPeersMax - LinkPeers::kPeersMax));
     for (auto& address : peers.choose(connected))

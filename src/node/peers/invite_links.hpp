@@ -5,8 +5,8 @@
 
 #include "base/hash.hpp"
 #include "engine/view.hpp"
-#include "node/link_peers.hpp"
-#include "node/node.hpp"
+#include "node/options.hpp"
+#include "node/peers/link_peers.hpp"
 #include "wire/magnet.hpp"
 
 namespace node {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/join_report.hpp"
+#include "node/peers/join_report.hpp"
 
 #include <algorithm>
 
@@ -35,7 +35,7 @@ void JoinReport::update() {
     for (const auto& [address, outcome] : attempts)
         addresses.push_back(Json::object({{"address", address}, {"outcome", outcome}}));
     log_.write_lines("waiting", explain_waiting(attempts),
-                     Json::object({{"addresses", std::move(addresses)}}), Level::warning);
+                     Json::object({{"addresses", std::move(addresses)}}), logging::Level::warning);
 }
 
 }  // namespace node

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {
@@ -17,7 +17,7 @@ std::string explain_waiting(const std::vector<swarm::DialAttempt>& attempts);
 /// minute.  Only the loop thread may use this class.
 class JoinReport {
   public:
-    JoinReport(const swarm::TorrentSwarm& torrents, const Logger& log)
+    JoinReport(const swarm::TorrentSwarm& torrents, const logging::Logger& log)
         : torrents_{torrents}, log_{log} {}
     /// Must be called at least every second while the node waits for the file.
     void update();
@@ -26,7 +26,7 @@ class JoinReport {
     using Clock = std::chrono::steady_clock;
 
     const swarm::TorrentSwarm& torrents_;
-    const Logger& log_;
+    const logging::Logger& log_;
     Clock::time_point next_ = Clock::now() + std::chrono::seconds{10};
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/join_report.hpp"
+#include "node/peers/join_report.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/known_peers.hpp"
+#include "node/peers/known_peers.hpp"
 
 #include <algorithm>
 
 #include "base/json.hpp"
-#include "node/addresses.hpp"
+#include "http/addresses.hpp"
 #include "node/no_space.hpp"
 #include "wire/magnet.hpp"
 
@@ -20,7 +20,7 @@ constexpr std::size_t kNamesMax = 8;
 constexpr std::size_t kPeersBytesMax = 64 * 1024;
 
 bool has_name(const std::string& address) {
-    return wire::is_host_port(address) && !parse_ip_address(address);
+    return wire::is_host_port(address) && !http::parse_ip_address(address);
 }
 
 }  // namespace

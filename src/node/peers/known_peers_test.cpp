@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/known_peers.hpp"
+#include "node/peers/known_peers.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/link_peers.hpp"
+#include "node/peers/link_peers.hpp"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
 
-#include "node/addresses.hpp"
+#include "http/addresses.hpp"
 #include "wire/magnet.hpp"
 
 namespace node {
@@ -21,12 +21,12 @@ std::vector<std::string> LinkPeers::choose(const std::vector<swarm::PeerStats>& 
     // The best candidate has the lowest key.  Older connections have lower ids.
     std::map<std::tuple<bool, bool, bool, wire::PeerId>, Candidate> ranked;
     for (const auto& peer : connected) {
-        const auto ip = parse_ip_address(peer.address);
-        if (!ip || ip->scope == Scope::local || !wire::is_host_port(peer.address)) continue;
+        const auto ip = http::parse_ip_address(peer.address);
+        if (!ip || ip->scope == http::Scope::local || !wire::is_host_port(peer.address)) continue;
         const bool is_member = members_.contains(peer.peer);
         if (!peer.outgoing && !is_member) continue;
-        ranked[{ip->scope != Scope::global, !peer.outgoing, !is_member, peer.peer}] = {peer.address,
-                                                                                       ip->group};
+        ranked[{ip->scope != http::Scope::global, !peer.outgoing, !is_member, peer.peer}] = {
+            peer.address, ip->group};
     }
     std::vector<std::string> chosen;
     std::set<std::string> groups;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/link_peers.hpp"
+#include "node/peers/link_peers.hpp"
 
 #include <gtest/gtest.h>
 

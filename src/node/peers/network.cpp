@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/network.hpp"
+#include "node/peers/network.hpp"
 
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
-#include "node/addresses.hpp"
-#include "node/genesis_file.hpp"
-#include "node/join_report.hpp"
-#include "node/swarm_options.hpp"
+#include "http/addresses.hpp"
+#include "node/files/genesis_file.hpp"
+#include "node/peers/join_report.hpp"
+#include "node/peers/swarm_options.hpp"
 #include "node/tick.hpp"
 
 namespace node {
 
 Network::Network(const Options& options, const base::TorrentId& genesis, std::string node_id,
-                 const store::DataDir& dir, EventQueue& queue, Logger& log)
+                 const store::DataDir& dir, EventQueue& queue, logging::Logger& log)
     : options_{options},
       queue_{queue},
       log_{log},
@@ -23,7 +23,7 @@ Network::Network(const Options& options, const base::TorrentId& genesis, std::st
     links_.magnet.id = genesis;
     links_.magnet.trackers = options.trackers;
     if (const auto text = describe_loopback_conflict(options); !text.empty())
-        log.write("listens_locally", text, base::Json::object(), Level::warning);
+        log.write("listens_locally", text, base::Json::object(), logging::Level::warning);
 }
 
 void Network::download_genesis(const wire::Magnet& link, Heartbeat& heartbeat) {
@@ -86,7 +86,7 @@ void Network::disconnect(const engine::Disconnect& what) {
                "disconnected peer " + addresses_[what.peer] + ": " +
                    (what.why.detail.empty() ? std::string{rule.text} : what.why.detail) +
                    " (rule " + std::string{rule.number} + ' ' + std::string{rule.name} + ')',
-               base::Json::object(), Level::warning);
+               base::Json::object(), logging::Level::warning);
     torrents_.disconnect(what.peer);
 }
 
@@ -105,7 +105,7 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     info.magnet = links_.link();
     info.magnet_is_local = wire::works_only_locally(links_.magnet);
     info.v1_magnet = links_.v1_link(apis);
-    info.listens_locally = wire::is_loopback(addresses_of(options_.listen).front() + ":1");
+    info.listens_locally = wire::is_loopback(http::addresses_of(options_.listen).front() + ":1");
     info.swarm_port = torrents_.port();
     describe_swarm(info, stats);
     tracker_log_.update(torrents_.tracker_results());

@@ -7,10 +7,10 @@
 
 #include "node/event_queue.hpp"
 #include "node/heartbeat.hpp"
-#include "node/invite_links.hpp"
-#include "node/known_peers.hpp"
-#include "node/peer_search.hpp"
-#include "node/torrent_files.hpp"
+#include "node/peers/invite_links.hpp"
+#include "node/peers/known_peers.hpp"
+#include "node/peers/peer_search.hpp"
+#include "node/peers/torrent_files.hpp"
 
 namespace node {
 
@@ -20,7 +20,7 @@ class Network {
   public:
     /// Opens the port.  `node_id` must be 16 random bytes.
     Network(const Options& options, const base::TorrentId& genesis, std::string node_id,
-            const store::DataDir& dir, EventQueue& queue, Logger& log);
+            const store::DataDir& dir, EventQueue& queue, logging::Logger& log);
 
     /// Returns when the genesis file is in the data directory, or the node was stopped.  Throws
     /// StartupError.
@@ -53,7 +53,7 @@ class Network {
   private:
     const Options& options_;
     EventQueue& queue_;
-    Logger& log_;
+    logging::Logger& log_;
     swarm::TorrentSwarm torrents_;
     TorrentFiles files_;
     KnownPeers known_peers_;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/peer_search.hpp"
+#include "node/peers/peer_search.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -42,7 +42,7 @@ void TrackerLog::update(const std::vector<swarm::TrackerResult>& results) {
             log_.write("tracker_failed",
                        "The node finds no peers with the tracker " + url +
                            ", and will try again: " + error,
-                       base::Json::object({{"tracker", url}}), Level::warning);
+                       base::Json::object({{"tracker", url}}), logging::Level::warning);
         }
     }
 }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "node/node.hpp"
+#include "node/options.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {
@@ -17,13 +17,13 @@ std::string describe_loopback_conflict(const Options& options);
 /// Logs when a tracker fails, fails in another way, or works again.
 class TrackerLog {
   public:
-    explicit TrackerLog(const Logger& log) : log_{log} {}
+    explicit TrackerLog(const logging::Logger& log) : log_{log} {}
 
     void update(const std::vector<swarm::TrackerResult>& results);
     [[nodiscard]] bool has_failures() const { return !errors_.empty(); }
 
   private:
-    const Logger& log_;
+    const logging::Logger& log_;
     std::map<std::string, std::string> errors_;  // by URL
 };
 

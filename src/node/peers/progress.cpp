@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/progress.hpp"
+#include "node/peers/progress.hpp"
 
 #include <fmt/core.h>
 

@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 
 namespace node {
 

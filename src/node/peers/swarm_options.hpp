@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "node/node.hpp"
+#include "node/options.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {

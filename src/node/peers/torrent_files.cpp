@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/torrent_files.hpp"
+#include "node/peers/torrent_files.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
 #include "chain/segment.hpp"
 #include "node/no_space.hpp"
-#include "node/progress.hpp"
+#include "node/peers/progress.hpp"
 
 namespace node {
 
@@ -39,7 +39,7 @@ void describe_swarm(api::NodeInfo& info, const swarm::SwarmStats& stats) {
 }
 
 TorrentFiles::TorrentFiles(std::string home, const store::DataDir& dir,
-                           swarm::TorrentSwarm& torrents, const Logger& log)
+                           swarm::TorrentSwarm& torrents, const logging::Logger& log)
     : home_{std::move(home)}, dir_{dir}, torrents_{torrents}, log_{log} {
     delete_folder(incoming());
 }

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "engine/event.hpp"
-#include "node/block_file.hpp"
-#include "node/file_torrents.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
+#include "node/files/block_file.hpp"
+#include "node/files/file_torrents.hpp"
 #include "store/data_dir.hpp"
 #include "swarm/torrent_swarm.hpp"
 
@@ -32,7 +32,7 @@ class TorrentFiles {
   public:
     /// Deletes the directory `incoming/`, which can contain files of an earlier process.
     TorrentFiles(std::string home, const store::DataDir& dir, swarm::TorrentSwarm& torrents,
-                 const Logger& log);
+                 const logging::Logger& log);
 
     /// Writes or moves the file to its place in the data directory and seeds it.  Requires: it is
     /// not a segment.
@@ -86,7 +86,7 @@ class TorrentFiles {
     std::string home_;
     const store::DataDir& dir_;
     swarm::TorrentSwarm& torrents_;
-    const Logger& log_;
+    const logging::Logger& log_;
     std::optional<Download> download_;
     std::uint64_t download_count_ = 0;
     std::map<std::string, Clock::time_point> fetch_started_;  // by file name

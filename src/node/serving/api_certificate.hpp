@@ -2,10 +2,10 @@
 #pragma once
 #include <string>
 
-#include "api/node_info.hpp"
-#include "node/http_tls.hpp"
-#include "node/latest.hpp"
-#include "node/node.hpp"
+#include "api/status/node_info.hpp"
+#include "base/latest.hpp"
+#include "http/http_tls.hpp"
+#include "node/options.hpp"
 
 namespace node {
 
@@ -15,23 +15,23 @@ namespace node {
 class ApiCertificate {
   public:
     /// Creates the self-signed certificate if it is needed and missing.  Throws StartupError.
-    ApiCertificate(const Options& options, const Logger& log);
+    ApiCertificate(const Options& options, const logging::Logger& log);
 
     /// Reads the files again if they have changed.  Keeps the previous certificate while they
     /// cannot be used, because a renewal replaces one file after the other.
     void refresh();
     /// Returns null if the node has no certificate.
-    [[nodiscard]] const Latest<TlsIdentity>* identity() const;
+    [[nodiscard]] const base::Latest<http::TlsIdentity>* identity() const;
     [[nodiscard]] const api::TlsInfo& info() const { return info_; }
 
   private:
     void load();
-    [[nodiscard]] std::string describe(const CertificateError& error) const;
+    [[nodiscard]] std::string describe(const http::CertificateError& error) const;
 
-    const Logger& log_;
-    CertificateFiles files_;
+    const logging::Logger& log_;
+    http::CertificateFiles files_;
     std::string version_;  // of the files in use
-    Latest<TlsIdentity> identity_;
+    base::Latest<http::TlsIdentity> identity_;
     api::TlsInfo info_;
 };
 

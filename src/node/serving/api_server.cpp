@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/api_server.hpp"
+#include "node/serving/api_server.hpp"
 
 namespace node {
 
 using base::Json;
 
 ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue,
-                     Logger& log, const Heartbeat& heartbeat)
+                     logging::Logger& log, const Heartbeat& heartbeat)
     : options_{options},
       dir_{dir},
       queue_{queue},
@@ -20,7 +20,7 @@ void ApiServer::open(int swarm_port) {
     if (options_.read_model)
         lists_ = std::make_unique<read_model::ReadModel>(
             options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
-                log_.write("read_model", text, Json::object(), Level::warning);
+                log_.write("read_model", text, Json::object(), logging::Level::warning);
             });
     if (options_.make_view_observer) {
         observer_ = options_.make_view_observer(log_);

@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "node/api_certificate.hpp"
-#include "node/api_key.hpp"
-#include "node/http_api.hpp"
-#include "node/invite_links.hpp"
-#include "node/metrics.hpp"
+#include "node/auth/api_key.hpp"
+#include "node/peers/invite_links.hpp"
+#include "node/serving/api_certificate.hpp"
+#include "node/serving/http_api.hpp"
+#include "node/serving/metrics.hpp"
 #include "node/tick.hpp"
 #include "store/data_dir.hpp"
 
@@ -20,8 +20,8 @@ namespace node {
 class ApiServer {
   public:
     /// Throws StartupError if the certificate cannot be used.
-    ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue, Logger& log,
-              const Heartbeat& heartbeat);
+    ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue,
+              logging::Logger& log, const Heartbeat& heartbeat);
 
     /// Requires: a view and information about the node were published.
     void open(int swarm_port);
@@ -51,7 +51,7 @@ class ApiServer {
     const Options& options_;
     const store::DataDir& dir_;
     EventQueue& queue_;
-    Logger& log_;
+    logging::Logger& log_;
     const Heartbeat& heartbeat_;
     const base::Time started_ = wall_clock();
     int port_;
@@ -60,8 +60,8 @@ class ApiServer {
     ApiKey key_;
     ApiCertificate certificate_;
     Metrics metrics_;
-    Latest<engine::View> view_;
-    Latest<api::NodeInfo> info_;
+    base::Latest<engine::View> view_;
+    base::Latest<api::NodeInfo> info_;
     std::unique_ptr<read_model::ReadModel> lists_;
     ViewObserver observer_;
     std::optional<api::ReplicationInfo> replication_;  // the last result of `observer_`

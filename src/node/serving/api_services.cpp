@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/api_services.hpp"
+#include "node/serving/api_services.hpp"
 
 #include <ctime>
 #include <system_error>
 #include <utility>
 
-#include "api/attention.hpp"
-#include "api/dry_run.hpp"
+#include "api/functions/dry_run.hpp"
 #include "api/json_response.hpp"
-#include "api/old_blocks.hpp"
+#include "api/records/old_blocks.hpp"
+#include "api/status/attention.hpp"
 #include "chain/next_block.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
@@ -16,7 +16,7 @@
 namespace node {
 
 ApiServices::ApiServices(const std::string& home, std::int64_t rate,
-                         const Latest<engine::View>& view, const Logger& log)
+                         const base::Latest<engine::View>& view, const logging::Logger& log)
     : path_{home + "/join_requests.txt"},
       view_{view},
       log_{log},
@@ -39,7 +39,7 @@ void ApiServices::save_join_requests(const std::string& text) {
 }
 
 void ApiServices::warn(const std::string& what, const std::exception& error) const {
-    log_.write("api", what + ": " + error.what(), base::Json::object(), Level::warning);
+    log_.write("api", what + ": " + error.what(), base::Json::object(), logging::Level::warning);
 }
 
 std::shared_ptr<const api::Response> ApiServices::describe(const api::FunctionRequest& request) {

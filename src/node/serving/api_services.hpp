@@ -3,14 +3,14 @@
 #include <atomic>
 #include <mutex>
 
-#include "api/function_catalog.hpp"
-#include "api/join_requests.hpp"
-#include "api/key_replacements.hpp"
-#include "api/refusal_search.hpp"
+#include "api/access/join_requests.hpp"
+#include "api/functions/function_catalog.hpp"
+#include "api/records/refusal_search.hpp"
+#include "api/status/key_replacements.hpp"
+#include "base/latest.hpp"
 #include "engine/view.hpp"
-#include "node/api_worker.hpp"
-#include "node/latest.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
+#include "node/serving/api_worker.hpp"
 
 namespace node {
 
@@ -19,8 +19,8 @@ namespace node {
 class ApiServices {
   public:
     /// See ApiWorker for `rate`.
-    ApiServices(const std::string& home, std::int64_t rate, const Latest<engine::View>& view,
-                const Logger& log);
+    ApiServices(const std::string& home, std::int64_t rate, const base::Latest<engine::View>& view,
+                const logging::Logger& log);
 
     std::shared_ptr<const api::Response> describe(const api::FunctionRequest& request);
     /// Returns at once.  Requires: the table of endpoints allows the request.
@@ -35,8 +35,8 @@ class ApiServices {
     api::Response answer(api::WorkerRequest what, const api::Request& request);
 
     const std::string path_;
-    const Latest<engine::View>& view_;
-    const Logger& log_;
+    const base::Latest<engine::View>& view_;
+    const logging::Logger& log_;
     std::atomic<std::uint64_t> join_revision_ = 0;
     std::mutex catalog_mutex_;
     api::FunctionCatalog catalog_;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/api_worker.hpp"
+#include "node/serving/api_worker.hpp"
 
 #include <pthread.h>
 
 #include <algorithm>
 #include <ctime>
 
-#include "api/address_key.hpp"
+#include "api/access/address_key.hpp"
 
 namespace node {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/event_streams.hpp"
+#include "node/serving/event_streams.hpp"
 
 #include <pthread.h>
 #include <sys/resource.h>
@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/addresses.hpp"
+#include "http/addresses.hpp"
 
 namespace node {
 
@@ -28,7 +28,7 @@ std::size_t slots_of_listener_group() {
 /// Returns the name under which the slots of this caller are counted.
 std::string listener_client(const api::Request& http) {
     if (http.caller.has_api_key) return "api.key";
-    return http.caller.wallet ? base::text(*http.caller.wallet) : address_group(http.client);
+    return http.caller.wallet ? base::text(*http.caller.wallet) : http::address_group(http.client);
 }
 
 api::Response too_many_listeners(bool is_signed_in) {
@@ -42,7 +42,7 @@ api::Response too_many_listeners(bool is_signed_in) {
 
 }  // namespace
 
-EventStreams::EventStreams(const Latest<engine::View>& view,
+EventStreams::EventStreams(const base::Latest<engine::View>& view,
                            std::function<std::uint64_t()> attention)
     : view_{view},
       attention_{std::move(attention)},
@@ -50,7 +50,7 @@ EventStreams::EventStreams(const Latest<engine::View>& view,
       strangers_{slots_of_listener_group()},
       thread_{[this](const std::stop_token& stop) { run(stop); }} {}
 
-Reply EventStreams::open(const api::Request& http, api::EventRequest request) {
+http::Reply EventStreams::open(const api::Request& http, api::EventRequest request) {
     const bool is_signed_in = http.caller.has_api_key || http.caller.wallet;
     auto* group = is_signed_in ? &signed_in_ : &strangers_;
     const auto client = listener_client(http);
@@ -61,7 +61,7 @@ Reply EventStreams::open(const api::Request& http, api::EventRequest request) {
     // Without X-Accel-Buffering, nginx would delay the events.
     api::Response header{
         200, "text/event-stream", "", {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}};
-    return {std::move(header), [=](std::unique_ptr<DetachedConnection> connection) {
+    return {std::move(header), [=](std::unique_ptr<http::DetachedConnection> connection) {
                 group->add(client, cursor, std::move(connection));
             }};
 }

@@ -5,9 +5,9 @@
 #include <stop_token>
 #include <thread>
 
-#include "node/http_server.hpp"
-#include "node/latest.hpp"
-#include "node/listener_group.hpp"
+#include "base/latest.hpp"
+#include "http/http_server.hpp"
+#include "node/serving/listener_group.hpp"
 
 namespace node {
 
@@ -20,15 +20,15 @@ namespace node {
 class EventStreams {
   public:
     /// `attention` returns a number that changes with the requests to join.  Any thread calls it.
-    EventStreams(const Latest<engine::View>& view, std::function<std::uint64_t()> attention);
+    EventStreams(const base::Latest<engine::View>& view, std::function<std::uint64_t()> attention);
 
     /// Returns the stream, or 503.  Any thread may call it.  This object must outlive the server.
-    Reply open(const api::Request& http, api::EventRequest request);
+    http::Reply open(const api::Request& http, api::EventRequest request);
 
   private:
     void run(const std::stop_token& stop);
 
-    const Latest<engine::View>& view_;
+    const base::Latest<engine::View>& view_;
     std::function<std::uint64_t()> attention_;
     ListenerGroup signed_in_;
     ListenerGroup strangers_;

@@ -9,8 +9,8 @@
 #include <sstream>
 
 #include "chain/test_network.hpp"
-#include "node/http_tls.hpp"
-#include "node/listener_group.hpp"
+#include "http/http_tls.hpp"
+#include "node/serving/listener_group.hpp"
 
 namespace node {
 
@@ -85,7 +85,8 @@ struct Listeners : Events {
     int connect(const std::string& client) {
         std::array<int, 2> pair{};
         EXPECT_EQ(::socketpair(AF_UNIX, SOCK_STREAM, 0, pair.data()), 0);
-        group.add(client, open(everything), std::make_unique<DetachedConnection>(pair[0], nullptr));
+        group.add(client, open(everything),
+                  std::make_unique<http::DetachedConnection>(pair[0], nullptr));
         return sockets.emplace_back(pair[1]);
     }
     void serve(std::chrono::seconds now, std::chrono::hours budget = std::chrono::hours{1}) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/file_reply.hpp"
+#include "node/serving/file_reply.hpp"
 
 #include <fmt/core.h>
 
@@ -42,7 +42,7 @@ std::optional<ByteRange> parse_byte_range(std::string_view header, std::uint64_t
 
 }  // namespace
 
-Reply reply_with_file(const std::string& path, std::string_view range) {
+http::Reply reply_with_file(const std::string& path, std::string_view range) {
     const auto file = std::make_shared<std::ifstream>(path, std::ios::binary | std::ios::ate);
     if (!*file) return api::problem(503, "Service Unavailable", "The node cannot read this file.");
     const auto size = static_cast<std::uint64_t>(file->tellg());
@@ -63,7 +63,7 @@ Reply reply_with_file(const std::string& path, std::string_view range) {
     const auto read_next = [file](std::string& piece) {
         file->read(piece.data(), std::ssize(piece));
     };
-    return Reply{std::move(response), StreamedBody{part.end - part.begin, read_next}};
+    return http::Reply{std::move(response), http::StreamedBody{part.end - part.begin, read_next}};
 }
 
 }  // namespace node

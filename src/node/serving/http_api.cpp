@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/http_api.hpp"
+#include "node/serving/http_api.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -8,29 +8,29 @@
 #include <mutex>
 #include <set>
 
-#include "api/access_log.hpp"
-#include "api/credentials.hpp"
-#include "api/health.hpp"
-#include "api/limits.hpp"
-#include "api/old_blocks.hpp"
+#include "api/access/access_log.hpp"
+#include "api/access/credentials.hpp"
+#include "api/access/limits.hpp"
+#include "api/access/same_origin.hpp"
+#include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
-#include "api/same_origin.hpp"
+#include "api/status/health.hpp"
 #include "api/tracker.hpp"
 #include "base/buckets.hpp"
 #include "base/overloaded.hpp"
 #include "base/torrent.hpp"
-#include "node/addresses.hpp"
-#include "node/api_services.hpp"
-#include "node/event_streams.hpp"
-#include "node/file_reply.hpp"
-#include "node/http_server.hpp"
-#include "node/logins.hpp"
-#include "node/metrics.hpp"
-#include "node/metrics_tokens.hpp"
-#include "node/own_origins.hpp"
-#include "node/page.hpp"
-#include "node/shared_responses.hpp"
-#include "node/torrent_files.hpp"
+#include "http/addresses.hpp"
+#include "http/http_server.hpp"
+#include "node/auth/logins.hpp"
+#include "node/auth/metrics_tokens.hpp"
+#include "node/auth/own_origins.hpp"
+#include "node/peers/torrent_files.hpp"
+#include "node/serving/api_services.hpp"
+#include "node/serving/event_streams.hpp"
+#include "node/serving/file_reply.hpp"
+#include "node/serving/metrics.hpp"
+#include "node/serving/page.hpp"
+#include "node/serving/shared_responses.hpp"
 
 namespace node {
 
@@ -44,10 +44,10 @@ constexpr std::int64_t kScrapesBurst = 50;
 struct HttpApi::Impl {
     HttpApiOptions options;
     EventQueue& queue;
-    const Latest<engine::View>& view;
-    const Latest<api::NodeInfo>& info;
+    const base::Latest<engine::View>& view;
+    const base::Latest<api::NodeInfo>& info;
     Metrics& metrics;
-    const Logger& log;
+    const logging::Logger& log;
     const Heartbeat& heartbeat;
     std::mutex mutex;
     api::Tracker tracker;                                     // guarded by mutex
@@ -61,10 +61,11 @@ struct HttpApi::Impl {
     Logins logins{options.home, options.api_key, options.rate};
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
     std::atomic<int> local_port = 0;
-    HttpServer server;
+    http::HttpServer server;
 
-    Impl(HttpApiOptions o, EventQueue& q, const Latest<engine::View>& v,
-         const Latest<api::NodeInfo>& i, Metrics& m, const Logger& l, const Heartbeat& h)
+    Impl(HttpApiOptions o, EventQueue& q, const base::Latest<engine::View>& v,
+         const base::Latest<api::NodeInfo>& i, Metrics& m, const logging::Logger& l,
+         const Heartbeat& h)
         : options{std::move(o)},
           queue{q},
           view{v},
@@ -80,7 +81,7 @@ struct HttpApi::Impl {
                   // BitTorrent clients refuse a tracker with a self-signed certificate.
                   .plain_path = "/announce",
                   .on_response = std::bind_front(&Metrics::record_request, &metrics)},
-                 [this](const api::Request& request, const Respond& respond) {
+                 [this](const api::Request& request, const http::Respond& respond) {
                      if (auto error = api::catch_unreadable([&] { handle(request, respond); }))
                          respond(std::move(*error));
                  }} {
@@ -92,7 +93,7 @@ struct HttpApi::Impl {
         if (options.lists != nullptr) options.lists->stop_answering();
     }
 
-    void handle(api::Request request, const Respond& respond) {
+    void handle(api::Request request, const http::Respond& respond) {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names, options.origins))
             return respond(std::move(*refusal));
@@ -121,7 +122,8 @@ struct HttpApi::Impl {
                     log_access(request, response);
                     auto sent = shared ? responses.add(now->tip, target, std::move(response))
                                        : responses.admit(std::move(response));
-                    respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+                    respond(sent ? http::Reply{std::move(sent)}
+                                 : http::Reply{too_many_responses()});
                 },
                 [&](api::Command& command) {
                     if (!queue.push(ApiCommand{std::move(command), answer_with(respond)}))
@@ -180,7 +182,8 @@ struct HttpApi::Impl {
             log.write("access", *line);
     }
 
-    void ask_read_model(const api::Request& request, api::Query query, const Respond& respond) {
+    void ask_read_model(const api::Request& request, api::Query query,
+                        const http::Respond& respond) {
         if (options.lists == nullptr)
             return respond(query.without_read_model.value_or(
                 api::problem(501, "Not Implemented",
@@ -192,24 +195,25 @@ struct HttpApi::Impl {
                 if (auto error = api::catch_unreadable([&] { log_access(request, response); }))
                     response = std::move(*error);
                 auto sent = responses.admit(std::move(response));
-                respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+                respond(sent ? http::Reply{std::move(sent)} : http::Reply{too_many_responses()});
             });
     }
 
     /// The response may explain why a contract failed.  For this, the source of the contract is
     /// compiled, which would take too long for the thread of the engine.
-    static std::function<void(engine::Answer)> answer_with(const Respond& respond) {
+    static std::function<void(engine::Answer)> answer_with(const http::Respond& respond) {
         return [respond](engine::Answer answer) {
-            respond(Reply{std::function<api::Response()>{[answer = std::move(answer)] {
+            respond(http::Reply{std::function<api::Response()>{[answer = std::move(answer)] {
                 return api::answer_if_readable([&] { return api::to_response(answer); });
             }}});
         };
     }
 
-    void ask_worker(api::WorkerRequest what, const api::Request& request, const Respond& respond) {
+    void ask_worker(api::WorkerRequest what, const api::Request& request,
+                    const http::Respond& respond) {
         services.submit(what, request, [this, respond](api::Response response) {
             auto sent = responses.admit(std::move(response));
-            respond(sent ? Reply{std::move(sent)} : Reply{too_many_responses()});
+            respond(sent ? http::Reply{std::move(sent)} : http::Reply{too_many_responses()});
         });
     }
 
@@ -289,16 +293,16 @@ struct HttpApi::Impl {
     }
 };
 
-HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-                 const Latest<api::NodeInfo>& info, Metrics& metrics, const Logger& log,
-                 const Heartbeat& heartbeat)
+HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const base::Latest<engine::View>& view,
+                 const base::Latest<api::NodeInfo>& info, Metrics& metrics,
+                 const logging::Logger& log, const Heartbeat& heartbeat)
     : impl_{
           std::make_unique<Impl>(std::move(options), queue, view, info, metrics, log, heartbeat)} {}
 HttpApi::~HttpApi() = default;
 int HttpApi::port() const { return impl_->server.port(); }
 
 std::vector<std::string> HttpApi::addresses() const {
-    auto hosts = addresses_of(impl_->options.address);
+    auto hosts = http::addresses_of(impl_->options.address);
     for (auto& host : hosts) host += ':' + std::to_string(port());
     return hosts;
 }

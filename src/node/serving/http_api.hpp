@@ -5,39 +5,43 @@
 #include <string>
 #include <vector>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
+#include "base/latest.hpp"
 #include "engine/view.hpp"
+#include "log/logger.hpp"
 #include "node/event_queue.hpp"
 #include "node/heartbeat.hpp"
-#include "node/latest.hpp"
-#include "node/logger.hpp"
 #include "read_model/read_model.hpp"
+
+namespace http {
+class TlsIdentity;
+}
 
 namespace node {
 
 class Metrics;
-class TlsIdentity;
 
 struct HttpApiOptions {
     std::string address;
     int port = 0;
-    int swarm_port = 0;     // of this node, which the tracker returns as a peer
-    std::int64_t rate = 0;  // units per second for each address (api/limits.hpp); 0: no limit
+    int swarm_port = 0;  // of this node, which the tracker returns as a peer
+    std::int64_t rate =
+        0;  // units per second for each address (api/access/limits.hpp); 0: no limit
     std::vector<std::string> names = {};  // host names of this machine that browsers may use
     std::string home = {};                // data directory
     std::string api_key = {};
-    std::vector<std::string> origins = {};          // see OwnOrigins
-    const Latest<TlsIdentity>* identity = nullptr;  // null: no TLS
-    read_model::ReadModel* lists = nullptr;         // null: the node has no read model
-    bool only_status = false;                       // the node rebuilds its state
+    std::vector<std::string> origins = {};                      // see OwnOrigins
+    const base::Latest<http::TlsIdentity>* identity = nullptr;  // null: no TLS
+    read_model::ReadModel* lists = nullptr;                     // null: the node has no read model
+    bool only_status = false;                                   // the node rebuilds its state
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the
 /// chain and information about the node, and sends commands to the loop thread.
 class HttpApi {
   public:
-    HttpApi(HttpApiOptions options, EventQueue& queue, const Latest<engine::View>& view,
-            const Latest<api::NodeInfo>& info, Metrics& metrics, const Logger& log,
+    HttpApi(HttpApiOptions options, EventQueue& queue, const base::Latest<engine::View>& view,
+            const base::Latest<api::NodeInfo>& info, Metrics& metrics, const logging::Logger& log,
             const Heartbeat& heartbeat);
     ~HttpApi();
     [[nodiscard]] int port() const;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/listener_group.hpp"
+#include "node/serving/listener_group.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -14,7 +14,7 @@ class ListenerGroup::Listener {
     enum class State : std::uint8_t { busy, waiting, ended };
 
     Listener(std::string client, api::EventCursor cursor,
-             std::unique_ptr<DetachedConnection> connection)
+             std::unique_ptr<http::DetachedConnection> connection)
         : client_{std::move(client)},
           cursor_{std::move(cursor)},
           connection_{std::move(connection)} {}
@@ -58,7 +58,7 @@ class ListenerGroup::Listener {
 
     std::string client_;
     api::EventCursor cursor_;
-    std::unique_ptr<DetachedConnection> connection_;
+    std::unique_ptr<http::DetachedConnection> connection_;
     std::optional<Time> last_sent_;
     Time next_check_;
 };
@@ -78,7 +78,7 @@ bool ListenerGroup::has_slot(const std::string& client) {
 }
 
 void ListenerGroup::add(const std::string& client, api::EventCursor cursor,
-                        std::unique_ptr<DetachedConnection> connection) {
+                        std::unique_ptr<http::DetachedConnection> connection) {
     auto listener = std::make_shared<Listener>(client, std::move(cursor), std::move(connection));
     const std::scoped_lock lock{mutex_};
     if (free_slots_ > 0)

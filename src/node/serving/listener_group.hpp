@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "api/event_cursor.hpp"
-#include "node/detached_connection.hpp"
+#include "api/events/event_cursor.hpp"
+#include "http/detached_connection.hpp"
 
 namespace node {
 
@@ -33,7 +33,7 @@ class ListenerGroup {
     [[nodiscard]] bool has_slot(const std::string& client);
     /// Closes the connection if there is no slot.
     void add(const std::string& client, api::EventCursor cursor,
-             std::unique_ptr<DetachedConnection> connection);
+             std::unique_ptr<http::DetachedConnection> connection);
 
     /// Lets `serve` see the listeners that were added.  Update the index afterwards, so that none
     /// of them has seen a newer view.

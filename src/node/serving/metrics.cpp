@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/metrics.hpp"
+#include "node/serving/metrics.hpp"
 
 #include <sys/resource.h>
 #include <unistd.h>

@@ -4,7 +4,7 @@
 
 #include "api/request.hpp"
 #include "node/heartbeat.hpp"
-#include "node/metrics_text.hpp"
+#include "node/serving/metrics_text.hpp"
 
 namespace node {
 

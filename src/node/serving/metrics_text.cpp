@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The only file that uses prometheus-cpp.  See docs/decisions/0012-prometheus-cpp.md.
-#include "node/metrics_text.hpp"
+// The only file that uses prometheus-cpp.
+#include "node/serving/metrics_text.hpp"
 
 #include <prometheus/client_metric.h>
 #include <prometheus/counter.h>

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "api/metrics.hpp"
+#include "api/status/metrics.hpp"
 
 namespace node {
 

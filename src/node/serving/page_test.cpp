@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/page.hpp"
+#include "node/serving/page.hpp"
 #include "tests/source_tree.hpp"
 
 #include <gtest/gtest.h>

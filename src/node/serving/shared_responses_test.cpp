@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/shared_responses.hpp"
+#include "node/serving/shared_responses.hpp"
 
 #include <gtest/gtest.h>
 

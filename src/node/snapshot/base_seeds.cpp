@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/base_seeds.hpp"
+#include "node/snapshot/base_seeds.hpp"
 
 #include <algorithm>
 
@@ -62,7 +62,7 @@ void BaseSeeds::seed_all() {
             log_.write("snapshot_not_shared",
                        base.path + " cannot be offered to new nodes: " + error.what() +
                            ". The node tries again in ten minutes.",
-                       base::Json::object(), Level::warning);
+                       base::Json::object(), logging::Level::warning);
         }
     }
 }

@@ -9,7 +9,7 @@
 
 #include "chain/snapshot_file.hpp"
 #include "chain_store/chain_store.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {
@@ -18,7 +18,7 @@ namespace node {
 /// torrent in `state/torrents/` for later starts.  Only the loop thread may use this class.
 class BaseSeeds {
   public:
-    BaseSeeds(std::string home, swarm::TorrentSwarm& torrents, const Logger& log)
+    BaseSeeds(std::string home, swarm::TorrentSwarm& torrents, const logging::Logger& log)
         : home_{std::move(home)}, torrents_{torrents}, log_{log} {}
     ~BaseSeeds() { is_stopping_ = true; }
 
@@ -36,7 +36,7 @@ class BaseSeeds {
 
     std::string home_;
     swarm::TorrentSwarm& torrents_;
-    const Logger& log_;
+    const logging::Logger& log_;
     std::atomic<bool> is_stopping_ = false;
     std::chrono::steady_clock::time_point next_retry_;
     // These two belong to the thread while `job_` is valid.

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/history_validation.hpp"
+#include "node/snapshot/history_validation.hpp"
 
 #include <algorithm>
 
-#include "api/history_status.hpp"
-#include "engine/files.hpp"
+#include "api/status/history_status.hpp"
+#include "engine/sync/files.hpp"
 #include "node/no_space.hpp"
-#include "node/provisional_store.hpp"
+#include "node/snapshot/provisional_store.hpp"
 #include "node/tick.hpp"
 
 namespace node {
@@ -68,7 +68,7 @@ std::vector<chain::ValidBlockPtr> blocks_above_final(const chain::Chain& chain) 
 }  // namespace
 
 HistoryValidation::HistoryValidation(const std::string& home, disk::Disk& disk,
-                                     swarm::TorrentSwarm& torrents, const Logger& log,
+                                     swarm::TorrentSwarm& torrents, const logging::Logger& log,
                                      const chain::ValidBlock& tip,
                                      const HistoryWorker::Options& options)
     : disk_{disk},
@@ -166,7 +166,7 @@ void HistoryValidation::use_report(HistoryWorker::Report report) {
     if (!report.problem.empty() && report.problem != report_.problem)
         log_.write("history_paused",
                    "The validation of the history will be tried again. " + report.problem,
-                   Json::object(), Level::warning);
+                   Json::object(), logging::Level::warning);
     report_ = std::move(report);
     if (report_.last) download_.end_batch(*report_.last, wall_clock());
     update_segment();
@@ -181,7 +181,7 @@ void HistoryValidation::log_failure() const {
     log_.write(
         "history_failed", api::invalid_block_advice(block),
         Json::object({{"height", block.height.value}, {"id", block.id}, {"rule", block.rule}}),
-        Level::error);
+        logging::Level::error);
 }
 
 bool HistoryValidation::hand_over(const chain::Chain& chain) {

@@ -3,10 +3,10 @@
 #include <optional>
 #include <string>
 
-#include "engine/history_download.hpp"
-#include "node/history_worker.hpp"
-#include "node/logger.hpp"
-#include "node/old_segment.hpp"
+#include "engine/sync/history_download.hpp"
+#include "log/logger.hpp"
+#include "node/snapshot/history_worker.hpp"
+#include "node/snapshot/old_segment.hpp"
 
 namespace node {
 
@@ -17,7 +17,7 @@ class HistoryValidation {
   public:
     /// `tip` is a block of the provisional store, and `home` the root of `disk`.
     HistoryValidation(const std::string& home, disk::Disk& disk, swarm::TorrentSwarm& torrents,
-                      const Logger& log, const chain::ValidBlock& tip,
+                      const logging::Logger& log, const chain::ValidBlock& tip,
                       const HistoryWorker::Options& options);
 
     /// Returns true if the event concerns only the history.
@@ -39,7 +39,7 @@ class HistoryValidation {
 
     disk::Disk& disk_;
     swarm::TorrentSwarm& torrents_;
-    const Logger& log_;
+    const logging::Logger& log_;
     const std::string downloads_;  // a folder, with one folder for each segment
     const base::Height snapshot_;
     engine::HistoryDownload download_;

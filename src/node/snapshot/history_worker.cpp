@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/history_worker.hpp"
+#include "node/snapshot/history_worker.hpp"
 
 #include <pthread.h>
 #include <sys/resource.h>

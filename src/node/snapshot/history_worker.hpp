@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "chain_store/history_store.hpp"
 #include "node/verifier_threads.hpp"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/old_segment.hpp"
+#include "node/snapshot/old_segment.hpp"
 
 #include <filesystem>
 

@@ -3,8 +3,8 @@
 #include <memory>
 #include <string>
 
-#include "engine/file_download.hpp"
-#include "node/block_file.hpp"
+#include "engine/sync/file_download.hpp"
+#include "node/files/block_file.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/provisional_store.hpp"
+#include "node/snapshot/provisional_store.hpp"
 
-#include "api/history_status.hpp"
+#include "api/status/history_status.hpp"
 
 namespace node {
 

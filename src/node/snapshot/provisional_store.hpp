@@ -4,7 +4,7 @@
 #pragma once
 #include <optional>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
 #include "disk/disk.hpp"
 
 namespace node {

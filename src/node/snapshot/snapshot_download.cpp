@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/snapshot_download.hpp"
+#include "node/snapshot/snapshot_download.hpp"
 
 #include <fmt/core.h>
 

@@ -6,7 +6,7 @@
 
 #include "chain/snapshot_offer.hpp"
 #include "ledger/base_checker.hpp"
-#include "node/node.hpp"
+#include "node/options.hpp"
 #include "store/system_disk.hpp"
 #include "swarm/torrent_swarm.hpp"
 

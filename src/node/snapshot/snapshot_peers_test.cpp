@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/snapshot_peers.hpp"
+#include "node/snapshot/snapshot_peers.hpp"
 
 #include <gtest/gtest.h>
 

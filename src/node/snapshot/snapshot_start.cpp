@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/snapshot_start.hpp"
+#include "node/snapshot/snapshot_start.hpp"
 
 #include <fmt/core.h>
 
@@ -7,10 +7,10 @@
 #include <filesystem>
 
 #include "chain_store/chain_store.hpp"
-#include "node/early_peers.hpp"
-#include "node/pinned_block.hpp"
-#include "node/snapshot_download.hpp"
-#include "node/snapshot_peers.hpp"
+#include "node/files/pinned_block.hpp"
+#include "node/peers/early_peers.hpp"
+#include "node/snapshot/snapshot_download.hpp"
+#include "node/snapshot/snapshot_peers.hpp"
 
 namespace node {
 
@@ -70,7 +70,7 @@ class SnapshotSearch {
                 context_.log.write("snapshot_refused",
                                    "The snapshot of peer " + peer.address + " is not used. " +
                                        error.what(),
-                                   base::Json::object(), Level::warning);
+                                   base::Json::object(), logging::Level::warning);
             return false;
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include "node/network.hpp"
-#include "node/provisional_store.hpp"
+#include "node/peers/network.hpp"
+#include "node/snapshot/provisional_store.hpp"
 
 namespace node {
 
@@ -12,7 +12,7 @@ struct NewcomerContext {
     const Options& options;
     const store::DataDir& dir;
     EventQueue& queue;
-    const Logger& log;
+    const logging::Logger& log;
     Network& network;
     Heartbeat& heartbeat;
     base::NetworkId network_id;

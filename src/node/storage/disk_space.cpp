@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/disk_space.hpp"
+#include "node/storage/disk_space.hpp"
 
 #include <algorithm>
 
@@ -33,7 +33,7 @@ void DiskSpace::measure() {
                "The disk is nearly full. The node serves reads, but does not mine, vote, or accept "
                "transactions and blocks. It resumes when more than " +
                    std::to_string(resume_bytes() >> 20) + " MiB are free.",
-               base::Json::object(), Level::warning);
+               base::Json::object(), logging::Level::warning);
 }
 
 void DiskSpace::write_has_failed() {

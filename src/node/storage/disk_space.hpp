@@ -5,7 +5,7 @@
 
 #include "chain_store/chain_store.hpp"
 #include "disk/disk.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 
 namespace node {
 
@@ -14,7 +14,7 @@ namespace node {
 class DiskSpace {
   public:
     DiskSpace(const disk::Disk& disk, chain_store::ChainStore& store, std::int64_t reserve_bytes,
-              const Logger& log)
+              const logging::Logger& log)
         : disk_{disk}, store_{store}, reserve_{reserve_bytes}, log_{log} {}
 
     void measure();
@@ -34,7 +34,7 @@ class DiskSpace {
     const disk::Disk& disk_;
     chain_store::ChainStore& store_;
     std::int64_t reserve_;
-    const Logger& log_;
+    const logging::Logger& log_;
     bool is_low_ = false;
     std::chrono::steady_clock::time_point low_until_;
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/file_checks.hpp"
+#include "node/storage/file_checks.hpp"
 
 #include <utility>
 
@@ -15,7 +15,7 @@ constexpr std::chrono::milliseconds kFastCheckPause{5};
 
 }  // namespace
 
-FileChecks::FileChecks(disk::Disk& disk, chain_store::ChainStore& store, const Logger& log)
+FileChecks::FileChecks(disk::Disk& disk, chain_store::ChainStore& store, const logging::Logger& log)
     : disk_{disk}, store_{store}, log_{log}, is_hurried_{disk.exists(kUncheckedFile)} {
     if (is_hurried_) return;
     write_if_space([&] { static_cast<void>(disk.create(kUncheckedFile)); });

@@ -4,7 +4,7 @@
 
 #include "chain_store/chain_store.hpp"
 #include "disk/disk.hpp"
-#include "node/logger.hpp"
+#include "log/logger.hpp"
 
 namespace node {
 
@@ -13,7 +13,7 @@ namespace node {
 /// cleanly with no such round left.  Only the thread that saves may use this class.
 class FileChecks {
   public:
-    FileChecks(disk::Disk& disk, chain_store::ChainStore& store, const Logger& log);
+    FileChecks(disk::Disk& disk, chain_store::ChainStore& store, const logging::Logger& log);
 
     void check_if_due();
     [[nodiscard]] std::chrono::steady_clock::time_point next_time() const { return next_; }
@@ -24,7 +24,7 @@ class FileChecks {
   private:
     disk::Disk& disk_;
     chain_store::ChainStore& store_;
-    const Logger& log_;
+    const logging::Logger& log_;
     bool is_hurried_;
     std::chrono::steady_clock::time_point next_;
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/replay.hpp"
+#include "node/storage/replay.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,7 +8,7 @@
 #include <thread>
 #include <utility>
 
-#include "node/file_torrents.hpp"
+#include "node/files/file_torrents.hpp"
 #include "node/no_space.hpp"
 #include "store/data_dir.hpp"
 
@@ -65,7 +65,8 @@ std::int64_t estimate_percent(const std::string& home, const chain::SegmentPosit
 
 }  // namespace
 
-Replay::Replay(std::string home, Storage& storage, engine::Driver& driver, const Logger& log)
+Replay::Replay(std::string home, Storage& storage, engine::Driver& driver,
+               const logging::Logger& log)
     : home_{std::move(home)},
       storage_{storage},
       driver_{driver},
@@ -147,7 +148,7 @@ void Replay::find_gap() {
                    ". The node does not mine or vote until peers have sent the blocks up to " +
                    std::to_string(lacking_.value) + ". If no peer has them, restore " +
                    lacking_file_ + " from a backup, or read \"Missing blocks\" in STORAGE.md.",
-               Json::object(), Level::warning);
+               Json::object(), logging::Level::warning);
 }
 
 void Replay::update_gap_file() {

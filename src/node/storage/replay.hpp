@@ -5,8 +5,8 @@
 #include <string>
 
 #include "engine/driver.hpp"
-#include "node/block_file.hpp"
-#include "node/storage.hpp"
+#include "node/files/block_file.hpp"
+#include "node/storage/storage.hpp"
 
 namespace node {
 
@@ -15,7 +15,7 @@ namespace node {
 class Replay {
   public:
     /// Requires: the engine has not got any block yet.
-    Replay(std::string home, Storage& storage, engine::Driver& driver, const Logger& log);
+    Replay(std::string home, Storage& storage, engine::Driver& driver, const logging::Logger& log);
 
     /// Gives the engine a few blocks, or waits a moment if too many are not saved yet.  Returns
     /// false at the end.
@@ -45,7 +45,7 @@ class Replay {
     std::string home_;
     Storage& storage_;
     engine::Driver& driver_;
-    const Logger& log_;
+    const logging::Logger& log_;
     base::Height saved_;  // at the start
     std::int64_t blocks_ = 0;
     ledger::Checkpoint last_;           // that was read from the store, and is not excluded

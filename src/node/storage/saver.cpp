@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/saver.hpp"
+#include "node/storage/saver.hpp"
 
 #include <pthread.h>
 

@@ -7,7 +7,7 @@
 #include <mutex>
 #include <thread>
 
-#include "node/store_tasks.hpp"
+#include "node/storage/store_tasks.hpp"
 
 namespace node {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/segment_repair.hpp"
+#include "node/storage/segment_repair.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -15,7 +15,7 @@ constexpr std::chrono::seconds kRepairRetry{30};
 }  // namespace
 
 SegmentRepair::SegmentRepair(const std::string& home, swarm::TorrentSwarm& torrents,
-                             const Logger& log)
+                             const logging::Logger& log)
     : folder_{home + "/repair"}, torrents_{torrents}, log_{log} {
     std::error_code ignored;
     std::filesystem::remove_all(folder_, ignored);
@@ -29,7 +29,7 @@ void SegmentRepair::update(const std::vector<chain_store::Damage>& damaged) {
         torrents_.forget(segment->id);
         log_.write("damaged",
                    path + " is damaged or missing. The node downloads it from its peers.",
-                   base::Json::object({{"file", path}}), Level::warning);
+                   base::Json::object({{"file", path}}), logging::Level::warning);
     }
     auto running = std::ranges::count_if(
         downloads_, [](const auto& entry) { return !entry.second.folder.empty(); });

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "node/store_tasks.hpp"
+#include "node/storage/store_tasks.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {
@@ -16,7 +16,8 @@ namespace node {
 class SegmentRepair {
   public:
     /// Deletes the directory, which can contain files of an earlier process.
-    SegmentRepair(const std::string& home, swarm::TorrentSwarm& torrents, const Logger& log);
+    SegmentRepair(const std::string& home, swarm::TorrentSwarm& torrents,
+                  const logging::Logger& log);
 
     /// Stops seeding the segments among these files, and begins to download them.
     void update(const std::vector<chain_store::Damage>& damaged);
@@ -34,7 +35,7 @@ class SegmentRepair {
 
     std::string folder_;
     swarm::TorrentSwarm& torrents_;
-    const Logger& log_;
+    const logging::Logger& log_;
     std::map<base::TorrentId, Download> downloads_;
     std::uint64_t count_ = 0;
 };

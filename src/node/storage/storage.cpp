@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/storage.hpp"
+#include "node/storage/storage.hpp"
 
-#include "node/block_file.hpp"
+#include "node/files/block_file.hpp"
 
 namespace node {
 
@@ -17,7 +17,7 @@ constexpr std::size_t kUnsavedCheckpoints = 2;
 }  // namespace
 
 Storage::Storage(const Options& options, disk::Disk& disk, chain_store::ChainStore& store,
-                 std::function<void()> on_change, const Logger& log)
+                 std::function<void()> on_change, const logging::Logger& log)
     : home_{options.home},
       store_{store},
       log_{log},
@@ -27,9 +27,9 @@ Storage::Storage(const Options& options, disk::Disk& disk, chain_store::ChainSto
 
 void Storage::append(const engine::StoreBlock& block) {
     const auto trace = [&](const char* event, const char* text) {
-        if (log_.is_enabled(Level::trace))
+        if (log_.is_enabled(logging::Level::trace))
             log_.write(event, std::to_string(block.lines.size()) + text, Json::object(),
-                       Level::trace);
+                       logging::Level::trace);
     };
     store_.append_unsynced(block.height, block.lines);
     if (!block.must_sync) return;
@@ -58,7 +58,7 @@ void Storage::watch_saver() {
     log_.write("saver_stalled",
                "The thread that saves the state hangs. Check that the disk of " + home_ +
                    " answers.",
-               Json::object(), Level::error);
+               Json::object(), logging::Level::error);
 }
 
 StoreResults Storage::take_results() {
@@ -88,7 +88,7 @@ bool Storage::log_repairs() {
             values = Json::object(
                 {{"bytes", repair.bytes}, {"file", home_ + '/' + repair.damaged_copy}});
         log_.write(repair.is_damage ? "damaged" : "repaired", repair.message, std::move(values),
-                   repair.is_damage ? Level::warning : Level::info);
+                   repair.is_damage ? logging::Level::warning : logging::Level::info);
         if (repair.is_damage && !repair.damaged_copy.empty()) ++rewritten_files_;
         has_damage = has_damage || repair.is_damage;
     }

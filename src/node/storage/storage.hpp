@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "engine/event.hpp"
-#include "node/saver.hpp"
-#include "node/stall_watch.hpp"
+#include "node/storage/saver.hpp"
+#include "node/storage/stall_watch.hpp"
 
 namespace node {
 
@@ -17,7 +17,7 @@ class Storage {
     /// The root of `disk` is the data directory.  See Saver for `on_change`.  Requires: the store
     /// was just opened, and outlives this object.
     Storage(const Options& options, disk::Disk& disk, chain_store::ChainStore& store,
-            std::function<void()> on_change, const Logger& log);
+            std::function<void()> on_change, const logging::Logger& log);
 
     /// Returns the block at which the engine starts.  Returns null if none is saved, and from the
     /// second call on.
@@ -44,7 +44,7 @@ class Storage {
 
     std::string home_;
     chain_store::ChainStore& store_;
-    const Logger& log_;
+    const logging::Logger& log_;
     chain::ValidBlockPtr start_;
     base::Height final_;
     /// For each call of `set_final` whose block is not saved: the bytes of the blocks that it

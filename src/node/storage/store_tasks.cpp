@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/store_tasks.hpp"
+#include "node/storage/store_tasks.hpp"
 
 #ifdef JOT_JEMALLOC
 #include <jemalloc/jemalloc.h>
@@ -27,7 +27,7 @@ constexpr std::chrono::seconds kTrimIntervalMin{30};
 }  // namespace
 
 StoreTasks::StoreTasks(const Options& options, disk::Disk& disk, chain_store::ChainStore& store,
-                       const chain::ValidBlock* saved, const Logger& log)
+                       const chain::ValidBlock* saved, const logging::Logger& log)
     : home_{options.home},
       store_{store},
       log_{log},
@@ -74,7 +74,7 @@ void StoreTasks::save_final() {
     const auto final = std::exchange(final_, nullptr);
     const auto height = final->height().value;
     log_.write("saved", "saved the state after block " + std::to_string(height),
-               Json::object({{"height", height}}), Level::trace);
+               Json::object({{"height", height}}), logging::Level::trace);
     while (const auto segment = chain::find_segment(*final, next_segment_)) {
         add_torrents(*segment);
         ++next_segment_;

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "api/node_info.hpp"
-#include "node/disk_space.hpp"
-#include "node/file_checks.hpp"
-#include "node/file_torrents.hpp"
-#include "node/node.hpp"
+#include "api/status/node_info.hpp"
+#include "node/files/file_torrents.hpp"
+#include "node/options.hpp"
+#include "node/storage/disk_space.hpp"
+#include "node/storage/file_checks.hpp"
 
 namespace node {
 
@@ -33,7 +33,7 @@ class StoreTasks {
 
     /// `saved` is the block at which the node starts.  It may be null.
     StoreTasks(const Options& options, disk::Disk& disk, chain_store::ChainStore& store,
-               const chain::ValidBlock* saved, const Logger& log);
+               const chain::ValidBlock* saved, const logging::Logger& log);
 
     void add(chain::ValidBlockPtr final) { final_ = std::move(final); }
     void add(FetchedSegment fetched) { fetched_.push_back(std::move(fetched)); }
@@ -59,7 +59,7 @@ class StoreTasks {
 
     std::string home_;
     chain_store::ChainStore& store_;
-    const Logger& log_;
+    const logging::Logger& log_;
     DiskSpace space_;
     FileChecks checks_;
     std::shared_ptr<const chain::Archive> archive_;  // null until a block is saved

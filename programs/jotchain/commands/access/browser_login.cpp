@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Neither the page nor the node is trusted here: either can send any request.  So the command
 // builds each transaction and certificate itself, from exactly what it has shown to the user.
-#include "programs/jotchain/browser_login.hpp"
+#include "programs/jotchain/commands/access/browser_login.hpp"
 
 #include <poll.h>
 #include <termios.h>
@@ -9,18 +9,20 @@
 
 #include <csignal>
 
-#include "api/browser_sessions.hpp"
+#include "api/access/browser_sessions.hpp"
+#include "certificates/certificate_draft.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/sign_in.hpp"
+#include "client/transactions.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/login_token.hpp"
-#include "programs/jotchain/certificate_draft.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/redirect_file.hpp"
-#include "programs/jotchain/sign_in.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/access/redirect_file.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -168,9 +170,11 @@ Json submit_for_page(const Json::Array& actions, jose::Signer& signer, const std
 /// One yes covers the proof, the credential and the transactions that store it.
 Json certify_for_page(const Json& request, jose::Signer& signer, const std::string& origin,
                       AnswerReader& reader, PageConnection& connection) {
-    CertificateDraft draft{request, origin, connection.credential(), signer.key()};
+    certificates::CertificateDraft draft{request, origin, connection.credential(), signer.key()};
     reader.discard_input();  // only now, because the node decides how long the draft takes
-    draft.show();
+    print("\nThe page wants to issue this certificate:");
+    for (const auto& [name, value] : draft.describe()) print_row("  " + name, value);
+    print(draft.question());
     if (!wait_for_yes(reader, connection))
         throw RefusedError{"The certificate was declined in the terminal."};
     auto result = Json::object();

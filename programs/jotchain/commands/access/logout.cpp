@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/members.hpp"
-#include "programs/jotchain/sign_in.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/client.hpp"
+#include "client/members.hpp"
+#include "client/sign_in.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

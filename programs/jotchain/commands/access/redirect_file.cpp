@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/redirect_file.hpp"
+#include "programs/jotchain/commands/access/redirect_file.hpp"
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -12,7 +12,7 @@
 #include <filesystem>
 #include <vector>
 
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
 
 namespace programs {

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/sign_in.hpp"
+#include "client/client.hpp"
+#include "client/sign_in.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

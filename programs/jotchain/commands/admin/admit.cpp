@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
-#include "api/join_code.hpp"
+#include "api/access/join_code.hpp"
+#include "client/client.hpp"
+#include "client/members.hpp"
+#include "client/sign_in.hpp"
+#include "client/transactions.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/members.hpp"
-#include "programs/jotchain/sign_in.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/open_changes.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/open_changes.hpp"
+#include "client/transactions.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

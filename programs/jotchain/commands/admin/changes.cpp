@@ -4,17 +4,19 @@
 #include <algorithm>
 #include <set>
 
-#include "api/documents.hpp"
+#include "api/records/documents.hpp"
+#include "client/client.hpp"
+#include "client/open_changes.hpp"
+#include "client/transactions.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "ledger/approvals.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/open_changes.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

@@ -9,18 +9,21 @@
 
 #include <algorithm>
 
-#include "api/change_warnings.hpp"
+#include "api/status/change_warnings.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/members.hpp"
+#include "client/records.hpp"
+#include "client/transactions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/params.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/members.hpp"
-#include "programs/jotchain/records.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

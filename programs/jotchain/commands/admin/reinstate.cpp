@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/members.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "client/client.hpp"
+#include "client/members.hpp"
+#include "client/transactions.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/members.hpp"
+#include "client/transactions.hpp"
 #include "ledger/witnesses.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/members.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -3,15 +3,18 @@
 #include <iterator>
 #include <set>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/members.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "client/client.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "client/members.hpp"
+#include "client/transactions.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/contract_source.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

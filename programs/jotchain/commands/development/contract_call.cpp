@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/contract_call.hpp"
+#include "programs/jotchain/commands/development/contract_call.hpp"
 
 #include <fmt/core.h>
 
@@ -9,14 +9,18 @@
 #include <optional>
 
 #include "api/request.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "workbench/private_values.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -34,9 +38,8 @@ class NodeRecords final : public contract::RecordView {
 
   private:
     [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
-        const auto record =
-            programs::find(url_, "/v1/state/" + api::percent_encode(key.collection) + '/' +
-                                     api::percent_encode(key.key));
+        const auto record = client::find(url_, "/v1/state/" + api::percent_encode(key.collection) +
+                                                   '/' + api::percent_encode(key.key));
         return record ? std::optional{base::write_json(*record)} : std::nullopt;
     }
 

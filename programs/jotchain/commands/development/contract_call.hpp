@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
 #include "workbench/trace.hpp"
 
 namespace programs {
@@ -11,7 +11,7 @@ namespace programs {
 // What the commands `contract run` and `contract trace` share.
 
 struct CallOptions {
-    CommonOptions common;
+    client::CommonOptions common;
     std::string file;
     std::string action;
     std::string arguments;      // JSON: the action without its member `action`

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "client/contract_source.hpp"
 #include "lang/disassembler.hpp"
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

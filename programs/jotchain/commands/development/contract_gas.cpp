@@ -5,14 +5,16 @@
 #include <filesystem>
 #include <map>
 
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "workbench/coverage.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 using workbench::CallCost;
 

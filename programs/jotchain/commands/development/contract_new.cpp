@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
 #include "contract/contract.hpp"
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/function_registration.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/sealing.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/client.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "client/sealing.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/development/function_registration.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

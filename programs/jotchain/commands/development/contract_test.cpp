@@ -7,14 +7,16 @@
 #include <limits>
 #include <thread>
 
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "workbench/coverage.hpp"
 #include "workbench/fuzz.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

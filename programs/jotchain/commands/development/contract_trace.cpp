@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/contract_call.hpp"
+#include "programs/jotchain/commands/development/contract_call.hpp"
 
 namespace programs {
 

@@ -4,17 +4,19 @@
 #include <algorithm>
 #include <map>
 
-#include "api/documents.hpp"
+#include "api/records/documents.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/open_changes.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "contracts.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/function_registration.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/open_changes.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/development/function_registration.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

@@ -2,12 +2,15 @@
 #include <fmt/core.h>
 
 #include "api/request.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/client.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

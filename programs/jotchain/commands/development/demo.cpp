@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/demo/demo.hpp"
+#include "programs/jotchain/demo/demo.hpp"
 
-#include "programs/jotchain/command_line.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
 
 namespace programs {
 

@@ -11,22 +11,23 @@
 #include <optional>
 #include <ranges>
 
+#include "client/client.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "client/sealing.hpp"
+#include "client/transactions.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "http/http_client.hpp"
 #include "ledger/tx.hpp"
-#include "node/http_client.hpp"
-#include "node/logger.hpp"
-#include "programs/dev/network.hpp"
-#include "programs/dev/sample.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/sealing.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "log/logger.hpp"
+#include "programs/jotchain/dev/network.hpp"
+#include "programs/jotchain/dev/sample.hpp"
 #include "workbench/testing.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 using Clock = std::chrono::steady_clock;
 
@@ -61,7 +62,7 @@ class DevSession {
   public:
     DevSession(const DevOptions& options, DevNetwork& network)
         : network_{network},
-          log_{options.json ? node::Logger::Style::json : node::Logger::Style::plain},
+          log_{options.json ? logging::Logger::Style::json : logging::Logger::Style::plain},
           signer_{open_wallet(network.common())} {
         for (const auto& file : options.files) files_.push_back({file, read_text(file), {}});
     }
@@ -104,7 +105,7 @@ class DevSession {
     /// because some editors write a file in several steps.
     void poll_files() {
         for (const auto& warning : network_.take_warnings())
-            log_.write("node", warning, Json::object(), node::Level::warning);
+            log_.write("node", warning, Json::object(), logging::Level::warning);
         for (auto& file : files_) {
             std::ifstream in{file.name, std::ios::binary};
             if (!in) continue;  // some editors delete the file before they write the new one
@@ -231,7 +232,7 @@ class DevSession {
     }
 
     DevNetwork& network_;
-    node::Logger log_;
+    logging::Logger log_;
     std::unique_ptr<jose::Signer> signer_;
     std::vector<WatchedFile> files_;
 };
@@ -246,7 +247,7 @@ void run_dev(const DevOptions& options) {
         if (options.sample) session.add_sample();
         session.print_instructions();
         while (!signals.wait(kPollInterval)) session.poll_files();
-    } catch (const node::ConnectionError&) {
+    } catch (const http::ConnectionError&) {
         network.take_warnings(kExitTime);  // if the node has ended, this throws the better message
         throw;
     }

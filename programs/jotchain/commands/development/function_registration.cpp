@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/function_registration.hpp"
+#include "programs/jotchain/commands/development/function_registration.hpp"
 
 #include <fmt/core.h>
 
 #include <utility>
 
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/transactions.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/tx.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

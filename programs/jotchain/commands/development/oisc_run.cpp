@@ -9,13 +9,15 @@
 #include <limits>
 #include <system_error>
 
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
 #include "oisc/classic.hpp"
 #include "oisc/machine.hpp"
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/openapi.hpp"
 
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/completion_scripts.hpp"
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/cli/completion_scripts.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 

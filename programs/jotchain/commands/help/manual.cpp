@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/man_page.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/man_page.hpp"
 
 namespace programs {
 

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/metrics.hpp"
+#include "api/status/metrics.hpp"
 
-#include "node/api_key.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/node_reply.hpp"
-#include "programs/jotchain/sign_in.hpp"
+#include "client/errors.hpp"
+#include "client/node_reply.hpp"
+#include "client/sign_in.hpp"
+#include "node/auth/api_key.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
-#include "node/metrics_tokens.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/home_owner.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/home_owner.hpp"
+#include "node/auth/metrics_tokens.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "store/data_format.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -3,12 +3,14 @@
 #include <ctime>
 #include <filesystem>
 
-#include "node/metrics_tokens.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "node/auth/metrics_tokens.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/metrics_tokens.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/home_owner.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "client/home_owner.hpp"
+#include "node/auth/metrics_tokens.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/background.hpp"
+#include "programs/jotchain/commands/network/background.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -16,13 +16,14 @@ extern "C" {  // glibc 2.36 does not declare these functions as C
 #include <system_error>
 #include <thread>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/client.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
 
 namespace programs {
 
+using namespace client;
 using namespace std::chrono_literals;
 using std::chrono::steady_clock;
 

@@ -3,7 +3,7 @@
 #include <functional>
 #include <string>
 
-#include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
 
 namespace programs {
 
@@ -17,7 +17,7 @@ namespace programs {
 void run_in_background(const std::function<void(std::function<void()> when_ready)>& node);
 
 /// Waits until the node of the data directory has all blocks of its peers, or makes no progress.
-void wait_for_sync(const CommonOptions& common);
+void wait_for_sync(const client::CommonOptions& common);
 
 /// Stops the node of a data directory, and waits until it has ended.  Returns false if none is
 /// running.

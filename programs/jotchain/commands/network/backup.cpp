@@ -1,19 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <filesystem>
-#include <system_error>
 
-#include "node/genesis_file.hpp"
-#include "node/private_file.hpp"
-#include "programs/jotchain/backup_writer.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
-#include "programs/jotchain/output_folder.hpp"
-#include "store/data_dir.hpp"
-#include "store/data_format.hpp"
+#include "backup/backup.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
@@ -23,17 +17,7 @@ struct BackupOptions {
     bool without_segments = false;
 };
 
-void require_keys_or_network(const std::string& home) {
-    std::error_code is_missing;
-    for (const auto& entry : std::filesystem::directory_iterator{home, is_missing})
-        if (entry.path().extension() == ".jwe" || entry.path().filename() == node::kGenesisFile)
-            return;
-    if (is_missing && is_missing != std::errc::no_such_file_or_directory)
-        throw std::system_error{is_missing, home};
-    throw UsageError{home + " has no wallet and no network. Choose a data directory with --home."};
-}
-
-void print_backup(const BackupOptions& options, const BackupResult& result) {
+void print_backup(const BackupOptions& options, const backup::BackupResult& result) {
     const auto& manifest = result.manifest;
     if (options.common.json) {
         const base::Json::Array damaged(result.damaged_files.begin(), result.damaged_files.end());
@@ -56,30 +40,9 @@ void print_backup(const BackupOptions& options, const BackupResult& result) {
         print("Keep the passphrase and the recovery sheet in another place.");
 }
 
-/// From now on, the node counts the deposits for its own key as copies.
-void note_backup_of_data_keys(const std::string& home) {
-    const auto path = home + '/' + node::kBackedUpFile;
-    try {
-        if (!std::filesystem::exists(path)) store::write_file(path, "", 0600);
-    } catch (const std::system_error& error) {
-        print_error(std::string{"warning: The node does not learn of this backup: "} +
-                    error.what());
-    }
-}
-
 void make_backup(const BackupOptions& options) {
     const auto& home = options.common.home;
-    require_keys_or_network(home);
-    store::check_data_format(home);  // a newer program may have files that this one would leave out
-    const auto with_slash = [](const std::string& path) {
-        return (std::filesystem::weakly_canonical(std::filesystem::absolute(path)) / "").string();
-    };
-    if (with_slash(options.folder).starts_with(with_slash(home)))
-        throw UsageError{options.folder + " is inside the data directory, so it would be lost with "
-                                          "it. Choose a directory on another disk."};
-    require_empty_folder(options.folder, {}, "Choose a new directory for each backup.");
-    const auto result = write_backup(home, options.folder, !options.without_segments);
-    if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home);
+    const auto result = backup::back_up(home, options.folder, !options.without_segments);
     print_backup(options, result);
     for (const auto& name : result.damaged_files)
         print_error("error: " + home + '/' + name +

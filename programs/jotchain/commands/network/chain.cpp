@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/client.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

@@ -5,12 +5,14 @@
 #include <optional>
 
 #include "chain/block.hpp"
-#include "node/pinned_block.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "node/files/pinned_block.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

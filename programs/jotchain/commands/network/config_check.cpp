@@ -9,12 +9,13 @@
 #include <iterator>
 
 #include "base/nearest.hpp"
-#include "node/peer_search.hpp"
-#include "programs/jotchain/config_file.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/run_node.hpp"
-#include "programs/jotchain/setting_texts.hpp"
+#include "node/peers/peer_search.hpp"
+#include "programs/jotchain/cli/config_file.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/setting_texts.hpp"
+#include "programs/jotchain/commands/network/run_node.hpp"
+#include "store/config_location.hpp"
 #include "wire/magnet.hpp"
 
 namespace programs {
@@ -73,13 +74,14 @@ std::vector<std::string> find_mistyped_variables(const Configuration& configurat
 std::string describe_unread_service_file(const NodeOptions& options) {
     const auto& file = options.configuration.file;
     if (options.sources.only_command_line || !options.sources.file.empty() ||
-        file == kServiceConfigFile || ::access(kServiceConfigFile, F_OK) != 0)
+        file == store::kServiceConfigFile || ::access(store::kServiceConfigFile, F_OK) != 0)
         return {};
-    if (is_service_home(options.common.home))
-        return fmt::format("{} was not read, because {} has precedence.", kServiceConfigFile, file);
+    if (store::is_service_home(options.common.home))
+        return fmt::format("{} was not read, because {} has precedence.", store::kServiceConfigFile,
+                           file);
     return fmt::format("{} was not read, because it applies only to the service. To check it, run: "
                        "jotchain config check --home {}",
-                       kServiceConfigFile, kServiceHome);
+                       store::kServiceConfigFile, store::kServiceHome);
 }
 
 void print_configuration_json(const Configuration& configuration,

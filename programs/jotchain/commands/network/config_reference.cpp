@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/setting_texts.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/setting_texts.hpp"
 
 namespace programs {
 

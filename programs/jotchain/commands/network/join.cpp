@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/background.hpp"
-#include "programs/jotchain/join_link.hpp"
-#include "programs/jotchain/run_node.hpp"
+#include "client/join_link.hpp"
+#include "programs/jotchain/commands/network/background.hpp"
+#include "programs/jotchain/commands/network/run_node.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,22 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
+#include "client/errors.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "contracts.hpp"
 #include "ledger/tx.hpp"
 #include "ledger/witnesses.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/new_network.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/network/network_options.hpp"
+#include "setup/new_network.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
 
 struct NetworkCreateOptions {
     CommonOptions common;
-    NewNetwork network;                // empty `founder`: the name of the wallet, or "founder"
+    setup::NewNetwork network;         // empty `founder`: the name of the wallet, or "founder"
     std::vector<std::string> wallets;  // FILE[=ROLE,…]
     bool single_admin = false;
 };
@@ -72,7 +76,7 @@ std::string describe(std::size_t witnesses, const FaultTolerance& tolerance) {
 
 void create_network(NetworkCreateOptions options) {
     const auto& common = options.common;
-    refuse_existing_network(common.home);
+    setup::refuse_existing_network(common.home);
     auto& network = options.network;
     auto& wallets = network.wallets;
     for (const auto& wallet : options.wallets) wallets.push_back(wallet_action(wallet));
@@ -94,9 +98,10 @@ void create_network(NetworkCreateOptions options) {
                 jose::parse_jws(*wallet.find("token")->string(), jose::Typ::wallet)->kid);
     const auto admins = count_with_role(wallets, "admin") + 1;       // and the founder
     const auto witnesses = count_with_role(wallets, "witness") + 1;  // and the founder
-    network.prints_blocks = !common.json;
+    network.functions = contract_payloads();
+    if (!common.json) network.report_block = print;
     const auto genesis =
-        write_genesis_file(network, *signer, common.home, store::DataDir{common.home});
+        setup::write_genesis_file(network, *signer, common.home, store::DataDir{common.home});
 
     const auto id = genesis.network.hex();
     const auto tolerance = fault_tolerance(witnesses);

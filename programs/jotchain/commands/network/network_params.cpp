@@ -3,17 +3,20 @@
 
 #include <charconv>
 
-#include "api/change_warnings.hpp"
+#include "api/status/change_warnings.hpp"
 #include "base/nearest.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/open_changes.hpp"
+#include "client/transactions.hpp"
 #include "ledger/limits.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/open_changes.hpp"
-#include "programs/jotchain/transactions.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

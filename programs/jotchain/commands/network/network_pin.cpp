@@ -2,11 +2,14 @@
 #include <fmt/chrono.h>
 #include <fmt/core.h>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/proofs.hpp"
+#include "client/errors.hpp"
+#include "client/proofs.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

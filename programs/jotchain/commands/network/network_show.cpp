@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include "api/node_info.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
+#include "api/status/node_info.hpp"
+#include "client/client.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

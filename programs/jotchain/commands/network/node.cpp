@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/run_node.hpp"
+#include "programs/jotchain/commands/network/run_node.hpp"
 
 namespace programs {
 

@@ -7,16 +7,19 @@
 #include <string>
 #include <thread>
 
-#include "api/time_text.hpp"
-#include "node/clock_jump_file.hpp"
-#include "node/second_copy_file.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "api/status/time_text.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "node/files/clock_jump_file.hpp"
+#include "node/files/second_copy_file.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

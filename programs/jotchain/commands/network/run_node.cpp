@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/run_node.hpp"
+#include "programs/jotchain/commands/network/run_node.hpp"
 
 #include <csignal>
 #include <cstdlib>
@@ -8,18 +8,22 @@
 #include <limits>
 #include <thread>
 
-#include "api/credentials.hpp"
-#include "node/file_versions.hpp"
-#include "node/log_text.hpp"
-#include "programs/jotchain/background.hpp"
-#include "programs/jotchain/backup_manifest.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "api/access/credentials.hpp"
+#include "backup/backup_manifest.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "log/log_text.hpp"
+#include "node/files/file_versions.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/network/background.hpp"
 #include "wallet/random.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
@@ -73,10 +77,11 @@ void run_until_signal(node::Node& node, const wire::Magnet* link) {
 
 /// Makes the error that ends a node the last event of its log.  The message can quote a peer, so it
 /// is escaped like all other events.
-[[noreturn]] void end_with_failure(const std::exception& error, node::Logger::Style style) {
-    node::Logger{style}.write("failed", error.what(), base::Json::object(), node::Level::error);
-    if (!node::is_stderr_in_log())
-        print_error("error: " + node::escape_for_log(node::shorten_for_log(error.what())));
+[[noreturn]] void end_with_failure(const std::exception& error, logging::Logger::Style style) {
+    logging::Logger{style}.write("failed", error.what(), base::Json::object(),
+                                 logging::Level::error);
+    if (!logging::is_stderr_in_log())
+        print_error("error: " + logging::escape_for_log(logging::shorten_for_log(error.what())));
     throw ExitCode{3};
 }
 
@@ -264,18 +269,19 @@ void add_node_options(Command& command, NodeOptions& options) {
     command.begin_settings("Log");
     command
         .add_choice("--log-level LEVEL", node.level,
-                    {{"error", node::Level::error},
-                     {"warning", node::Level::warning},
-                     {"info", node::Level::info},
-                     {"debug", node::Level::debug},
-                     {"trace", node::Level::trace}},
+                    {{"error", logging::Level::error},
+                     {"warning", logging::Level::warning},
+                     {"info", logging::Level::info},
+                     {"debug", logging::Level::debug},
+                     {"trace", logging::Level::trace}},
                     "lowest level of the messages to log: error, warning, info, debug or trace")
         .too_low("With debug or trace, the log grows with each transaction and can fill the disk.")
         .too_high("With error, the log lacks the warnings that come before a failure.");
     command
-        .add_choice("--log-format text|json", node.log,
-                    {{"text", node::Logger::Style::text}, {"json", node::Logger::Style::json}},
-                    "format of the log; --json also selects json")
+        .add_choice(
+            "--log-format text|json", node.log,
+            {{"text", logging::Logger::Style::text}, {"json", logging::Logger::Style::json}},
+            "format of the log; --json also selects json")
         .if_wrong("A log collector that expects a JSON object in each line cannot read text.");
     command.end_settings();
 
@@ -298,18 +304,18 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     const auto& common = options.common;
     check_node_options(options);
     options.node.home = common.home;
-    if (common.json) options.node.log = node::Logger::Style::json;
-    if (options.node.log == node::Logger::Style::text && !options.configuration.file.empty())
+    if (common.json) options.node.log = logging::Logger::Style::json;
+    if (options.node.log == logging::Logger::Style::text && !options.configuration.file.empty())
         print_error("Configuration file: " + options.configuration.file);
 #ifndef __OPTIMIZE__
-    if (options.node.log == node::Logger::Style::text)
+    if (options.node.log == logging::Logger::Style::text)
         print_error("This program is not optimised. For a real network, install the package that "
                     "scripts/package builds.");
 #endif
     // The node in the background has no terminal to ask for the passphrase.
     const bool signs = options.node.mine || options.node.vote;
     if (std::error_code ignored;
-        std::filesystem::exists(common.home + '/' + kManifestFile, ignored))
+        std::filesystem::exists(common.home + '/' + backup::kManifestFile, ignored))
         throw UsageError{common.home + " is a backup, not a data directory. Make a data directory "
                                        "from it with `jotchain restore`."};
     node::refuse_newer_files(common.home);  // opening the keys can change their files

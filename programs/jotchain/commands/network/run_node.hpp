@@ -3,20 +3,20 @@
 #include <optional>
 #include <string>
 
+#include "client/wallets/passphrases.hpp"
 #include "node/node.hpp"
-#include "programs/jotchain/common_options.hpp"
-#include "programs/jotchain/passphrases.hpp"
-#include "programs/jotchain/settings.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/settings.hpp"
 
 namespace programs {
 
 // What the commands `node`, `join` and `setup` share.
 
 struct NodeOptions {
-    CommonOptions common;
+    client::CommonOptions common;
     node::Options node;
-    bool detach = false;    // return when the node is ready; it continues in the background
-    Passphrase passphrase;  // of the wallet, if the user has entered it already
+    bool detach = false;            // return when the node is ready; it continues in the background
+    client::Passphrase passphrase;  // of the wallet, if the user has entered it already
     std::string previous_passphrase_file;
     std::optional<bool> lsd;  // sets `node.lsd` or `node.no_lsd`
     SettingSources sources;

@@ -10,30 +10,34 @@
 #include <utility>
 
 #include "api/json_response.hpp"
+#include "client/errors.hpp"
+#include "client/sealing.hpp"
+#include "client/wallets/key_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "contracts.hpp"
+#include "http/addresses.hpp"
 #include "ledger/tx.hpp"
-#include "node/addresses.hpp"
-#include "programs/jotchain/background.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
-#include "programs/jotchain/new_network.hpp"
-#include "programs/jotchain/recovery_sheet.hpp"
-#include "programs/jotchain/redirect_file.hpp"
-#include "programs/jotchain/run_node.hpp"
-#include "programs/jotchain/sealing.hpp"
-#include "programs/jotchain/setup_server.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/access/redirect_file.hpp"
+#include "programs/jotchain/commands/network/background.hpp"
+#include "programs/jotchain/commands/network/network_options.hpp"
+#include "programs/jotchain/commands/network/run_node.hpp"
+#include "programs/jotchain/commands/wallet/new_wallet.hpp"
+#include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
+#include "setup/new_network.hpp"
+#include "setup/setup_server.hpp"
 #include "wallet/key_file.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
 
 struct SetupOptions {
     NodeOptions node;
-    NewNetwork network;
+    setup::NewNetwork network;
     SheetOptions sheet;
     bool no_open = false;
 };
@@ -51,14 +55,14 @@ UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
 
 /// Adds what the page has sent: {"name": NAME OF THE NETWORK, "token": WALLET TOKEN OF THE ADMIN}.
 /// Throws UsageError.
-NewNetwork read_setup_request(NewNetwork network, const std::string& body) {
+setup::NewNetwork read_setup_request(setup::NewNetwork network, const std::string& body) {
     const auto json = base::parse_json(body);
     if (!json || !base::has_members(*json, {"name", "token"}) || !json->find("name")->string() ||
         !json->find("token")->string())
         throw UsageError{"The body must be a JSON object with the strings name and token."};
     network.name = *json->find("name")->string();
     check_name(network.name);
-    auto roles = find_bundled_reader_roles();
+    auto roles = find_bundled_reader_roles(contract_payloads());
     roles.insert("admin");
     network.wallets = {ledger::register_wallet_action(*json->find("token")->string(),
                                                       {roles.begin(), roles.end()})};
@@ -70,29 +74,30 @@ NewNetwork read_setup_request(NewNetwork network, const std::string& body) {
 /// Returns the origin of the API for other machines, or an empty string if they cannot use it.
 std::string find_public_origin(const node::Options& options) {
     if (!options.api_origins.empty()) return options.api_origins.front();
-    if (node::is_loopback_host(options.api_address)) return {};
+    if (http::is_loopback_host(options.api_address)) return {};
     const auto hosts =
-        options.api_names.empty() ? node::addresses_of(options.api_address) : options.api_names;
+        options.api_names.empty() ? http::addresses_of(options.api_address) : options.api_names;
     return "https://" + hosts.front() + ':' + std::to_string(options.api_port);
 }
 
 /// Returns when a page has created the network, with the function that answers this page.  Starts
 /// `server`, and sets the port and the passphrase for the node.
-node::Respond create_network_in_browser(SetupOptions& options, std::optional<SetupServer>& server) {
+http::Respond create_network_in_browser(SetupOptions& options,
+                                        std::optional<setup::SetupServer>& server) {
     const auto& common = options.node.common;
     auto& settings = options.node.node;
-    refuse_existing_network(common.home);
+    setup::refuse_existing_network(common.home);
     const store::DataDir dir{common.home};
     const auto key = open_or_create_node_wallet(options);
     options.node.passphrase = key.passphrase;
     options.network.founder = wallet_name(common);
     if (options.network.founder.empty()) options.network.founder = "Node 1";
-    options.network.prints_blocks = false;
+    options.network.functions = contract_payloads();
 
     // If the port of the node is in use, the command must fail before it creates the network.
-    const node::HttpServer reservation{
+    const http::HttpServer reservation{
         {.address = "127.0.0.1", .port = settings.api_port},
-        [](const api::Request&, const node::Respond& respond) {
+        [](const api::Request&, const http::Respond& respond) {
             respond(
                 api::problem(404, "Not Found",
                              "This node has no network yet. Open the link of `jotchain setup`."));
@@ -111,8 +116,8 @@ node::Respond create_network_in_browser(SetupOptions& options, std::optional<Set
     for (;;) {
         const auto [body, respond] = server->wait_for_request();
         try {
-            write_genesis_file(read_setup_request(options.network, body), *key.signer, common.home,
-                               dir);
+            setup::write_genesis_file(read_setup_request(options.network, body), *key.signer,
+                                      common.home, dir);
             return respond;
         } catch (const UsageError& error) {
             respond(api::problem(400, "Bad Request", error.what()));
@@ -127,8 +132,8 @@ std::string describe_restart(const NodeOptions& options) {
     const auto& settings = options.node;
     auto text = std::string{program_invocation_name} + " node --mine --home " +
                 options.common.home + " --api-port " + std::to_string(settings.api_port);
-    if (!node::is_loopback_host(settings.api_address)) text += " --api " + settings.api_address;
-    if (!node::is_loopback_host(settings.listen)) text += " --listen " + settings.listen;
+    if (!http::is_loopback_host(settings.api_address)) text += " --api " + settings.api_address;
+    if (!http::is_loopback_host(settings.listen)) text += " --listen " + settings.listen;
     return text;
 }
 
@@ -143,7 +148,7 @@ std::string find_sign_in_link(const NodeOptions& options) {
 /// The page gets the link to the node only when the node listens.  Until then, another user of the
 /// machine could take its port.
 void create_and_run(SetupOptions options, const std::function<void()>& when_ready) {
-    std::optional<SetupServer> server;
+    std::optional<setup::SetupServer> server;
     auto respond = create_network_in_browser(options, server);
     if (!options.node.common.json)
         print("Created the network. To start the node again later, run this command with your "

@@ -9,14 +9,17 @@
 #include <ranges>
 #include <utility>
 
-#include "api/time_text.hpp"
-#include "node/http_client.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "api/status/time_text.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "http/http_client.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -269,7 +272,7 @@ Json request_status(const CommonOptions& common) {
     const auto url = node_url(common);
     try {
         return get(url, "/v1/status");
-    } catch (const node::ConnectionError&) {
+    } catch (const http::ConnectionError&) {
         std::ifstream own{common.home + "/api.url"};
         if (std::string line; !std::getline(own, line) || line != url) throw;
         const auto log = common.home + "/node.log";

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/background.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/network/background.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

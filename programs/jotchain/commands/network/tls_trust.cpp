@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <cctype>
 
-#include "node/certificate_pin.hpp"
-#include "programs/jotchain/command_line.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/errors.hpp"
+#include "http/certificate_pin.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
@@ -26,8 +28,8 @@ void pin_certificate(const TlsTrustOptions& options) {
         throw UsageError{options.fingerprint +
                          " is not a SHA-256 fingerprint, which has 64 hex digits. `jotchain "
                          "status` prints it on the machine of the node."};
-    const auto server = node::pin_name(options.url);
-    node::CertificatePin{server}.set(node::fingerprint_text(*hash));
+    const auto server = http::pin_name(options.url);
+    http::CertificatePin{server}.set(http::fingerprint_text(*hash));
     print("Pinned the certificate of " + server + '.');
 }
 

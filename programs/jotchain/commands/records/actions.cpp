@@ -3,12 +3,14 @@
 
 #include <algorithm>
 
-#include "programs/jotchain/argument_fields.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/io.hpp"
+#include "client/argument_fields.hpp"
+#include "client/client.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

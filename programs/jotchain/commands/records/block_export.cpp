@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <limits>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/sign_in.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/sign_in.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/database_check.hpp"
+#include "programs/jotchain/commands/records/database_check.hpp"
 
 #include <fmt/chrono.h>
 #include <fmt/core.h>
@@ -8,15 +8,17 @@
 #include <optional>
 
 #include "chain/unsigned_proof.hpp"
-#include "node/log_text.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/proofs.hpp"
+#include "log/log_text.hpp"
 #include "postgres/check.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/proofs.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -75,7 +77,7 @@ chain::BlockToken prove_final_block(const std::string& url, const ledger::Checkp
     print(reason);
     if (!hints.empty()) print("These rows differ from their last version in jotchain.versions:");
     for (const auto& [record, kind] : hints)
-        print_row(node::escape_for_log(kind), node::escape_for_log(record));
+        print_row(logging::escape_for_log(kind), logging::escape_for_log(record));
     throw ExitCode{1};
 }
 

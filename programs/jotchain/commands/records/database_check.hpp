@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "programs/jotchain/common_options.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
 
 namespace programs {
 
@@ -16,6 +16,6 @@ struct CheckTrust {
 /// be final, and prints the result.  Neither the database nor the node that supplies the proof is
 /// trusted.  Throws ExitCode if the check fails.
 void check_database(const std::string& database_url, const CheckTrust& trust,
-                    const CommonOptions& common);
+                    const client::CommonOptions& common);
 
 }  // namespace programs

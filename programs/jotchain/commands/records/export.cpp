@@ -6,17 +6,19 @@
 #include <cstdio>
 
 #include "base/invisible.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
 #include "csv/table.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/tables/export_table.hpp"
-#include "programs/tables/private_file.hpp"
-#include "programs/tables/record_comparison.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
+#include "tables/export_table.hpp"
+#include "tables/private_file.hpp"
+#include "tables/record_comparison.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -54,15 +56,15 @@ std::vector<std::string> read_linked_keys(const TableExportOptions& options,
         (links.find(filter.first) ? linking : selection).where.push_back(filter);
     std::vector<std::string> keys;
     RecordReader{options.common, links}.read(linking, [&](const ListedRecord& record) {
-        if (const Json* key = record.value.find(member)) keys.push_back(write_cell(*key));
+        if (const Json* key = record.value.find(member)) keys.push_back(tables::write_cell(*key));
     });
     return keys;
 }
 
-ExportTable read_export_table(const TableExportOptions& options, std::int64_t height) {
+tables::ExportTable read_export_table(const TableExportOptions& options, std::int64_t height) {
     RecordReader reader{options.common,
                         request_collection(node_url(options.common), options.collection)};
-    ExportTable table{reader.collection()};
+    tables::ExportTable table{reader.collection()};
     RecordSelection selection{.where = parse_where_options(options.where), .at = height};
     if (!options.in.empty()) {
         selection.keys = read_linked_keys(options, selection);
@@ -113,7 +115,7 @@ void export_records(const TableExportOptions& options) {
                                     '\n'
                               : table.write_csv(columns, options.separator);
     if (options.out.empty()) return print_export(text, table.has_private_values());
-    write_private_file(options.out, std::string{is_json ? "" : csv::kByteOrderMark} + text);
+    tables::write_private_file(options.out, std::string{is_json ? "" : csv::kByteOrderMark} + text);
     print_error(fmt::format("{} has {} {} as of block {}.", options.out, table.size(),
                             table.size() == 1 ? "record" : "records", height));
 }

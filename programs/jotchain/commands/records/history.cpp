@@ -3,14 +3,16 @@
 
 #include <algorithm>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/record_changes.hpp"
-#include "programs/jotchain/records.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/records.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/records/record_changes.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

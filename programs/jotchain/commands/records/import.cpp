@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/import.hpp"
+#include "tables/import.hpp"
 
 #include <fmt/core.h>
 #include <termios.h>
@@ -9,19 +9,24 @@
 #include <filesystem>
 #include <iostream>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/wallet_files.hpp"
-#include "programs/tables/import_report.hpp"
-#include "programs/tables/private_file.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/records/import_report.hpp"
+#include "tables/private_file.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
 struct TableImportOptions {
     CommonOptions common;
-    ImportSettings settings;
+    tables::ImportSettings settings;
     std::string file;
     std::string result;
     bool yes = false;
@@ -73,7 +78,7 @@ class ImportCommand {
         if (!options_.common.json) report_.print_preview();
         if (!options_.dry_run) save(*signer);
         if (options_.common.json) print_json(report_.to_json());
-        if (report_.count(RowStatus::faulty) > 0) throw ExitCode{1};
+        if (report_.count(tables::RowStatus::faulty) > 0) throw ExitCode{1};
     }
 
   private:
@@ -83,7 +88,7 @@ class ImportCommand {
         if (!options_.common.json) print(line);
     }
     /// The result prints at most one line per second.
-    RowProgress make_progress(const char* verb) const {
+    tables::RowProgress make_progress(const char* verb) const {
         return [this, verb, last = Timer::now()](std::size_t done, std::size_t all) mutable {
             if (done == all || Timer::now() - last < std::chrono::seconds{1}) return;
             last = Timer::now();
@@ -91,9 +96,10 @@ class ImportCommand {
         };
     }
     [[nodiscard]] std::int64_t count_changes() const {
-        return report_.count(RowStatus::added) + report_.count(RowStatus::corrected);
+        return report_.count(tables::RowStatus::added) +
+               report_.count(tables::RowStatus::corrected);
     }
-    void write_result() const { write_private_file(result_, report_.write_result()); }
+    void write_result() const { tables::write_private_file(result_, report_.write_result()); }
 
     void save(jose::Signer& signer) {
         const auto planned = count_changes();
@@ -109,7 +115,7 @@ class ImportCommand {
         }
         write_result();
         if (count_changes() < planned && !options_.common.json)
-            report_.print_rows(RowStatus::faulty);
+            report_.print_rows(tables::RowStatus::faulty);
         say("Result: " + report_.describe_counts() + ". " + result_ + " lists each row.");
     }
     void send(jose::Signer& signer) {
@@ -130,7 +136,7 @@ class ImportCommand {
     const TableImportOptions& options_;
     csv::Table table_;
     std::string result_;
-    Import job_;
+    tables::Import job_;
     ImportReport report_{table_, job_};
 };
 

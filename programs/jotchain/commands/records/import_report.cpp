@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/tables/import_report.hpp"
+#include "programs/jotchain/commands/records/import_report.hpp"
 
 #include <fmt/core.h>
 
@@ -7,25 +7,26 @@
 #include <array>
 #include <utility>
 
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/private_values.hpp"
+#include "client/private_values.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
 
-constexpr std::array kRowStatuses{RowStatus::added, RowStatus::corrected, RowStatus::unchanged,
-                                  RowStatus::faulty};
+constexpr std::array kRowStatuses{tables::RowStatus::added, tables::RowStatus::corrected,
+                                  tables::RowStatus::unchanged, tables::RowStatus::faulty};
 constexpr int kPrintedRowsMax = 20;
 
-const char* describe_row_status(RowStatus status) {
+const char* describe_row_status(tables::RowStatus status) {
     switch (status) {
-        case RowStatus::added: return "new";
-        case RowStatus::corrected: return "corrected";
-        case RowStatus::unchanged: return "unchanged";
-        case RowStatus::faulty: return "faulty";
+        case tables::RowStatus::added: return "new";
+        case tables::RowStatus::corrected: return "corrected";
+        case tables::RowStatus::unchanged: return "unchanged";
+        case tables::RowStatus::faulty: return "faulty";
     }
     std::unreachable();
 }
@@ -41,18 +42,18 @@ std::string describe_changed_value(const Json& value) {
     return has_digests(value) ? "(private)" : base::write_json(value);
 }
 
-void print_value_changes(const ImportRow& row) {
+void print_value_changes(const tables::ImportRow& row) {
     for (const auto& [member, before, after] : row.changes)
         print(fmt::format("    {}: {} becomes {}", member.empty() ? "value" : member,
                           describe_changed_value(before), describe_changed_value(after)));
 }
 
-bool shows_warning(const ImportRow& row) {
+bool shows_warning(const tables::ImportRow& row) {
     return !row.warning.empty() &&
-           (row.status == RowStatus::added || row.status == RowStatus::corrected);
+           (row.status == tables::RowStatus::added || row.status == tables::RowStatus::corrected);
 }
 
-std::vector<std::string> make_result_cells(const ImportRow& row) {
+std::vector<std::string> make_result_cells(const tables::ImportRow& row) {
     const auto& [transaction, action, height] = row.receipt;
     return {std::to_string(row.number),
             row.is_unsaved() ? "unconfirmed" : describe_row_status(row.status),
@@ -65,8 +66,8 @@ std::vector<std::string> make_result_cells(const ImportRow& row) {
 
 }  // namespace
 
-std::int64_t ImportReport::count(RowStatus status) const {
-    return std::ranges::count(job_.rows(), status, &ImportRow::status);
+std::int64_t ImportReport::count(tables::RowStatus status) const {
+    return std::ranges::count(job_.rows(), status, &tables::ImportRow::status);
 }
 
 std::string ImportReport::describe_counts() const {
@@ -85,23 +86,23 @@ void ImportReport::print_preview() const {
     for (std::size_t column = 0; const auto& path : job_.columns().paths())
         print(fmt::format("  {:<20} {}", table_.header[column++],
                           describe_column_field(job_.columns().fields().find(path))));
-    print_rows(RowStatus::corrected);
-    print_rows(RowStatus::faulty);
+    print_rows(tables::RowStatus::corrected);
+    print_rows(tables::RowStatus::faulty);
     print_warnings();
     print("Preview: " + describe_counts() + '.');
 }
 
-void ImportReport::print_rows(RowStatus status) const {
+void ImportReport::print_rows(tables::RowStatus status) const {
     int printed = 0;
     for (const auto& row : job_.rows()) {
         if (row.status != status) continue;
         if (printed == 0) print(fmt::format("These rows are {}:", describe_row_status(status)));
         if (printed == kPrintedRowsMax)
             return print(fmt::format("  and {} more", count(status) - printed));
-        const bool names_record = status != RowStatus::faulty && !row.record.empty();
+        const bool names_record = status != tables::RowStatus::faulty && !row.record.empty();
         print(fmt::format("  row {}: {}{}", row.number, row.note,
                           names_record ? " of " + row.record : ""));
-        if (status == RowStatus::corrected) print_value_changes(row);
+        if (status == tables::RowStatus::corrected) print_value_changes(row);
         ++printed;
     }
 }
@@ -120,7 +121,7 @@ Json ImportReport::to_json() const {
     Json::Array faults;
     Json::Array warnings;
     for (const auto& row : job_.rows()) {
-        if (row.status == RowStatus::faulty)
+        if (row.status == tables::RowStatus::faulty)
             faults.push_back(Json::object({{"message", row.note}, {"row", row.number}}));
         if (shows_warning(row))
             warnings.push_back(Json::object({{"message", row.warning}, {"row", row.number}}));

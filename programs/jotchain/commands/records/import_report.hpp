@@ -2,21 +2,21 @@
 #pragma once
 #include <string>
 
-#include "programs/tables/import.hpp"
+#include "tables/import.hpp"
 
 namespace programs {
 
 /// Describes the current state of an import.
 class ImportReport {
   public:
-    ImportReport(const csv::Table& table, const Import& job) : table_{table}, job_{job} {}
+    ImportReport(const csv::Table& table, const tables::Import& job) : table_{table}, job_{job} {}
 
-    [[nodiscard]] std::int64_t count(RowStatus status) const;
+    [[nodiscard]] std::int64_t count(tables::RowStatus status) const;
     /// Returns, for example, "477 new, 0 corrected, 0 unchanged, 3 faulty".
     [[nodiscard]] std::string describe_counts() const;
     void print_preview() const;
     /// Prints the first rows that have this status, with their notes.
-    void print_rows(RowStatus status) const;
+    void print_rows(tables::RowStatus status) const;
     [[nodiscard]] base::Json to_json() const;
     /// Returns the result file: what became of each row, followed by its cells.
     [[nodiscard]] std::string write_result() const;
@@ -25,7 +25,7 @@ class ImportReport {
     void print_warnings() const;
 
     const csv::Table& table_;
-    const Import& job_;
+    const tables::Import& job_;
 };
 
 }  // namespace programs

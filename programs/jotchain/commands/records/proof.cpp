@@ -4,15 +4,18 @@
 #include <algorithm>
 #include <map>
 
-#include "programs/jotchain/contract_source.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/private_values.hpp"
-#include "programs/jotchain/proofs.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "client/private_values.hpp"
+#include "client/proofs.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/records/proof_output.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

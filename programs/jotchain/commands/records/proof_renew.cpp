@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/proofs.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/errors.hpp"
+#include "client/proofs.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/commands/records/proof_output.hpp"
 #include "store/format_0.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/record_changes.hpp"
+#include "programs/jotchain/commands/records/record_changes.hpp"
 
 #include <algorithm>
 
 #include "contract/contract.hpp"
-#include "programs/jotchain/io.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 

@@ -4,15 +4,17 @@
 #include <filesystem>
 #include <optional>
 
-#include "api/node_info.hpp"
+#include "api/status/node_info.hpp"
+#include "client/errors.hpp"
+#include "client/join_link.hpp"
 #include "postgres/replicator.hpp"
-#include "programs/jotchain/database_check.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/join_link.hpp"
-#include "programs/jotchain/run_node.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/network/run_node.hpp"
+#include "programs/jotchain/commands/records/database_check.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
@@ -25,16 +27,16 @@ struct ReplicateOptions {
     CheckTrust trust;
 };
 
-node::Level log_level_of(postgres::LogLine::Level level) {
+logging::Level log_level_of(postgres::LogLine::Level level) {
     switch (level) {
-        case postgres::LogLine::Level::warning: return node::Level::warning;
-        case postgres::LogLine::Level::info: return node::Level::info;
+        case postgres::LogLine::Level::warning: return logging::Level::warning;
+        case postgres::LogLine::Level::info: return logging::Level::info;
         case postgres::LogLine::Level::debug: break;
     }
-    return node::Level::debug;
+    return logging::Level::debug;
 }
 
-node::ViewObserver start_replicator(const postgres::Options& options, const node::Logger& log) {
+node::ViewObserver start_replicator(const postgres::Options& options, const logging::Logger& log) {
     auto replicator =
         std::make_shared<postgres::Replicator>(options, [&log](postgres::LogLine line) {
             log.write(line.event, line.text, std::move(line.values), log_level_of(line.level));

@@ -9,19 +9,23 @@
 #include <utility>
 
 #include "api/request.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/open_changes.hpp"
+#include "client/private_values.hpp"
+#include "client/sign_in.hpp"
+#include "client/transactions.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
-#include "node/api_key.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/open_changes.hpp"
-#include "programs/jotchain/private_values.hpp"
-#include "programs/jotchain/sign_in.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "node/auth/api_key.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

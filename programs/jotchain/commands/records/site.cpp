@@ -3,14 +3,18 @@
 
 #include <algorithm>
 
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
-#include "programs/site/publication.hpp"
+#include "certificates/publication.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/transactions.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 
@@ -20,8 +24,9 @@ struct SiteOptions {
     bool no_record = false;
 };
 
-void print_publication(const SiteOptions& options, const SiteDirectory& directory,
-                       const Publication::Summary& summary, const std::string& address) {
+void print_publication(const SiteOptions& options, const certificates::SiteDirectory& directory,
+                       const certificates::Publication::Summary& summary,
+                       const std::string& address) {
     for (const auto height : summary.false_pins)
         print_error(
             fmt::format("warning: The pin at height {} is not a final block of this node, and is "
@@ -48,7 +53,7 @@ void print_publication(const SiteOptions& options, const SiteDirectory& director
     print(fmt::format("The web server must show {} at {}/.", options.directory, address));
 }
 
-base::Json::Array list_left_out(const Publication::Summary& summary) {
+base::Json::Array list_left_out(const certificates::Publication::Summary& summary) {
     constexpr std::size_t kLeftOutMax = 50;  // the limit of contracts/certificates.jot
     base::Json::Array ids;
     for (const auto& entry : summary.left_out)
@@ -93,9 +98,11 @@ void publish_site(const SiteOptions& options) {
         throw RefusedError{"The address of the website is not set yet. An admin sets it under "
                            "Certificates in the web application, or with "
                            "`jotchain submit set_certificate_site url=https://… name=ISSUER`."};
-    SiteDirectory directory{options.directory, text_of(get(url, "/v1/network"), "id")};
+    certificates::SiteDirectory directory{options.directory,
+                                          text_of(get(url, "/v1/network"), "id")};
     const auto wallet = options.no_record ? nullptr : open_wallet(options.common);
-    const auto summary = Publication{options.common, wallet.get(), *site, directory}.write();
+    const auto summary =
+        certificates::Publication{options.common, wallet.get(), *site, directory}.write();
     print_publication(options, directory, summary, text_of(*site, "url"));
     if (!summary.undelivered.empty())
         throw RefusedError{"The site is not complete, and no file was deleted. Run this command "

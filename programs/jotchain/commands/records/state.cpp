@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/private_values.hpp"
+#include "client/records.hpp"
 #include "contract/contract.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/private_values.hpp"
-#include "programs/jotchain/records.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

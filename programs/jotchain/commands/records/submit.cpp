@@ -2,20 +2,24 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "client/argument_fields.hpp"
+#include "client/attempt_log.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/private_values.hpp"
+#include "client/sealing.hpp"
+#include "client/transactions.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "ledger/actions.hpp"
-#include "programs/jotchain/argument_fields.hpp"
-#include "programs/jotchain/attempt_log.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/private_values.hpp"
-#include "programs/jotchain/record_changes.hpp"
-#include "programs/jotchain/sealing.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
+#include "programs/jotchain/commands/records/record_changes.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

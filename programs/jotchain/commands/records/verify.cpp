@@ -5,23 +5,26 @@
 #include <algorithm>
 #include <fstream>
 #include <iterator>
-#include <map>
 
-#include "api/request.hpp"
 #include "chain/block.hpp"
 #include "chain/verify.hpp"
+#include "client/clock.hpp"
+#include "client/disclosed_values.hpp"
+#include "client/errors.hpp"
+#include "client/private_values.hpp"
+#include "client/proofs.hpp"
+#include "client/proven_records.hpp"
+#include "client/trusted_blocks.hpp"
+#include "client/user_files.hpp"
 #include "node/verifier_threads.hpp"
-#include "programs/jotchain/disclosed_values.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/private_values.hpp"
-#include "programs/jotchain/proofs.hpp"
-#include "programs/jotchain/records.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "store/format_0.hpp"
-#include "wire/magnet.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {
@@ -35,12 +38,6 @@ struct VerifyOptions {
     std::string pin;      // HEIGHT.ID
     std::string trust;    // file
     std::string node;     // address; empty: do not ask a node
-};
-
-/// The blocks whose ids the user trusts.
-struct TrustedBlocks {
-    std::optional<base::NetworkId> network;  // block 0
-    std::optional<ledger::Checkpoint> pin;
 };
 
 std::string utc(base::Time time) {
@@ -60,26 +57,6 @@ std::string utc(base::Time time) {
     throw ExitCode{1};
 }
 
-TrustedBlocks read_trust_file(const std::string& file) {
-    const auto trust = chain::parse_network_trust(read_text(file));
-    if (!trust)
-        throw UsageError{file + " is not a trust file. `jotchain network trust` writes one."};
-    return {trust->network, trust->pin};
-}
-
-TrustedBlocks read_link(const std::string& link) {
-    const auto magnet = wire::parse_magnet(link);
-    if (!magnet) throw UsageError{RefusedError{base::Refusal{magnet.fault()}}.what()};
-    TrustedBlocks trusted{magnet->network, std::nullopt};
-    if (magnet->final && magnet->final->height.value > 0)
-        trusted.pin = {magnet->final->height, magnet->final->id};
-    if (!trusted.network && !trusted.pin)
-        throw UsageError{
-            "This link does not contain the id of the network. `jotchain network link` prints one "
-            "that does."};
-    return trusted;
-}
-
 /// Without any of the options, returns the network of the data directory, if there is one.
 TrustedBlocks read_trusted_blocks(const VerifyOptions& options) {
     if (!options.trust.empty()) return read_trust_file(options.trust);
@@ -95,43 +72,6 @@ TrustedBlocks read_trusted_blocks(const VerifyOptions& options) {
     return trusted;
 }
 
-constexpr const char* kHowToTrust =
-    "Pass the id of your network with --network, or a block that it has published with --pin.";
-
-/// Says why a valid proof proves nothing to this user.  Returns an empty text if it does.
-std::string explain_distrust(const chain::CheckedProof& proof, const TrustedBlocks& trusted) {
-    const auto height = proof.start.height;
-    if (!trusted.network && !trusted.pin)
-        return std::string{"it is not known which network you trust. Anyone can create such a "
-                           "proof in a network of their own. "} +
-               kHowToTrust;
-    if (trusted.network) {
-        if (proof.proof.network != *trusted.network)
-            return fmt::format("the proof is for the network {}, not {}.",
-                               proof.proof.network.hex(), trusted.network->hex());
-        if (chain::is_trusted(proof, {*trusted.network, trusted.pin})) return {};
-    } else if (proof.start == *trusted.pin) {
-        return {};
-    }
-    if (trusted.pin && height == trusted.pin->height)
-        return fmt::format(
-            "the proof begins with a different block {} from the one that you trust.",
-            height.value);
-    if (height.value == 0)
-        return "the proof begins with block 0, whose id is the id of the network. Pass the id of "
-               "your network with --network.";
-    return fmt::format(
-        "the proof begins with block {}. Look up which id the network has published for this "
-        "block, and pass it with --pin {}.ID.",
-        height.value, height.value);
-}
-
-/// Returns false if the signer of the proof can have written any network id into it: a proof that
-/// begins with a pinned block and has no votes.
-bool is_network_proven(const chain::CheckedProof& proof, const TrustedBlocks& trusted) {
-    return trusted.network || proof.start.height.value == 0 || !proof.proof.steps.empty();
-}
-
 /// What the user must rely on to believe a verified proof.
 std::string describe_basis(const chain::CheckedProof& proof) {
     const auto height = proof.start.height.value;
@@ -141,28 +81,6 @@ std::string describe_basis(const chain::CheckedProof& proof) {
                 ? ""
                 : fmt::format(", and the votes of the witnesses up to block {}",
                               proof.final.header.height.value));
-}
-
-/// Percent-encodes everything but visible ASCII.  Otherwise a key with an invisible character or a
-/// letter of another alphabet would look like the key of an existing record.
-std::string visible(const std::string& name) {
-    std::string text;
-    for (const char& c : name)
-        text += c > 0x20 && c < 0x7f && c != '%' ? std::string{c} : api::percent_encode({&c, 1});
-    return text;
-}
-
-/// The records of a proof by name.  Empty if the proof shows the result of a transaction.
-///
-/// Anyone can prove that a record with a strange key does not exist.
-std::map<std::string, const chain::RecordProof*> records_of(const chain::Proof& proof) {
-    std::map<std::string, const chain::RecordProof*> by_name;
-    if (const auto* records = std::get_if<std::vector<chain::RecordProof>>(&proof.facts))
-        for (const auto& record : *records) {
-            const auto name = record_name(record.key);
-            by_name[record.text ? name : visible(name)] = &record;
-        }
-    return by_name;
 }
 
 void print_facts(const chain::CheckedProof& proof, const DisclosedValues& disclosed) {
@@ -184,47 +102,6 @@ void print_facts(const chain::CheckedProof& proof, const DisclosedValues& disclo
     if (absent > 0) print(fmt::format("The ledger did not contain these records after {}:", block));
     for (const auto& [name, record] : records)
         if (!record->text) print("  " + name);
-}
-
-/// Throws RefusedError if the node cannot know whether a record has changed after block `height`.
-void check_node(const std::string& url, const base::NetworkId& network, std::int64_t height) {
-    if (text_of(get(url, "/v1/network"), "id") != network.hex())
-        throw RefusedError{"The node " + url + " belongs to another network."};
-    if (const auto head = number_of(get(url, "/v1/status"), "height"); head < height)
-        throw RefusedError{
-            fmt::format("The node {} has only blocks up to {}. Try again later.", url, head)};
-}
-
-/// Asks a node for the newest version of the record after block `height`.  Returns null if the
-/// record has not changed since.
-Json find_newer_version(const std::string& url, const ledger::RecordKey& key, std::int64_t height) {
-    const auto page = get(url, record_path("/v1/history", key) + "?limit=1");
-    const auto& versions = list_of(page, "versions");
-    return !versions.empty() && number_of(versions[0], "height") > height ? versions[0] : Json{};
-}
-
-/// Returns the value of the record after block `height` as the node knows it, or null.
-Json find_value(const std::string& url, const ledger::RecordKey& key, std::int64_t height) {
-    CommonOptions common;
-    common.node_url = url;
-    RecordReader reader{common, {key.collection}};
-    reader.skip_private_values();
-    Json value;
-    reader.read({.keys = {key.key}, .at = height},
-                [&value](ListedRecord record) { value = std::move(record.stored); });
-    return value;
-}
-
-/// A forged trust file can lead to a forged block.  Returns the name of a record of which the node
-/// knows another value in this block, or an empty text.
-std::string find_contradiction(const std::string& url, const chain::CheckedProof& proof) {
-    const auto height = proof.block.header.height.value;
-    check_node(url, proof.proof.network, height);
-    for (const auto& [name, record] : records_of(proof.proof)) {
-        const auto proven = record->text ? *base::parse_json(*record->text) : Json{};
-        if (find_value(url, record->key, height) != proven) return name;
-    }
-    return {};
 }
 
 std::string describe_change(const std::string& url, const std::string& name, const Json& version) {
@@ -307,24 +184,6 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
     if (is_network_proven(*proof, trusted)) result.set("network", proof->proof.network.hex());
     if (!options.node.empty()) result.set("changes", compare_with_node(options, *proof));
     if (options.common.json) print_json(result);
-}
-
-/// Says why valid blocks may be of a different network from that of the user.  Returns an empty
-/// text if they are of this network.
-std::string explain_foreign_blocks(const chain::ValidBlock& tip, const TrustedBlocks& trusted) {
-    const auto network = tip.network.hex();
-    if (trusted.network && tip.network != *trusted.network)
-        return "the blocks are of network " + network + ", not of " + trusted.network->hex() + '.';
-    const bool reaches_pin =
-        trusted.pin && trusted.pin->height.value >= 0 && trusted.pin->height <= tip.height();
-    if (reaches_pin && tip.id_at(trusted.pin->height) != trusted.pin->id)
-        return fmt::format("the file contains a different block {} from the one that you trust.",
-                           trusted.pin->height.value);
-    if (trusted.network || reaches_pin) return {};
-    return fmt::format("the {} blocks are valid, but it is not known whether their network, {}, is "
-                       "yours. {}",
-                       tip.height().value + 1, network,
-                       trusted.pin ? "They end below the block that you trust." : kHowToTrust);
 }
 
 /// The process ends soon, and the kernel frees a large state faster than its destructors do.

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/passphrase_change.hpp"
+#include "programs/jotchain/commands/wallet/passphrase_change.hpp"
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/wallet/new_wallet.hpp"
 #include "wallet/hsm_signer.hpp"
 #include "wallet/key_file.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace fs = std::filesystem;
 

@@ -4,14 +4,14 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/recovery_sheet.hpp"
+#include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 
 namespace programs {
 
 // What the commands `wallet passwd` and `wallet recover` share.
 
 struct PassphraseChangeOptions {
-    CommonOptions common;
+    client::CommonOptions common;
     std::string new_passphrase_file;
     std::string generated_file;
     SheetOptions sheet;
@@ -19,12 +19,12 @@ struct PassphraseChangeOptions {
 void add_passphrase_change_options(Command& command, PassphraseChangeOptions& options);
 
 /// Returns the encrypted files that belong to the wallet.  Throws UsageError if there are none.
-std::vector<std::filesystem::path> find_encrypted_files(const CommonOptions& common);
+std::vector<std::filesystem::path> find_encrypted_files(const client::CommonOptions& common);
 
 /// Gives these files a new passphrase and a new recovery sheet in one step, and prints the result.
 /// `opened` is the first of them.
 void change_passphrase(const PassphraseChangeOptions& options,
                        const std::vector<std::filesystem::path>& paths,
-                       const DecryptedFile& opened);
+                       const client::DecryptedFile& opened);
 
 }  // namespace programs

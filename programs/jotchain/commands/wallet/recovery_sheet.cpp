@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/recovery_sheet.hpp"
+#include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 
 #include <unistd.h>
 
@@ -8,14 +8,17 @@
 #include <ctime>
 
 #include "base/invisible.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/recovery_code.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace fs = std::filesystem;
 
@@ -48,13 +51,6 @@ void refuse_sheet_for_hsm(const SheetOptions& options) {
     if (!options.file.empty())
         throw UsageError{"A key in an HSM has no passphrase, so it gets no recovery sheet. "
                          "`jotchain wallet passwd` prints one for private.jwe."};
-}
-
-fs::path recovery_path(const fs::path& key_file) {
-    const auto name = key_file.filename();
-    const bool follows_wallet = name == kDataKeysFile || name == kPreviousKeyFile;
-    return key_file.parent_path() /
-           (follows_wallet ? std::string{"wallet"} : name.stem().string()).append(kRecoverySuffix);
 }
 
 RecoverySheet::RecoverySheet(const SheetOptions& options, const fs::path& key_file)

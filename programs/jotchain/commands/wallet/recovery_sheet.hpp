@@ -2,14 +2,12 @@
 #pragma once
 #include <filesystem>
 #include <string>
-#include <string_view>
 
-#include "programs/jotchain/passphrases.hpp"
+#include "client/wallets/passphrases.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
 #include "wallet/replace_files.hpp"
 
 namespace programs {
-
-inline constexpr std::string_view kRecoverySuffix = ".recovery.jwe";
 
 /// Where the recovery sheet goes.  By default, that is stderr: scripts read stdout, and may publish
 /// it, because it has only the public key.
@@ -20,9 +18,6 @@ struct SheetOptions {
 void add_sheet_options(Command& command, SheetOptions& options);
 /// Throws UsageError if the user expects a sheet in a file.
 void refuse_sheet_for_hsm(const SheetOptions& options);
-
-/// Returns the file in which a recovery code finds the passphrase of this key file.
-std::filesystem::path recovery_path(const std::filesystem::path& key_file);
 
 /// A new recovery code for a passphrase.
 class RecoverySheet {
@@ -36,11 +31,11 @@ class RecoverySheet {
 
     /// The change that makes this sheet valid, and the old one invalid.  With --no-recovery-sheet,
     /// it deletes the recovery file.
-    [[nodiscard]] wallet::Replacement make_replacement(const Passphrase& passphrase) const;
+    [[nodiscard]] wallet::Replacement make_replacement(const client::Passphrase& passphrase) const;
     /// Call this when the replacement is on the disk.
     void print();
     /// Does both, for a new wallet.
-    void save_and_print(const Passphrase& passphrase);
+    void save_and_print(const client::Passphrase& passphrase);
 
   private:
     [[nodiscard]] std::string make_text() const;

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 #include "wallet/file.hpp"
 #include "wallet/hsm_signer.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/private_key.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <system_error>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
-#include "programs/jotchain/recovery_sheet.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/wallet/new_wallet.hpp"
+#include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/private_key.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

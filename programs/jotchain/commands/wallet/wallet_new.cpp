@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
-#include "programs/jotchain/recovery_sheet.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/key_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/wallet/new_wallet.hpp"
+#include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 #include "wallet/key_file.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/passphrase_change.hpp"
+#include "programs/jotchain/commands/wallet/passphrase_change.hpp"
 #include "wallet/key_file.hpp"
 
 namespace programs {
+
+using namespace client;
 
 void add_wallet_passwd(CommandLine& line) {
     auto& command = line.add(

@@ -3,14 +3,17 @@
 
 #include <filesystem>
 
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/passphrase_change.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/wallet/passphrase_change.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/passphrase.hpp"
 #include "wallet/recovery_code.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

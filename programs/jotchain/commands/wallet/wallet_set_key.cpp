@@ -3,22 +3,26 @@
 #include <optional>
 #include <utility>
 
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/members.hpp"
+#include "client/transactions.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/key_files.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
-#include "node/vote_store.hpp"
-#include "programs/jotchain/background.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/key_files.hpp"
-#include "programs/jotchain/members.hpp"
-#include "programs/jotchain/recovery_sheet.hpp"
-#include "programs/jotchain/transactions.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "node/files/vote_store.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
+#include "programs/jotchain/commands/network/background.hpp"
+#include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/replace_files.hpp"
 
 namespace programs {
 
+using namespace client;
 using base::Json;
 
 namespace {

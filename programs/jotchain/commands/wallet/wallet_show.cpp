@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/join_code.hpp"
-#include "programs/jotchain/client.hpp"
-#include "programs/jotchain/errors.hpp"
-#include "programs/jotchain/io.hpp"
-#include "programs/jotchain/wallet_files.hpp"
+#include "api/access/join_code.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
+
+using namespace client;
 
 namespace {
 

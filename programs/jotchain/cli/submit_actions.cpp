@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/cli/submit_actions.hpp"
+
+#include <fmt/core.h>
+#include <chrono>
+#include <utility>
+
+#include "client/client.hpp"
+#include "client/open_changes.hpp"
+#include "client/transactions.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/io.hpp"
+
+namespace programs {
+
+using namespace client;
+using base::Json;
+using std::chrono::steady_clock;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// Says where the private values of a transaction are.
+const char* describe_private_copies(const Json& transaction) {
+    return text_of(transaction, "private") == "saved"
+               ? "private values: saved on a second node"
+               : "private values: only on this node so far; see `jotchain status`";
+}
+
+}  // namespace
+
+bool submit_actions(const CommonOptions& common, std::vector<Json> actions,
+                    const WaitOptions& options, const std::string& idempotency_key) {
+    (void)node_url(common);  // if there is no node, do not ask for the passphrase
+    return submit_actions(common, *open_wallet(common), std::move(actions), options,
+                          idempotency_key);
+}
+
+bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vector<Json> actions,
+                    const WaitOptions& options, const std::string& idempotency_key) {
+    const auto url = node_url(common);
+    const auto submitted = submit_or_propose(signer, url, std::move(actions), {}, idempotency_key);
+    const auto& id = submitted.id;
+    if (!common.json) print("accepted " + id);
+    if (options.no_wait) {
+        if (common.json)
+            print_json(submitted.answer);
+        else if (submitted.is_proposal)
+            print("Proposed. More than one admin must approve: jotchain approve " + id);
+        else if (submitted.answer.find("private"))  // stdout ends with the id, for scripts
+            print_error(describe_private_copies(submitted.answer));
+        return false;
+    }
+    const auto begin = steady_clock::now();
+    const auto elapsed = [begin] {
+        return std::to_string((steady_clock::now() - begin) / 1s) + " s";
+    };
+    auto found = wait_for_block(url, id, options.block_seconds);
+    if (!common.json) {
+        print("in block " + std::to_string(number_of(found, "height")) + " after " + elapsed());
+        for (const Json& event : list_of(member_of(found, "receipt"), "events"))
+            print(text_of(event, "text") + ": " + base::write_json(member_of(event, "data")));
+        if (submitted.answer.find("private"))
+            print(describe_private_copies(found.find("private") ? found : submitted.answer));
+    }
+    if (options.final) {
+        found = wait_until_final(url, found, options.final_seconds, common.json ? nullptr : print);
+        if (!common.json) print("final after " + elapsed());
+    }
+    if (submitted.is_proposal) return report_change(url, id, "Proposed.", common.json);
+    if (common.json) print_json(found);
+    return true;
+}
+
+bool report_change(const std::string& url, const std::string& id, const std::string& done,
+                   bool json) {
+    const OpenChanges changes{url};
+    const auto* open = changes.find(id);
+    if (json) {
+        auto result = Json::object({{"applied", open == nullptr}, {"id", id}});
+        if (open != nullptr) {
+            const auto count = changes.count_approvals(*open);
+            result.set("approvals", static_cast<std::int64_t>(count.approved));
+            result.set("needed", static_cast<std::int64_t>(count.needed));
+        }
+        print_json(result);
+    } else {
+        if (open != nullptr && open->approvals.size() == 1) {  // the proposer has not read it yet
+            for (const auto& sentence : changes.describe(*open)) print("  " + sentence);
+            for (const Json& warning : changes.list_warnings(*open))
+                if (warning.find("wallet") == nullptr) print(format_warning(warning));
+        }
+        print(done + ' ' +
+              (open == nullptr ? "The change was applied." : changes.describe_approvals(*open)));
+        const auto rules = get(url, "/v1/state/params");
+        if (const Json* next = rules.find("next"); open == nullptr && next != nullptr)
+            print(fmt::format("New parameters of the network apply from block {} on.",
+                              number_of(*next, "from")));
+    }
+    return open == nullptr;
+}
+
+}  // namespace programs

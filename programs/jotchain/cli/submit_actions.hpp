@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "client/common_options.hpp"
+#include "jose/jws.hpp"
+
+namespace programs {
+
+/// How long a command waits after it has submitted a transaction.
+struct WaitOptions {
+    bool no_wait = false;
+    int block_seconds = 60;  // until it is in a block
+    bool final = false;      // wait until the block is final, too
+    int final_seconds = 600;
+};
+
+/// Submits the actions, waits as the options say, and prints the result.  Returns true if they were
+/// applied, and false if other admins must approve them first or if it has not waited.
+bool submit_actions(const client::CommonOptions& common, jose::Signer& signer,
+                    std::vector<base::Json> actions, const WaitOptions& options = {},
+                    const std::string& idempotency_key = {});
+
+/// Does the same with the wallet that the options name.
+bool submit_actions(const client::CommonOptions& common, std::vector<base::Json> actions,
+                    const WaitOptions& options = {}, const std::string& idempotency_key = {});
+
+/// Tells the user whether the change was applied by now, or who must still approve it.  With
+/// `json`, prints {"applied", "id"}, and also "approvals" and "needed" if it is open.  `done` says
+/// what has just happened, for example "Proposed.".  Returns true if it was applied.
+bool report_change(const std::string& url, const std::string& id, const std::string& done,
+                   bool json);
+
+}  // namespace programs

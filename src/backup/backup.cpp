@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/backup.hpp"
+
+#include <filesystem>
+#include <system_error>
+
+#include "backup/output_folder.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "log/notes.hpp"
+#include "node/files/genesis_file.hpp"
+#include "node/files/private_file.hpp"
+#include "store/data_dir.hpp"
+#include "store/data_format.hpp"
+
+namespace backup {
+
+using namespace client;
+
+namespace {
+
+void require_keys_or_network(const std::string& home) {
+    std::error_code is_missing;
+    for (const auto& entry : std::filesystem::directory_iterator{home, is_missing})
+        if (entry.path().extension() == ".jwe" || entry.path().filename() == node::kGenesisFile)
+            return;
+    if (is_missing && is_missing != std::errc::no_such_file_or_directory)
+        throw std::system_error{is_missing, home};
+    throw UsageError{home + " has no wallet and no network. Choose a data directory with --home."};
+}
+
+/// From now on, the node counts the deposits for its own key as copies.
+void note_backup_of_data_keys(const std::string& home) {
+    const auto path = home + '/' + node::kBackedUpFile;
+    try {
+        if (!std::filesystem::exists(path)) store::write_file(path, "", 0600);
+    } catch (const std::system_error& error) {
+        logging::write_note(std::string{"warning: The node does not learn of this backup: "} +
+                            error.what());
+    }
+}
+
+}  // namespace
+
+BackupResult back_up(const std::string& home, const std::string& folder, bool with_segments) {
+    require_keys_or_network(home);
+    store::check_data_format(home);  // a newer program may have files that this one would leave out
+    const auto with_slash = [](const std::string& path) {
+        return (std::filesystem::weakly_canonical(std::filesystem::absolute(path)) / "").string();
+    };
+    if (with_slash(folder).starts_with(with_slash(home)))
+        throw UsageError{folder + " is inside the data directory, so it would be lost with "
+                                  "it. Choose a directory on another disk."};
+    require_empty_folder(folder, {}, "Choose a new directory for each backup.");
+    auto result = write_backup(home, folder, with_segments);
+    if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home);
+    return result;
+}
+
+}  // namespace backup

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/restore.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <filesystem>
+
+#include "backup/output_folder.hpp"
+#include "base/blocks_file.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/key_files.hpp"
+#include "node/files/genesis_file.hpp"
+#include "node/files/private_file.hpp"
+#include "node/files/restore_mark.hpp"
+#include "store/system_disk.hpp"
+
+namespace backup {
+
+using namespace client;
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// The files wait in this folder of the data directory until all of them are checked.
+constexpr const char* kRestoreFolder = "restore.new";
+
+/// Copies a file of the backup.  It checks the copy, because the original can change meanwhile.
+void restore_file(const std::string& folder, const BackupFile& listed, OutputFolder& output) {
+    const auto path = fs::path{folder} / listed.name;
+    const auto refuse = [&](const char* problem) {
+        return RefusedError{path.string() + problem +
+                            ". Nothing was restored. Use another backup."};
+    };
+    const auto status = fs::symlink_status(path);
+    if (!fs::exists(status)) throw refuse(" is missing");
+    // A link could make root copy a secret file, and a pipe would never end.
+    if (!fs::is_regular_file(status) ||
+        (listed.name.contains('/') && fs::is_symlink(path.parent_path())))
+        throw refuse(" is not a regular file");
+    const wallet::File file{path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK};
+    const auto copy = output.copy(listed.name, file, listed.bytes + 1);
+    if (copy.bytes != listed.bytes || copy.sha256 != listed.sha256)
+        throw refuse(" does not match its checksum");
+}
+
+/// Lets a service use the files that root has restored into its directory.
+void give_files_to_owner(const std::string& home) {
+    struct stat owner {};
+    if (geteuid() != 0) return;
+    if (stat(home.c_str(), &owner) != 0) store::throw_errno(home);
+    for (const auto& entry : fs::recursive_directory_iterator{home})
+        if (lchown(entry.path().c_str(), owner.st_uid, owner.st_gid) != 0)
+            store::throw_errno(entry.path());
+}
+
+/// A node cannot start without the genesis file or the segments, so these two come last.
+void move_restored_files(const std::string& home) {
+    store::SystemDisk disk{home};
+    const auto move = [&](const std::string& name) {
+        if (const auto from = disk::join(kRestoreFolder, name); disk.exists(from))
+            disk.rename(from, name);
+        disk.sync_folder("");
+    };
+    for (const auto& name : disk.list(kRestoreFolder))
+        if (name != "segments" && name != node::kGenesisFile) move(name);
+    move("segments");
+    move(node::kGenesisFile);
+    disk.remove(kRestoreFolder);
+}
+
+}  // namespace
+
+void require_empty_home(const std::string& home) {
+    require_empty_folder(home, {"lock", "format_version", kRestoreFolder},
+                         "A restore never overwrites files. Move the directory away, or choose "
+                         "another one with --home.");
+}
+
+void restore_files(const std::string& folder, const BackupManifest& manifest,
+                   const std::string& home, bool has_node_wallet) {
+    const store::DataDir dir{home};
+    require_empty_home(home);  // again, now that no node can start
+    fs::remove_all(fs::path{home} / kRestoreFolder);
+    if (const auto free = fs::space(home).available;
+        free < static_cast<std::uintmax_t>(manifest.total_bytes()))
+        throw RefusedError{"The backup has " + std::to_string(manifest.total_bytes() >> 20) +
+                           " MiB, but " + home + " has only " + std::to_string(free >> 20) +
+                           " MiB of free space."};
+    OutputFolder output{fs::path{home} / kRestoreFolder};
+    for (const auto& file : manifest.files) restore_file(folder, file, output);
+    // The height 0 makes the first start look for a gap, and wait for the blocks in it.
+    if (!manifest.has_all_blocks && !manifest.contains("missing_blocks"))
+        output.write("missing_blocks", [](const wallet::File& file) {
+            wallet::write_all(file, "0 segments/" + base::segment_name(0) + '\n');
+        });
+    output.sync();
+    if (has_node_wallet) node::write_restore_mark(dir, {});
+    if (manifest.contains(kDataKeysFile)) dir.write_file(node::kBackedUpFile, "", 0600);
+    output.keep();
+    move_restored_files(home);
+    give_files_to_owner(home);
+}
+
+}  // namespace backup

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+
+#include "backup/backup_manifest.hpp"
+
+namespace backup {
+
+/// Throws UsageError unless a restore can use this data directory.
+void require_empty_home(const std::string& home);
+
+/// Makes the data directory `home` from the backup in `folder`.  Throws RefusedError, and has
+/// restored nothing, if a file is missing or does not match the manifest.
+///
+/// With `has_node_wallet`, the node will look for the earlier votes of its wallet before it votes.
+void restore_files(const std::string& folder, const BackupManifest& manifest,
+                   const std::string& home, bool has_node_wallet);
+
+}  // namespace backup

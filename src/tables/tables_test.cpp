@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "client/errors.hpp"
+#include "tables/columns.hpp"
+#include "tables/export_table.hpp"
+#include "tables/import_journal.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace tables {
+
+namespace {
+
+using testing::ElementsAre;
+
+client::ArgumentFields book_fields() {
+    return {"add_book", *base::parse_json(R"({"additionalProperties":false,"properties":{
+        "id":{"maxLength":8,"type":"string"},"pages":{"minimum":1,"type":"integer"}},
+        "required":["id","pages"],"type":"object"})")};
+}
+
+TEST(ImportColumns, match_headers_by_name_and_convert_the_cells) {
+    const ImportColumns columns{book_fields(), {"Pages", "shelf", "ID"}, {}};
+    EXPECT_THAT(columns.paths(), ElementsAre("pages", "", "id"));
+    EXPECT_EQ(base::write_json(columns.read({2, {"120", "A", "007"}}).action),
+              R"({"action":"add_book","id":"007","pages":120})");
+    EXPECT_EQ(columns.read({3, {"many", "A", "008"}}).status, RowStatus::faulty);
+}
+
+TEST(ImportColumns, need_a_column_for_each_required_field) {
+    EXPECT_THROW((ImportColumns{book_fields(), {"id", "length"}, {}}), client::UsageError);
+    const ImportColumns mapped{book_fields(), {"id", "length"}, {"length=pages"}};
+    EXPECT_THAT(mapped.paths(), ElementsAre("id", "pages"));
+}
+
+TEST(ImportJournal, tells_the_next_run_which_rows_were_sent) {
+    const TemporaryFolder folder;
+    const auto transaction = base::hex(base::sha256("transaction"));
+    ImportRow sent;
+    sent.fingerprint = base::hex(base::sha256("sent"));
+    ImportRow other;
+    other.fingerprint = base::hex(base::sha256("other"));
+    {
+        ImportJournal journal{folder / "journal", true};
+        journal.add(transaction, {&sent});
+        EXPECT_THROW((ImportJournal{folder / "journal", true}), client::UsageError);
+    }
+    const ImportJournal journal{folder / "journal", false};
+    EXPECT_THAT(journal.find(sent),
+                ElementsAre(testing::Field(&RowReceipt::transaction, transaction)));
+    EXPECT_THAT(journal.find(other), testing::IsEmpty());
+}
+
+TEST(ExportTable, leaves_out_what_the_user_may_not_read_and_writes_no_formula) {
+    const auto value =
+        *base::parse_json(R"({"id":"B1","place":{"shelf":"=A1"},"reader":{"...":"private"}})");
+    ExportTable table{{"books"}};
+    table.add({"B1", value, value});
+    EXPECT_EQ(table.write_csv(table.choose_columns({}), ','), "id,place.shelf\r\nB1,'=A1\r\n");
+    EXPECT_THROW((void)table.choose_columns({"reader"}), client::RefusedError);
+}
+
+}  // namespace
+
+}  // namespace tables
