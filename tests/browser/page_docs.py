@@ -75,7 +75,7 @@ follow("nav a[href='/docs']", "Documentation")
 follow("main a[href='/docs/README.md']", "jotchain")
 assert tab.each("img", "e.naturalWidth > 0") == [True]
 tab.open(f"{node.api}/docs/FINALITY.md")
-wait_for("the redirect", lambda: f"{node.api}/docs/CONSENSUS.md" in tab.requested())
+wait_for("the redirect", lambda: tab.call("Target.getTargetInfo")["targetInfo"]["url"].endswith("/docs/CONSENSUS.md"))
 tab.wait("the new page", "location.pathname === '/docs/CONSENSUS.md' && document.readyState === 'complete'")
 assert not tab.complaints(), tab.complaints()
 assert all(url.startswith((node.api, "data:")) for url in tab.requested()), tab.requested()
