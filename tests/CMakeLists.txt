@@ -13,6 +13,8 @@ jot_check(tidy_catches ${root}/scripts/tidy.py --self-test)
 jot_check(format ${root}/scripts/format --check)
 jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
+jot_check(lint_catches ${python} -B ${root}/tests/modules/lint_catches.py)
+jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
 
 # Tests that concern several modules.
 jot_test(torrent_libtorrent_test unit SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
