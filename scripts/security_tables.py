@@ -20,14 +20,6 @@ TAG = re.compile(r"^ *(?:#|//) Threat: (.*)\n(?:TEST\w*\(\w+,\s*(\w+)\)|@attack.
 Tag = collections.namedtuple("Tag", "threat path test")  # `test` is empty if the whole file is the test
 
 
-def table_row(*cells):
-    return f"| {' | '.join(map(str, cells))} |"
-
-
-def table_head(*cells):
-    return f"{table_row(*cells)}\n{'|---' * len(cells)}|"
-
-
 def read_threats():
     """Returns the threats by id."""
     catalogue = tomllib.loads((ROOT / "tests/threats.toml").read_text())

@@ -9,7 +9,7 @@
 #include <memory>
 #include <stdexcept>
 
-#include "../keys/test_keys.hpp"
+#include "tests/keys/test_keys.hpp"
 #include "vectors.hpp"
 
 namespace vectors {

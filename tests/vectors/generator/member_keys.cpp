@@ -9,9 +9,9 @@
 #include <stdexcept>
 #include <utility>
 
-#include "../keys/test_keys.hpp"
 #include "base/hash.hpp"
 #include "jose/openssl_call.hpp"
+#include "tests/keys/test_keys.hpp"
 #include "vectors.hpp"
 
 namespace vectors {
