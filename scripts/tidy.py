@@ -25,7 +25,7 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
            "openssl/": "base jose wallet http/http_tls swarm/tls",
            "CLI/": "programs/jotchain/cli/command_line", "p11-kit/": "wallet/pkcs11",
            "toml++/": "programs/jotchain/cli/config_file", "prometheus/": "node/serving/metrics_text",
-           "libpq-fe.h": "postgres/connection", "curl/": "http/http_client"}
+           "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/http_client"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
 LAYERS = {"src/node": "files auth peers storage serving snapshot loop node",
           "programs/jotchain": "cli dev demo commands"}
@@ -126,8 +126,8 @@ def check(root):
         name = str(path.relative_to(root))
         module = name.split("/")[1] if name.startswith("src/") else "programs"
         test = path.stem.endswith(("_test", "_fixture")) or path.stem == "test_network"
-        # The name of an internal header ends with _lt or _boost if it contains types of libtorrent or Boost.
-        header = path.suffix == ".hpp" and not path.stem.endswith(("_lt", "_boost"))
+        # The name of an internal header ends with _lt, _boost or _icu if it contains types of that library.
+        header = path.suffix == ".hpp" and not path.stem.endswith(("_lt", "_boost", "_icu"))
         if module != "programs" and module not in modules:
             out.append(f"{name}: src/CMakeLists.txt has no jot_module({module})")
             continue

@@ -3,6 +3,7 @@ jot_module(base      PURE HOT                                        LINKS OpenS
 jot_module(jose      PURE HOT USES base                              LINKS OpenSSL::Crypto)
 jot_module(oisc      PURE HOT USES base)
 jot_module(wire      PURE     USES base)
+jot_module(text      PURE                                            LINKS PkgConfig::icu)
 jot_module(csv       PURE     USES base)
 jot_module(disk      PURE     USES base)
 jot_module(contract  PURE HOT USES base oisc)
