@@ -34,6 +34,9 @@ def main() -> int:
     BUILD.mkdir(parents=True, exist_ok=True)
     chosen = [path.resolve() for path in options.paths] or [ROOT]
     languages = {path: language_of(path) for path in find_new_files() if any(map((ROOT / path).is_relative_to, chosen))}
+    for named in (path.relative_to(ROOT) for path in chosen if path.is_file()):
+        if not languages.get(str(named)):
+            print(f"{named}: skipped, because it is in {LIST} or no linter knows its language")
     names, failed = options.only or list(LINTERS), 0
     for name in names:
         linter = LINTERS[name]

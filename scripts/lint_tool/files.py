@@ -8,8 +8,9 @@ from pathlib import Path
 TOOL = Path(__file__).resolve().parent
 ROOT = TOOL.parents[1]
 OLDER_FILES = TOOL / "older_files.txt"
-LANGUAGES = {".c": "c", ".cpp": "c", ".hpp": "c", ".py": "python", ".sh": "shell",
-             **dict.fromkeys([".js", ".cjs", ".mjs", ".ts", ".tsx"], "javascript")}
+LANGUAGES = {".c": "c", ".cpp": "c", ".hpp": "c", ".h": "c", ".py": "python", ".pyi": "python",
+             ".sh": "shell", ".bash": "shell",
+             **dict.fromkeys([".js", ".cjs", ".mjs", ".jsx", ".ts", ".cts", ".mts", ".tsx"], "javascript")}
 INTERPRETERS = {b"bash": "shell", b"sh": "shell", b"python": "python"}
 
 
@@ -18,8 +19,8 @@ def read_list(path: Path) -> list[str]:
 
 
 def language_of(path: str) -> str | None:
-    if suffix := Path(path).suffix:
-        return LANGUAGES.get(suffix)
+    if language := LANGUAGES.get(Path(path).suffix):
+        return language
     with open(ROOT / path, "rb") as file:
         match = re.match(rb"#!.*\b(bash|sh|python)3?\b", file.readline(200))
     return INTERPRETERS[match[1]] if match else None

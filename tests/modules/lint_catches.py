@@ -19,6 +19,7 @@ FAULTS = [
     ("tsc", "web/src/wrong.ts", 'export const count: number = "";\n', "TS2322"),
     ("tsc", "clients/js/src/untyped.js", "export const same = (value) => value;\n", "TS7006"),
     ("shellcheck", "scripts/unquoted", "#!/usr/bin/env bash\nrm $1\n", "SC2086"),
+    ("shellcheck", "-odd name.v2", "#!/bin/sh\nrm $1\n", "SC2086"),
     ("clang-tidy", "src/null.cpp", NULL, "modernize-use-nullptr"),
     ("clang-tidy", "src/null.hpp", NULL, "modernize-use-nullptr"),
 ]
@@ -76,6 +77,8 @@ assert lint("tests/unused.py", status=1).endswith("1 of 6 linters failed\n"), "o
 
 OLDER_FILES.write_text("\n".join([*copied, *(fault[1] for fault in FAULTS)]))
 assert lint(status=0).endswith("0 of 6 linters failed\n")
+
+assert "tests/unused.py: skipped" in lint("tests/unused.py", status=0)
 
 # clang-tidy skips a file that has passed, until a header of it changes.
 stamp = COPY / "build/lint/passed/src/user.cpp.sha256"
