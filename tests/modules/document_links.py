@@ -8,7 +8,7 @@ import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "tests/support"))
-from links import find_broken_links  # noqa: E402
+from markdown_links import find_broken_links  # noqa: E402
 
 with tempfile.TemporaryDirectory() as name:
     sample = pathlib.Path(name) / "a.md"

@@ -14,7 +14,7 @@ import subprocess
 import sys
 import time
 
-from links import find_broken_links
+from markdown_links import find_broken_links
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 WORK = ROOT / "build/package"

@@ -4,13 +4,13 @@ const {createPrivateKey} = require("node:crypto");
 const {readFileSync} = require("node:fs");
 
 const {step, url, ...input} = JSON.parse(readFileSync(0));
-const source = (name) => import(`../../clients/js/src/${name}.js`);
+const source = (name) => import(`../../../clients/js/src/${name}.js`);
 const claimsOf = (token) => JSON.parse(Buffer.from(token.split(".")[1], "base64url"));
 const newId = () => `urn:uuid:${crypto.randomUUID()}`;
 let jot, client, alice;
 
 const openKey = (name) => jot.importWallet(
-  createPrivateKey(readFileSync(`${__dirname}/../keys/${name}.pem`)).export({format: "jwk"}));
+  createPrivateKey(readFileSync(`${__dirname}/../../keys/${name}.pem`)).export({format: "jwk"}));
 
 /** Returns the certificates by name.  Those whose name is `unsent` stay outside the ledger. */
 async function issue({requests}) {
