@@ -32,7 +32,7 @@ jot_module(wallet             USES base jose                         LINKS OpenS
 jot_module(log                USES base)
 jot_module(http               USES base jose api store log           LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              disk chain_store log http
+                              contract disk chain_store log http
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(client             USES base jose oisc wire contract ledger chain lang workbench api store wallet log http node)
 jot_module(tables             USES base jose csv contract ledger store read_model wallet log http client)

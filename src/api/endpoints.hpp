@@ -56,7 +56,7 @@ struct MetricsRequest {};
 /// What a handler returns: the response, or what the node must do to get it.
 using Outcome =
     std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
-                 WorkerRequest, LoginRequest, EventRequest, MetricsRequest>;
+                 WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

@@ -22,4 +22,9 @@ enum class WorkerRequest : std::uint8_t {
     decline_join_requests,
 };
 
+/// A request to read or write a spreadsheet.  Its body can be larger than that of any other.
+struct TableRequest {
+    std::optional<std::string> action = {};  // of an import; nullopt: write a workbook
+};
+
 }  // namespace api

@@ -13,6 +13,7 @@
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "http/http_client.hpp"
+#include "http/in_process.hpp"
 #include "log/notes.hpp"
 
 namespace client {
@@ -90,7 +91,7 @@ http::HttpReply get_with_retries(const std::string& url, std::string_view bearer
         if ((reply.status != 503 && reply.status != 429) || reply.retry_after_seconds < 0 ||
             steady_clock::now() + delay > deadline)
             return reply;
-        if (attempt == 3)
+        if (attempt == 3 && !url.starts_with(http::kInProcessUrl))
             logging::write_note(
                 "note: The node is busy. This command tries again for two minutes.");
         std::this_thread::sleep_for(delay);

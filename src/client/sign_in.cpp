@@ -9,6 +9,7 @@
 #include "client/clock.hpp"
 #include "client/node_reply.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "http/in_process.hpp"
 #include "ledger/login_token.hpp"
 #include "node/auth/api_key.hpp"
 #include "store/data_dir.hpp"
@@ -142,6 +143,7 @@ Credential sign_in(const CommonOptions& common, const std::string& scope,
 
 Json get_signed_in(const CommonOptions& common, const std::string& path,
                    jose::Signer* open_wallet) {
+    if (common.node_url == http::kInProcessUrl) return get(common.node_url, path);
     const auto origin = login_origin(common);
     // api.key is looked up for each request, because its node may have ended meanwhile.
     if (const auto key = node::find_api_key(common.home, origin))

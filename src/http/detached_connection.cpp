@@ -2,6 +2,7 @@
 #include "http/detached_connection.hpp"
 
 #include <linux/sockios.h>
+#include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -21,8 +22,7 @@ DetachedConnection::DetachedConnection(int socket, std::unique_ptr<TlsSession> t
 }
 
 DetachedConnection::~DetachedConnection() {
-    int queued = 0;
-    if (::ioctl(socket_, SIOCOUTQNSD, &queued) == 0 && queued > 0) {
+    if (is_sending()) {
         const linger discard{1, 0};  // otherwise the kernel keeps these bytes for minutes
         ::setsockopt(socket_, SOL_SOCKET, SO_LINGER, &discard, sizeof discard);
     } else if (tls_ != nullptr) {
@@ -49,6 +49,22 @@ bool DetachedConnection::flush() {
     unsent_.erase(0, static_cast<std::size_t>(sent));
     unsent_.shrink_to_fit();
     return unsent_.empty();
+}
+
+bool DetachedConnection::flush_within(int ms) {
+    pollfd writable{socket_, POLLOUT, 0};
+    if (!unsent_.empty()) ::poll(&writable, 1, ms);
+    return flush();
+}
+
+bool DetachedConnection::is_sending() const {
+    int queued = 0;
+    return ::ioctl(socket_, SIOCOUTQNSD, &queued) == 0 && queued > 0;
+}
+
+void DetachedConnection::enlarge_buffer() const {
+    const int buffer_bytes = 1 << 20;
+    ::setsockopt(socket_, SOL_SOCKET, SO_SNDBUF, &buffer_bytes, sizeof buffer_bytes);
 }
 
 bool DetachedConnection::has_ended() const {

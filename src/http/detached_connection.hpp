@@ -8,7 +8,7 @@ namespace http {
 class TlsSession;
 
 /// A connection that has left the HTTP server after the header of a response.  The body ends when
-/// this object is destroyed.  No function blocks.  Only one thread may use it at a time.
+/// this object is destroyed.  Only `flush_within` blocks.  Only one thread may use it at a time.
 class DetachedConnection {
   public:
     /// Owns the socket from now on.  `tls` is null if the connection is not encrypted.
@@ -21,6 +21,12 @@ class DetachedConnection {
     void send(std::string bytes);
     /// Tries to send the rest.  Returns true if nothing remains.
     bool flush();
+    /// Is like `flush`, but first waits up to `ms` until the kernel accepts more.
+    bool flush_within(int ms);
+    /// Returns true if the kernel still has bytes to send, which the destructor would discard.
+    [[nodiscard]] bool is_sending() const;
+    /// Lets the kernel keep more bytes, for a large body.
+    void enlarge_buffer() const;
     /// Returns true if the connection is lost, or the client has closed it or sent anything more.
     [[nodiscard]] bool has_ended() const;
 

@@ -19,6 +19,7 @@
 #include "http/addresses.hpp"
 #include "http/certificate_pin.hpp"
 #include "http/http_tls.hpp"
+#include "http/in_process.hpp"
 
 namespace http {
 
@@ -272,6 +273,7 @@ std::string pin_name(const std::string& url) { return HttpUrl{url}.host_port(); 
 
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body,
                        int timeout_seconds, FirstUse first_use) {
+    if (auto reply = InProcessServer::answer(method, url, body)) return std::move(*reply);
     HttpUrl target{url};
     if (!is_visible_ascii(body.bearer))
         throw ConnectionError{"The access token contains characters that HTTP does not allow."};

@@ -23,23 +23,33 @@ class HttpRequestReader {
     HttpRequestReader(HttpTransport& stream, beast::flat_buffer& in) : stream_{stream}, in_{in} {
         parser_.eager(false);
         parser_.header_limit(static_cast<std::uint32_t>(api::kHttpHeaderBytesMax));
-        parser_.body_limit(api::kHttpBodyBytesMax);
+        parser_.body_limit(UINT64_MAX);  // the caller checks Content-Length
     }
 
     /// Returns kComplete, kConnectionLost, or the status with which the request must be refused.
-    awaitable<int> read(const HttpOptions& options) {
-        static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+    awaitable<int> read_header(const HttpOptions& options) {
         error_code error;
         stream_.expires_after(std::chrono::seconds{options.header_seconds});
         co_await parse(true, error);
         if (error == http::error::header_limit || error == http::error::buffer_overflow)
             co_return 431;
         if (error) co_return status_of(error);
-        if (!has_valid_headers()) co_return 400;
+        co_return has_valid_headers() ? kComplete : 400;
+    }
+
+    /// Returns 0 for a body in chunks, which cannot exceed the limit for bodies.
+    [[nodiscard]] std::uint64_t announced_bytes() const {
+        return parser_.content_length().value_or(0);
+    }
+
+    /// Returns as `read_header` does.
+    awaitable<int> read_body(int seconds) {
+        static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
         if (parser_.is_done()) co_return kComplete;
-        if (parser_.content_length().value_or(0) > api::kHttpBodyBytesMax) co_return 413;
+        error_code error;
+        parser_.body_limit(std::max<std::uint64_t>(announced_bytes(), api::kHttpBodyBytesMax));
         parser_.eager(true);
-        stream_.expires_after(std::chrono::seconds{options.body_seconds});
+        stream_.expires_after(std::chrono::seconds{seconds});
         if (beast::iequals(parser_.get()[http::field::expect], "100-continue"))
             co_await stream_.write(kContinue, "", error);
         co_await parse(false, error);
@@ -49,16 +59,18 @@ class HttpRequestReader {
     [[nodiscard]] bool is_head() const { return parser_.get().method() == http::verb::head; }
     [[nodiscard]] bool wants_keep_alive() const { return parser_.get().keep_alive(); }
 
-    /// Requires: `read` has returned kComplete.
-    api::Request take_request(const std::string& client, bool loopback) {
-        auto& header = parser_.get();
+    /// Requires: `read_body` has returned kComplete.
+    std::string take_body() { return std::move(parser_.get().body()); }
+
+    /// Returns the request without its body.  Requires: `read_header` has returned kComplete.
+    [[nodiscard]] api::Request describe_request(const std::string& client, bool loopback) const {
+        const auto& header = parser_.get();
         const std::string target = to_std_string(header.target());
         const auto mark = std::min(target.find('?'), target.size());
         api::Request request;
         request.method = to_std_string(header.method_string());
         request.path = target.substr(0, mark);
         if (mark < target.size()) request.query = target.substr(mark + 1);
-        request.body = std::move(header.body());
         request.client = client;
         request.host = to_std_string(header[http::field::host]);
         request.loopback = loopback;

@@ -243,7 +243,8 @@ struct HttpServer::Impl {
         remove_connection(stream, client);
     }
 
-    awaitable<Reply> call_handler(HttpTransport& stream, const api::Request& request) {
+    awaitable<Reply> call_handler(HttpTransport& stream, api::Request& request,
+                                  ReceiveUpload& receiver) {
         stream.expires_never();  // the handler has its own time limit
         auto wake = std::make_shared<asio::steady_timer>(stream.get_executor(),
                                                          seconds{options.response_seconds});
@@ -252,8 +253,11 @@ struct HttpServer::Impl {
         if (!add_unanswered(pending)) co_return closing_response();
         try {
             const auto promise = std::make_shared<Promise>(pending);
-            handler(request,
-                    [promise](Reply response) { promise->pending->set(std::move(response)); });
+            Respond respond = [promise](Reply reply) { promise->pending->set(std::move(reply)); };
+            if (receiver)
+                std::exchange(receiver, {})(std::move(request.body), std::move(respond));
+            else
+                handler(request, std::move(respond));
         } catch (const std::exception&) {
             pending->set(problem(500));
         }
@@ -316,21 +320,40 @@ struct HttpServer::Impl {
         }
     }
 
+    /// Returns an empty receiver for a request that is no upload.
+    [[nodiscard]] UploadDecision decide_on_upload(const api::Request& request,
+                                                  std::uint64_t bytes) const {
+        if (bytes <= api::kHttpBodyBytesMax) return {};
+        if (!options.accept_upload || needs_tls(request)) return std::unexpected{problem(413)};
+        return options.accept_upload(request, bytes);
+    }
+
     /// Returns true if another request may follow.
     awaitable<bool> serve_request(HttpTransport& stream, beast::flat_buffer& in,
                                   const std::string& client, bool loopback) {
         HttpRequestReader reader{stream, in};
-        const int status = co_await reader.read(options);
+        int status = co_await reader.read_header(options);
+        api::Request request;
+        UploadDecision upload;
+        if (status == HttpRequestReader::kComplete) {
+            request = reader.describe_request(client, loopback);
+            upload = decide_on_upload(request, reader.announced_bytes());
+            if (upload)
+                status = co_await reader.read_body(*upload ? options.upload_seconds
+                                                           : options.body_seconds);
+        }
         if (status == HttpRequestReader::kConnectionLost) co_return false;
         std::optional<Reply> response;
         bool keep = false;
-        if (status == HttpRequestReader::kComplete) {
-            const auto request = reader.take_request(client, loopback);
+        if (!upload) {
+            response = std::move(upload.error());
+        } else if (status == HttpRequestReader::kComplete) {
+            request.body = reader.take_body();
             const auto received = std::chrono::steady_clock::now();
             if (needs_tls(request))
                 response = refuse_without_tls();
             else
-                response = co_await call_handler(stream, request);
+                response = co_await call_handler(stream, request, *upload);
             const std::chrono::duration<double> took = std::chrono::steady_clock::now() - received;
             if (options.on_response)
                 options.on_response(request, (*response)->status, took.count());

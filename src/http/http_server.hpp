@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string>
@@ -12,7 +13,14 @@
 
 namespace http {
 
+class Reply;
 class TlsIdentity;
+
+/// Gets the body of an upload, on a thread of the server.  Must not block; may respond later.  If
+/// the body does not arrive, it is destroyed without a call.
+using ReceiveUpload = std::function<void(std::string body, std::function<void(Reply)> respond)>;
+/// A receiver, or the response that refuses the upload.
+using UploadDecision = std::expected<ReceiveUpload, api::Response>;
 
 struct HttpOptions {
     std::string address = "127.0.0.1";
@@ -28,6 +36,10 @@ struct HttpOptions {
     std::string plain_path = {};  // the only path that other machines can get without TLS
     /// Called on a thread of the server for each complete request, when its response is ready.
     std::function<void(const api::Request&, int status, double seconds)> on_response = {};
+    /// An upload is a request whose Content-Length exceeds the limit for bodies.  This function
+    /// gets its header, before the server reads the body.  Without it, uploads get 413.
+    std::function<UploadDecision(const api::Request&, std::uint64_t bytes)> accept_upload = {};
+    int upload_seconds = 120;  // to receive its body
 };
 
 /// A body that is too large for the memory.

@@ -12,7 +12,8 @@
 
 namespace api {
 struct ReplicationInfo;
-}
+struct Response;
+}  // namespace api
 namespace engine {
 struct View;
 }
@@ -22,6 +23,10 @@ namespace node {
 /// Gets each view of the engine, on the loop thread.  It must not block.  An exception ends the
 /// node.  Returns what the status shows about it.
 using ViewObserver = std::function<api::ReplicationInfo(std::shared_ptr<const engine::View>)>;
+
+struct TableCall;
+/// Reads or writes a spreadsheet for a client, on a thread of its own.  See serving/table_call.hpp.
+using TableService = api::Response (*)(TableCall&);
 
 /// The options of a node.
 struct Options {
@@ -68,6 +73,7 @@ struct Options {
     /// May be null.  Called whenever the node has opened its files.  The node destroys the observer
     /// before it closes them, and no view may be read afterwards.
     std::function<ViewObserver(const logging::Logger&)> make_view_observer;
+    TableService serve_table = nullptr;  // null: the endpoints for spreadsheets answer 503
     bool full = false;       // validate all blocks first, and do not start from a snapshot
     bool only_join = false;  // stop after the genesis file has been downloaded and validated
     std::string log_file;    // log to this file after the node is ready; empty: to the terminal

@@ -38,7 +38,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
     http_ = std::make_unique<HttpApi>(
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
-                       certificate_.identity(), lists_.get(), only_status},
+                       certificate_.identity(), lists_.get(), only_status, options_.serve_table},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())

@@ -31,6 +31,7 @@
 #include "node/serving/metrics.hpp"
 #include "node/serving/page.hpp"
 #include "node/serving/shared_responses.hpp"
+#include "node/serving/table_jobs.hpp"
 
 namespace node {
 
@@ -59,6 +60,8 @@ struct HttpApi::Impl {
     EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
     Logins logins{options.home, options.api_key, options.rate};
+    TableJobs tables{options.serve_table, view, std::bind_front(&Impl::dispatch_for_job, this),
+                     responses, log};
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
     std::atomic<int> local_port = 0;
     http::HttpServer server;
@@ -80,7 +83,8 @@ struct HttpApi::Impl {
                   .handshakes_per_second = options.rate,
                   // BitTorrent clients refuse a tracker with a self-signed certificate.
                   .plain_path = "/announce",
-                  .on_response = std::bind_front(&Metrics::record_request, &metrics)},
+                  .on_response = std::bind_front(&Metrics::record_request, &metrics),
+                  .accept_upload = std::bind_front(&Impl::accept_upload, this)},
                  [this](const api::Request& request, const http::Respond& respond) {
                      if (auto error = api::catch_unreadable([&] { handle(request, respond); }))
                          respond(std::move(*error));
@@ -90,27 +94,62 @@ struct HttpApi::Impl {
     }
 
     ~Impl() {
+        tables.stop();
         if (options.lists != nullptr) options.lists->stop_answering();
     }
 
     void handle(api::Request request, const http::Respond& respond) {
+        if (auto response = admit(request)) return respond(std::move(*response));
+        dispatch(request, respond);
+    }
+
+    /// Checks the header as `handle` does, so only a member can make the node keep a large body.
+    http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
+        const auto route = api::route_of(request);
+        if (route != "/v1/import/{action}" && route != "/v1/workbook")
+            return std::unexpected{api::problem(413, "Payload Too Large")};
+        http::UploadDecision decision;
+        auto error = api::catch_unreadable([&] {
+            auto refusal = admit(request);
+            auto outcome = refusal ? api::Outcome{std::move(*refusal)}
+                                   : api::respond(request, *view.get(), *present_info());
+            if (const auto* what = std::get_if<api::TableRequest>(&outcome))
+                decision = tables.accept(request, *what, bytes);
+            else
+                decision = std::unexpected{std::get<api::Response>(std::move(outcome))};
+        });
+        if (error) return std::unexpected{std::move(*error)};
+        return decision;
+    }
+
+    /// Finds and charges the caller.  Returns the response if the request goes no further.
+    std::optional<api::Response> admit(api::Request& request) {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names, options.origins))
-            return respond(std::move(*refusal));
+            return refusal;
         if (const auto bearer = api::find_bearer(request);
             bearer && MetricsTokens::has_prefix(*bearer))
-            return respond(answer_metrics_token(request, *bearer));
+            return answer_metrics_token(request, *bearer);
         // These answers cost no more than a refusal.  Strangers who share the address of the
         // checker must not be able to make a check fail.
         if (request.path == "/healthz" || (request.path == "/readyz" && !options.only_status))
-            return respond(
-                std::get<api::Response>(api::respond(request, *view.get(), *present_info())));
-        if (options.only_status && request.path != "/v1/status") return respond(rebuilding());
-        const auto now = view.get();
+            return std::get<api::Response>(api::respond(request, *view.get(), *present_info()));
+        if (options.only_status && request.path != "/v1/status") return rebuilding();
         auto invalid_credential =
-            options.only_status ? std::nullopt : set_caller(request, *now->tip);
-        if (auto refusal = charge(request)) return respond(std::move(*refusal));
-        if (invalid_credential) return respond(std::move(*invalid_credential));
+            options.only_status ? std::nullopt : set_caller(request, *view.get()->tip);
+        if (auto refusal = charge(request)) return refusal;
+        return invalid_credential;
+    }
+
+    /// The token is checked again, because it may have been revoked since the job began.
+    void dispatch_for_job(api::Request request, const http::Respond& respond) {
+        if (auto refusal = set_caller(request, *view.get()->tip))
+            return respond(std::move(*refusal));
+        dispatch(request, respond);
+    }
+
+    void dispatch(const api::Request& request, const http::Respond& respond) {
+        const auto now = view.get();
         const std::string target = request.path + '?' + request.query;
         const bool shared = api::depends_only_on_state(request);
         if (shared)
@@ -137,6 +176,11 @@ struct HttpApi::Impl {
                 },
                 [&](api::FunctionRequest& what) { respond(services.describe(what)); },
                 [&](api::WorkerRequest what) { ask_worker(what, request, respond); },
+                [&](api::TableRequest& what) {
+                    auto receive = tables.accept(request, what, request.body.size());
+                    if (!receive) return respond(std::move(receive.error()));
+                    (*receive)(request.body, respond);
+                },
                 [&](api::SeededFile& file) {
                     respond(
                         reply_with_file(seeded_file_path(options.home, file.name), request.range));

@@ -11,6 +11,7 @@
 #include "log/logger.hpp"
 #include "node/event_queue.hpp"
 #include "node/heartbeat.hpp"
+#include "node/options.hpp"
 #include "read_model/read_model.hpp"
 
 namespace http {
@@ -34,6 +35,7 @@ struct HttpApiOptions {
     const base::Latest<http::TlsIdentity>* identity = nullptr;  // null: no TLS
     read_model::ReadModel* lists = nullptr;                     // null: the node has no read model
     bool only_status = false;                                   // the node rebuilds its state
+    TableService serve_table = nullptr;
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the

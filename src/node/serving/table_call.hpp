@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the node gives to `Options::serve_table`.  The module `tables` uses `client`, which is above
+// `node`, so the program passes that function in.
+#pragma once
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace node {
+
+/// A file of 32 MiB, and 4 MiB for the choices of the user.
+inline constexpr std::size_t kUploadBytesMax = 36 << 20;
+
+/// While the service runs, its requests to http::kInProcessUrl have the rights of the caller.  They
+/// and `stream` throw http::ConnectionError if the client has left, time is up or the node stops.
+struct TableCall {
+    std::optional<std::string> action;  // of an import; nullopt: write a workbook
+    std::string wallet;                 // of the caller; empty for the operator
+    std::string body;
+    /// Sends a line of JSON with its line break.  The first call sends the status 200, and the body
+    /// of the response that the service returns then becomes the last line.
+    std::function<void(std::string_view)> stream;
+};
+
+}  // namespace node

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/serving/table_jobs.hpp"
+
+#include <pthread.h>
+
+#include <charconv>
+#include <ctime>
+#include <utility>
+
+#include "api/access/credentials.hpp"
+#include "api/functions/dry_run.hpp"
+#include "api/records/old_blocks.hpp"
+#include "api/respond.hpp"
+#include "contract/contract.hpp"
+#include "http/in_process.hpp"
+#include "ledger/functions.hpp"
+#include "node/serving/line_stream.hpp"
+#include "node/serving/table_call.hpp"
+#include "wallet/random.hpp"
+
+namespace node {
+
+namespace {
+
+api::Response ask_uploader_to_wait(int status, const std::string& why) {
+    auto response = api::problem(
+        status, status == 429 ? "Too Many Requests" : "Service Unavailable", why + " Try again.");
+    response.headers.emplace_back("Retry-After", "1");
+    return response;
+}
+
+http::HttpReply to_client_reply(api::Response response) {
+    http::HttpReply reply{response.status, std::move(response.type), std::move(response.body)};
+    for (const auto& [name, value] : response.headers)
+        if (name == "Retry-After")
+            std::from_chars(value.data(), value.data() + value.size(), reply.retry_after_seconds);
+    return reply;
+}
+
+}  // namespace
+
+/// Frees the slot of a caller when it is destroyed.
+class TableJobs::Slot {
+  public:
+    Slot(TableJobs& jobs, std::string caller) : jobs_{jobs}, caller_{std::move(caller)} {}
+    Slot(const Slot&) = delete;
+    Slot& operator=(const Slot&) = delete;
+    ~Slot() {
+        const std::scoped_lock lock{jobs_.callers_mutex_};
+        jobs_.callers_.erase(caller_);
+    }
+
+  private:
+    TableJobs& jobs_;
+    std::string caller_;
+};
+
+class TableJobs::Job {
+  public:
+    Job(TableJobs& jobs, std::shared_ptr<Slot> slot, api::Request request, TableCall call,
+        http::Respond respond)
+        : jobs_{jobs},
+          request_{std::move(request)},
+          call_{std::move(call)},
+          stream_{std::move(respond), jobs.stop_.get_token()},
+          slot_{std::move(slot)} {}
+
+    void run() {
+        pthread_setname_np(pthread_self(), "table");
+        try {
+            const auto response = jobs_.responses_.admit(serve());
+            slot_.reset();  // a client that has the whole response can begin its next job
+            stream_.finish(response
+                               ? http::Reply{response}
+                               : ask_uploader_to_wait(503, "Other clients are still reading."));
+        } catch (const http::ConnectionError&) {
+            // The response lacks its last line, so a client that is still there notices.
+        }
+    }
+
+  private:
+    api::Response serve() {
+        const http::InProcessServer server{std::bind_front(&Job::answer, this)};
+        call_.stream = std::bind_front(&LineStream::write, &stream_);
+        try {
+            return jobs_.service_(call_);
+        } catch (const http::ConnectionError&) {
+            if (!is_signed_out_) throw;
+            return api::unauthorized("The access token has ended during the check. Log in again.");
+        } catch (const std::exception&) {
+            // The text of the exception could quote the file.
+            jobs_.log_.write("api", "A request with a spreadsheet has failed.",
+                             base::Json::object(), logging::Level::warning);
+            return api::problem(500, "Internal Server Error",
+                                "The node has failed on this file, and may lack memory. Split it.");
+        }
+    }
+
+    http::HttpReply answer(std::string_view method, std::string_view target,
+                           const http::HttpBody& body) {
+        stream_.keep_alive();
+        const auto mark = std::min(target.find('?'), target.size());
+        request_.method = method;
+        request_.path = target.substr(0, mark);
+        request_.query = target.substr(std::min(mark + 1, target.size()));
+        request_.content_type = body.type;
+        request_.body = body.bytes;
+        return to_client_reply(api::answer_if_readable(
+            [this] { return request_.path == "/v1/dry-run" ? dry_run() : dispatch(); }));
+    }
+
+    api::Response dry_run() {
+        const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
+        return api::answer_dry_run(request_.body, *jobs_.view_.get()->tip, now,
+                                   wallet::random_bytes, cache_);
+    }
+
+    api::Response dispatch() {
+        const auto promise = std::make_shared<std::promise<http::Reply>>();
+        auto future = promise->get_future();
+        jobs_.dispatch_(request_,
+                        [promise](http::Reply reply) { promise->set_value(std::move(reply)); });
+        while (future.wait_for(std::chrono::milliseconds{100}) != std::future_status::ready)
+            stream_.keep_alive();
+        auto reply = future.get();
+        reply.finish();
+        // The service would take a refusal for a missing role, and go on without private values.
+        if ((is_signed_out_ = reply->status == 401)) throw http::ConnectionError{"Signed out."};
+        return {reply->status, reply->type, reply->body, reply->headers};
+    }
+
+    TableJobs& jobs_;
+    api::Request request_;  // has the caller
+    TableCall call_;
+    LineStream stream_;
+    std::shared_ptr<Slot> slot_;
+    ledger::ValidationCache cache_;
+    bool is_signed_out_ = false;
+};
+
+TableJobs::TableJobs(TableService service, const base::Latest<engine::View>& view,
+                     http::Handler dispatch, SharedResponses& responses, const logging::Logger& log)
+    : service_{service},
+      view_{view},
+      dispatch_{std::move(dispatch)},
+      responses_{responses},
+      log_{log} {}
+
+http::UploadDecision TableJobs::accept(api::Request request, const api::TableRequest& what,
+                                       std::uint64_t bytes) {
+    if (service_ == nullptr)
+        return std::unexpected{
+            api::problem(503, "Service Unavailable", "This node does not handle spreadsheets.")};
+    if (what.action)
+        if (auto refusal = refuse_action(request.caller, *what.action))
+            return std::unexpected{std::move(*refusal)};
+    if (bytes > kUploadBytesMax)
+        return std::unexpected{
+            api::problem(413, "Payload Too Large", "The file is larger than 32 MiB. Split it.")};
+    const auto caller = request.caller.wallet ? base::text(*request.caller.wallet) : "";
+    {
+        const std::scoped_lock lock{callers_mutex_};
+        if (callers_.contains(caller))
+            return std::unexpected{
+                ask_uploader_to_wait(429, "The node still works on another file of yours.")};
+        if (callers_.size() == kSlots)
+            return std::unexpected{
+                ask_uploader_to_wait(503, "The node works on the files of other members.")};
+        callers_.insert(caller);
+    }
+    request.body.clear();
+    return [this, slot = std::make_shared<Slot>(*this, caller), request = std::move(request), what,
+            caller](std::string body, http::Respond respond) mutable {
+        const std::scoped_lock lock{threads_mutex_};
+        if (stop_.stop_requested())
+            return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
+        start(std::make_unique<Job>(*this, std::move(slot), std::move(request),
+                                    TableCall{what.action, caller, std::move(body), {}},
+                                    std::move(respond)));
+    };
+}
+
+std::optional<api::Response> TableJobs::refuse_action(const api::Caller& caller,
+                                                      const std::string& name) {
+    const auto view = view_.get();
+    const auto& state = view->tip->state;
+    const auto owner = caller.wallet ? ledger::find_wallet(state, *caller.wallet) : std::nullopt;
+    if (!owner)
+        return api::problem(403, "Forbidden",
+                            "An import is checked for a wallet. Send its access token.");
+    const std::scoped_lock lock{callers_mutex_};
+    const auto function =
+        contract::is_name(name) ? ledger::find_function(state, name, functions_) : nullptr;
+    if (!function) return api::problem(404, "Not Found", "There is no such function.");
+    if (auto missing = contract::missing_role(*function, owner->roles))
+        return api::refused({base::Fault::missing_role, std::move(*missing)});
+    return std::nullopt;
+}
+
+/// Requires: `threads_mutex_` is locked.
+void TableJobs::start(std::unique_ptr<Job> job) {
+    threads_.remove_if([](const auto& thread) {
+        return thread.wait_for(std::chrono::seconds{0}) == std::future_status::ready;
+    });
+    threads_.push_back(std::async(
+        std::launch::async, [](std::unique_ptr<Job> own) { own->run(); }, std::move(job)));
+}
+
+void TableJobs::stop() {
+    std::unique_lock lock{threads_mutex_};
+    stop_.request_stop();
+    const auto threads = std::exchange(threads_, {});  // their destructors wait
+    lock.unlock();
+}
+
+}  // namespace node

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs `Options::serve_table` for the endpoints that read and write spreadsheets.
+//
+// Such a job takes seconds and hundreds of megabytes, so each has a thread of its own, and their
+// number is limited.  A job takes its slot when its header arrives, before the node reads the body.
+//
+// The service checks rows with the code of `jotchain import`, which sends requests to a node.  They
+// are answered inside the process, with the credential of the caller.  Over loopback, its token
+// would name another origin.  The slots limit these requests, and rates do not.  Dry runs use the
+// thread of the job, so those of other clients do not wait for them.
+#pragma once
+#include <functional>
+#include <future>
+#include <list>
+#include <mutex>
+#include <set>
+#include <stop_token>
+#include <string>
+
+#include "api/service_requests.hpp"
+#include "base/latest.hpp"
+#include "engine/view.hpp"
+#include "http/http_server.hpp"
+#include "ledger/apply.hpp"
+#include "node/options.hpp"
+#include "node/serving/shared_responses.hpp"
+
+namespace node {
+
+/// Any thread may call it.
+class TableJobs {
+  public:
+    static constexpr std::size_t kSlots = 3;  // a caller can have one
+
+    /// `dispatch` answers a request without charging its caller.
+    TableJobs(TableService service, const base::Latest<engine::View>& view, http::Handler dispatch,
+              SharedResponses& responses, const logging::Logger& log);
+
+    /// Reserves a slot, which the receiver holds and passes on to its job.  The receiver must not
+    /// outlive this object.  Requires: the table of endpoints allows the request.
+    http::UploadDecision accept(api::Request request, const api::TableRequest& what,
+                                std::uint64_t bytes);
+    /// Ends all jobs, and waits for their threads.  No job begins afterwards.
+    void stop();
+
+  private:
+    class Slot;
+    class Job;
+
+    std::optional<api::Response> refuse_action(const api::Caller& caller, const std::string& name);
+    void start(std::unique_ptr<Job> job);
+
+    const TableService service_;
+    const base::Latest<engine::View>& view_;
+    const http::Handler dispatch_;
+    SharedResponses& responses_;
+    const logging::Logger& log_;
+    std::stop_source stop_;
+    std::mutex callers_mutex_;  // guards the next two members
+    std::set<std::string> callers_;
+    ledger::ValidationCache functions_;
+    std::mutex threads_mutex_;
+    std::list<std::future<void>> threads_;
+};
+
+}  // namespace node
