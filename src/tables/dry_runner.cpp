@@ -6,6 +6,7 @@
 #include "client/node_reply.hpp"
 #include "client/private_values.hpp"
 #include "ledger/limits.hpp"
+#include "node/auth/api_key.hpp"
 
 namespace tables {
 
@@ -33,16 +34,20 @@ ActionEffect read_action_effect(const Json& action, const Json& result) {
 }
 
 /// Leaves out actions at the end if the node finds the dry run too expensive.
-std::vector<ActionEffect> request_effects(const std::string& url, const std::string& wallet,
+std::vector<ActionEffect> request_effects(const CommonOptions& common, const std::string& wallet,
                                           Json::Array actions) {
     const auto body =
         base::write_json(Json::object({{"actions", actions}, {"each", true}, {"wallet", wallet}}));
     const auto reply = retry_while_busy(kDryRunRetrySeconds, [&] {
-        return http::http_request("POST", full_url(url, "/v1/dry-run"), {"application/json", body});
+        // The rates of a node do not apply to its operator.  They would slow down a large file.
+        const auto url = node_url(common);
+        const auto key = common.home.empty() ? std::nullopt : node::find_api_key(common.home, url);
+        return http::http_request("POST", full_url(url, "/v1/dry-run"),
+                                  {"application/json", body, key.value_or("")});
     });
     if (reply.status == 413 && actions.size() > 1) {
         actions.resize(actions.size() / 2);
-        return request_effects(url, wallet, std::move(actions));
+        return request_effects(common, wallet, std::move(actions));
     }
     const auto answer = read_reply(reply);
     const auto& results = list_of(answer, "results");
@@ -74,16 +79,17 @@ Json request_own_wallet(const std::string& url, const jose::Signer& signer) {
     return get(url, "/v1/wallets/" + base::text(signer.key().id()));
 }
 
-DryRunner::DryRunner(CommonOptions common, jose::Signer& signer, contract::Schema schema)
+DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* signer,
+                     contract::Schema schema)
     : common_{std::move(common)},
       signer_{signer},
-      wallet_{text_of(request_own_wallet(node_url(common_), signer), "id")},
+      wallet_{std::move(wallet)},
       schema_{std::move(schema)} {}
 
 RecordReader& DryRunner::reader(const std::string& collection) {
     if (!readers_.contains(collection))
         readers_.try_emplace(collection, common_, request_collection(node_url(common_), collection),
-                             &signer_);
+                             signer_);
     return readers_.at(collection);
 }
 
@@ -103,7 +109,7 @@ std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
 }
 
 std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
-    auto effects = request_effects(node_url(common_), wallet_, batch.actions());
+    auto effects = request_effects(common_, wallet_, batch.actions());
     auto values = read_replaced_values(effects);
     for (const auto& disclosure : batch.disclosures()) values[disclosure.digest] = disclosure.value;
     const auto open = [&values](const std::string& digest) -> std::optional<Json> {

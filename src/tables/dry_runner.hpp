@@ -26,7 +26,9 @@ struct ActionEffect {
 /// Asks a node what actions would do.  The node gets only the digests of private arguments.
 class DryRunner {
   public:
-    DryRunner(client::CommonOptions common, jose::Signer& signer, contract::Schema schema);
+    /// `signer` has the key of `wallet`.  It is null inside a node, where no login is needed.
+    DryRunner(client::CommonOptions common, std::string wallet, jose::Signer* signer,
+              contract::Schema schema);
 
     /// Returns the effect of each action, with the private values that the user may read.  An
     /// action sees the changes of those before it, as far as they fit into one transaction.
@@ -41,7 +43,7 @@ class DryRunner {
     PlainValues read_replaced_values(const std::vector<ActionEffect>& effects);
 
     client::CommonOptions common_;
-    jose::Signer& signer_;
+    jose::Signer* signer_;
     std::string wallet_;
     contract::Schema schema_;
     std::map<std::string, client::RecordReader> readers_;

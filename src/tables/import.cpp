@@ -5,6 +5,7 @@
 #include <chrono>
 #include <map>
 #include <thread>
+#include <unordered_map>
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -82,17 +83,25 @@ void Import::find_correction() {
 
 void Import::check(jose::Signer& signer, const RowProgress& progress) {
     const auto wallet = request_own_wallet(url_, signer);
-    const auto function = get(url_, "/v1/functions/" + settings_.action);
-    check_import_role(settings_.action, function, wallet);
+    check_import_role(settings_.action, get(url_, "/v1/functions/" + settings_.action), wallet);
     wait_for_pending(text_of(wallet, "id"));
+    check_rows(text_of(wallet, "id"), &signer, progress);
+}
+
+void Import::preview(const std::string& wallet, const RowProgress& progress) {
+    check_rows(wallet, nullptr, progress);
+}
+
+void Import::check_rows(const std::string& wallet, jose::Signer* signer,
+                        const RowProgress& progress) {
+    const auto function = get(url_, "/v1/functions/" + settings_.action);
     const auto is_valid = [](const ImportRow& row) { return row.status != RowStatus::faulty; };
     for (auto* row : select_rows(is_valid))
-        row->fingerprint =
-            base::hex(base::sha256(text_of(wallet, "id") + base::write_json(row->action)));
+        row->fingerprint = base::hex(base::sha256(wallet + base::write_json(row->action)));
     refuse_duplicates(&ImportRow::fingerprint);
 
     const auto valid = select_rows(is_valid);
-    DryRunner runner{common_, signer, columns_.fields().schema()};
+    DryRunner runner{common_, wallet, signer, columns_.fields().schema()};
     check_in_parts({runner, columns_, settings_.correction}, valid, progress);
     const auto collections = texts_of(function, "collections");
     auto unknown = valid;
@@ -101,7 +110,7 @@ void Import::check(jose::Signer& signer, const RowProgress& progress) {
                       [](const auto* row) { return row->is_unsaved() || !row->record.empty(); });
         if (!unknown.empty())
             RecordSearch{runner.reader(collection), unknown}.mark_unchanged(settings_.action,
-                                                                            text_of(wallet, "id"));
+                                                                            wallet);
     }
     for (auto* row : valid) {
         // A function without collections is called for its events.
@@ -121,7 +130,7 @@ void Import::refuse_outdated_rows(DryRunner& runner) {
             row->set_status(RowStatus::faulty,
                             "The row would bring back a value that was erased. Remove the row, or "
                             "pass --restore-erased if the erasure was a mistake.");
-        if (!row->restores_erased && !settings_.allows_revert)
+        if (!row->restores_erased && !settings_.allows_revert && !row->record.empty())
             refuse_reverting_row(runner, columns_.fields(), *row);
     }
 }
@@ -157,7 +166,7 @@ void Import::recognise_sent_rows(const RowList& rows) {
 }
 
 void Import::refuse_duplicates(std::string ImportRow::*identity) {
-    std::map<std::string, int> first_rows;
+    std::unordered_map<std::string_view, int> first_rows;
     for (auto& row : rows_) {
         if ((row.*identity).empty()) continue;
         if (const auto first = first_rows.find(row.*identity); first != first_rows.end())

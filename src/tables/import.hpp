@@ -41,6 +41,9 @@ class Import {
 
     /// Gives each row its status, and changes nothing in the ledger.
     void check(jose::Signer& signer, const RowProgress& progress);
+    /// Is like `check`, for a node that checks the rows of its caller.  It does not wait for
+    /// pending transactions, and `send` must not follow.
+    void preview(const std::string& wallet, const RowProgress& progress);
     /// Saves the new and corrected rows.  Requires: `check` was called with the same wallet.
     void send(jose::Signer& signer, const RowProgress& progress);
     void wait_until_all_final();
@@ -51,6 +54,8 @@ class Import {
 
   private:
     void find_correction();
+    /// Signs in with `signer`, if the node needs that to show private values.
+    void check_rows(const std::string& wallet, jose::Signer* signer, const RowProgress& progress);
     void wait_for_pending(const std::string& wallet);
     void recognise_sent_rows(const RowList& rows);
     void refuse_outdated_rows(DryRunner& runner);

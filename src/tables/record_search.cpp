@@ -14,7 +14,7 @@ using base::Json;
 namespace {
 
 constexpr std::int64_t kRecordsThatCostOneRequest = 200;
-constexpr std::size_t kSearchFiltersMax = 4;
+constexpr std::ptrdiff_t kSearchFiltersMax = 4;
 constexpr std::size_t kSearchFilterBytesMax = 200;
 constexpr int kSearchHistoriesMax = 20;
 
@@ -23,6 +23,26 @@ bool has_counter_or_flag(const Json& record, const Json& values) {
                return (member.value.integer() || member.value.boolean()) &&
                       !values.find(member.name) && !member.name.ends_with("_at");
            });
+}
+
+/// Returns "", and each text that the key has between slashes or its ends.
+std::set<std::string_view> list_parts_of_key(std::string_view key) {
+    std::set<std::string_view> parts{""};
+    for (std::size_t begin = 0; begin < key.size(); ++begin)
+        if (begin == 0 || key[begin - 1] == '/')
+            for (auto end = begin; end <= key.size(); ++end)
+                if (end == key.size() || key[end] == '/')
+                    parts.insert(key.substr(begin, end - begin));
+    return parts;
+}
+
+/// Shortens the filters of the groups to the number that one request may have.
+std::set<RecordSelection::Filters> select_filters(const auto& groups) {
+    std::set<RecordSelection::Filters> selected;
+    for (const auto& [filters, rows] : groups)
+        selected.emplace(filters.begin(),
+                         filters.begin() + std::min(std::ssize(filters), kSearchFiltersMax));
+    return selected;
 }
 
 }  // namespace
@@ -39,8 +59,14 @@ RecordSearch::RecordSearch(RecordReader& reader, const RowList& rows) : reader_{
         });
     }
     if (members_.empty()) return;
-    members_.resize(std::min(members_.size(), kSearchFiltersMax));
-    for (auto* row : rows) rows_[make_filters(values_of_action(row->action))].push_back(row);
+    for (auto* row : rows) {
+        const auto values = values_of_action(row->action);
+        const auto in_key = std::ranges::find_if(*values.members(), [this](const auto& member) {
+            return reader_.collection().find(member.name) == nullptr;
+        });
+        rows_[make_filters(values)].emplace(
+            in_key == values.members()->end() ? "" : write_cell(in_key->value), row);
+    }
 }
 
 RecordSelection::Filters RecordSearch::make_filters(const Json& values) const {
@@ -54,7 +80,7 @@ void RecordSearch::mark_unchanged(const std::string& action, const std::string& 
     if (reader_.collection().count < kRecordsThatCostOneRequest * std::ssize(rows_))
         read_matches({});
     else
-        for (const auto& group : rows_) read_matches({.where = group.first});
+        for (const auto& filters : select_filters(rows_)) read_matches({.where = filters});
     const bool is_created = is_created_by(action);
     for (const auto& [row, key] : keys_) {
         if (row->status == RowStatus::faulty && !is_created) continue;
@@ -70,15 +96,18 @@ void RecordSearch::read_matches(const RecordSelection& selection) {
     reader_.read(selection, [this](const ListedRecord& record) {
         const auto candidates = rows_.find(make_filters(record.stored));
         if (candidates == rows_.end()) return;
-        for (auto* row : candidates->second) {
-            const auto values = values_of_action(row->action);
-            if (!is_key_from_values(record.key, values) ||
-                !has_values(record.key, record.value, values))
-                continue;
-            keys_[row] = record.key;
-            if (has_counter_or_flag(record.value, values)) keys_with_state_.insert(record.key);
-        }
+        for (const auto part : list_parts_of_key(record.key))
+            for (auto [at, end] = candidates->second.equal_range(part); at != end; ++at)
+                compare(record, *at->second);
     });
+}
+
+void RecordSearch::compare(const ListedRecord& record, ImportRow& row) {
+    const auto values = values_of_action(row.action);
+    if (!is_key_from_values(record.key, values) || !has_values(record.key, record.value, values))
+        return;
+    keys_[&row] = record.key;
+    if (has_counter_or_flag(record.value, values)) keys_with_state_.insert(record.key);
 }
 
 bool RecordSearch::is_last_changed_by(const std::string& key, const std::string& action,

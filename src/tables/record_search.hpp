@@ -24,16 +24,21 @@ class RecordSearch {
     void mark_unchanged(const std::string& action, const std::string& wallet);
 
   private:
+    using Candidates = std::multimap<std::string, ImportRow*, std::less<>>;
+
     /// Returns the values of `members_`.
     [[nodiscard]] client::RecordSelection::Filters make_filters(const base::Json& values) const;
     void read_matches(const client::RecordSelection& selection);
+    void compare(const client::ListedRecord& record, ImportRow& row);
     bool is_last_changed_by(const std::string& key, const std::string& action,
                             const std::string& wallet);
     bool is_created_by(const std::string& action);
 
     client::RecordReader& reader_;
     std::vector<std::string> members_;  // the public texts and numbers that all rows have
-    std::map<client::RecordSelection::Filters, RowList> rows_;
+    /// By the values of `members_`, and then by a value that only the key can have, or by "".  So a
+    /// record is compared with few rows, even if thousands have the same public members.
+    std::map<client::RecordSelection::Filters, Candidates> rows_;
     std::map<ImportRow*, std::string> keys_;  // of the records that were found
     std::set<std::string> keys_with_state_;   // of those with such a counter or flag
 };

@@ -2,6 +2,7 @@
 #include "tables/row_checker.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include "client/client.hpp"
 #include "tables/record_comparison.hpp"
@@ -80,6 +81,7 @@ void RowChecker::classify(ImportRow& row, const ActionEffect& effect) {
         if (difference.members.empty()) continue;
         row.set_status(RowStatus::corrected,
                        row.note + (row.note.empty() ? "changes " : ", ") + difference.members);
+        if (own == nullptr) std::ranges::copy(difference.changes, std::back_inserter(row.changes));
         if (&change != own) continue;
         row.changes = difference.changes;
         row.only_assigns = difference.is_certain && !has_values(own->key, own->before, values);
