@@ -25,7 +25,8 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
            "openssl/": "base jose wallet http/http_tls swarm/tls",
            "CLI/": "programs/jotchain/cli/command_line", "p11-kit/": "wallet/pkcs11",
            "toml++/": "programs/jotchain/cli/config_file", "prometheus/": "node/serving/metrics_text",
-           "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/http_client"}
+           "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/http_client",
+           "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
 LAYERS = {"src/node": "files auth peers storage serving snapshot loop node",
           "programs/jotchain": "cli dev demo commands"}

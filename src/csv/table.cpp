@@ -33,13 +33,6 @@ std::string escape_formulas(const std::string& cell) {
     return escaped;
 }
 
-std::string unescape_formulas(std::string_view cell) {
-    std::string plain;
-    for (std::size_t at = 0; at < cell.size(); ++at)
-        if (cell[at] != '\'' || !begins_formula(cell, at)) plain += cell[at];
-    return plain;
-}
-
 std::string quote_if_needed(const std::string& cell) {
     if (cell.find_first_of(kCellEnds) == std::string::npos && !cell.contains('"') &&
         !cell.starts_with(' ') && !cell.ends_with(' '))
@@ -130,6 +123,13 @@ std::unexpected<std::string> refuse_size(std::size_t limit, const char* unit) {
 }
 
 }  // namespace
+
+std::string unescape_formulas(std::string_view cell) {
+    std::string plain;
+    for (std::size_t at = 0; at < cell.size(); ++at)
+        if (cell[at] != '\'' || !begins_formula(cell, at)) plain += cell[at];
+    return plain;
+}
 
 std::expected<Table, std::string> read_table(std::string_view bytes) {
     if (bytes.size() > kFileBytesMax) return refuse_size(kFileBytesMax >> 20, "MiB");

@@ -36,6 +36,9 @@ struct Table {
 /// quotes.  The error is a message for the user.  tests/csv_cases.json has examples.
 std::expected<Table, std::string> read_table(std::string_view bytes);
 
+/// Removes the apostrophes that `write_row` has put before formulas.
+std::string unescape_formulas(std::string_view cell);
+
 /// Returns a line with its line break.
 std::string write_row(const std::vector<std::string>& cells, char separator = ',');
 

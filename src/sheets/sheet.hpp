@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads one sheet of a CSV, .xlsx or .ods file.  It knows nothing of headers or of the meaning of
+// cells.  Any thread may call it.
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sheets/rows.hpp"
+
+namespace sheets {
+
+inline constexpr std::size_t kFileBytesMax = 32 << 20;
+inline constexpr std::size_t kRowsMax = 100'000;      // with data; the caller checks this one
+inline constexpr std::size_t kOtherRowsMax = 10'000;  // further rows for titles and headers
+inline constexpr std::size_t kColumnsMax = 256;
+
+enum class Format : std::uint8_t { csv, xlsx, ods };
+
+/// What the user has chosen.  An option that does not apply to the format is ignored.
+struct ReadOptions {
+    std::string encoding{};  // any name that ICU knows, or that of an `EncodingChoice`
+    std::string sheet{};     // its name, or else its position from 1
+    char separator = 0;
+};
+
+enum class Certainty : std::uint8_t {
+    certain,  // ASCII, Unicode, a workbook, or the user's choice
+    western,  // Windows-1252 gives plausible text, and no encoding gives more plausible text
+    guess,    // nothing may be saved until the user has chosen
+};
+
+struct EncodingChoice {
+    std::string name;                   // for `ReadOptions`, such as Windows-1250
+    std::string description;            // such as "Central European"
+    std::vector<std::string> examples;  // up to 5 cells, the same ones in each choice
+};
+
+struct SheetChoice {
+    std::string name;
+    bool is_hidden = false;
+    std::vector<std::string> first_row;  // up to 8 cells, each cut to 100 bytes
+};
+
+struct Sheet {
+    Format format = Format::csv;
+    Rows rows;  // at least one
+
+    // Only for CSV:
+    char separator = ',';
+    std::string encoding;  // in which `rows` was read
+    Certainty encoding_certainty = Certainty::certain;
+    /// Empty if the encoding is certain.  The first one is `encoding`.  No two give the same text.
+    std::vector<EncodingChoice> encodings;
+
+    // Only for workbooks:
+    std::string name;                 // of the sheet that was read
+    std::vector<SheetChoice> sheets;  // all that have a value
+    /// Several visible sheets have values, and none was chosen.  `rows` is from the first of them
+    /// that can be read.
+    bool is_sheet_guess = false;
+    std::vector<std::size_t> hidden_columns;  // from 0; their cells are in `rows`
+    /// The rows that got a value from a merged cell which begins above them.
+    std::vector<int> merged_rows;
+};
+
+struct Refusal {
+    /// too_large, empty, damaged, encrypted, other_format, quotes, encoding or sheet
+    std::string code;
+    std::string message;  // for the user: the cause and the fix
+};
+
+/// Recognises the format by the content.  Time and memory are linear in the unpacked size.
+std::expected<Sheet, Refusal> read_sheet(std::string_view bytes, const ReadOptions& options = {});
+
+}  // namespace sheets

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sheets/sheet_builder.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "sheets/refusals.hpp"
+#include "text/normal_form.hpp"
+
+namespace sheets {
+
+namespace {
+
+constexpr std::size_t kMergesMax = 1'000'000;
+constexpr int kRefusedSheetsMax = 3;  // each can take as long as a sheet of the largest size
+
+std::string cut_for_choice(std::string_view text, std::size_t size) {
+    if (text.size() <= size) return std::string{text};
+    while (size > 0 && (text[size] & 0xC0) == 0x80) --size;
+    return std::string{text.substr(0, size)};
+}
+
+/// A merged cell shows its value in all of its rows, and hides what its other cells contain.
+void apply_merges(std::vector<CellRange> merges, Sheet& sheet) {
+    std::ranges::sort(merges, {}, &CellRange::first_row);
+    struct Cover {
+        std::uint64_t last_row = 0;
+        Cell cell;
+    };
+    std::array<Cover, kColumnsMax> covers{};
+    std::size_t width = 0;
+    auto next = merges.begin();
+    Rows rows;
+    for (std::size_t index = 0; index < sheet.rows.size(); ++index) {
+        const auto row = sheet.rows[index];
+        const auto number = static_cast<std::uint64_t>(row.number());
+        for (; next != merges.end() && next->first_row <= number; ++next) {
+            const auto end = std::min<std::size_t>(next->last_column + 1, kColumnsMax);
+            for (auto column = next->first_column; column < end; ++column) {
+                const bool is_source = next->first_row == number && column == next->first_column;
+                covers.at(column) = {next->last_row, is_source ? row[column] : Cell{}};
+            }
+            width = std::max<std::size_t>(width, next->first_column + 1);
+        }
+        bool is_filled = false;
+        for (std::size_t column = 0; column < std::max(width, row.size()); ++column) {
+            const auto own = row[column];
+            const auto& cell = covers.at(column).last_row >= number ? covers.at(column).cell : own;
+            is_filled = is_filled || (!cell.shown.empty() && cell.shown != own.shown);
+            rows.add_cell(row.number(), column, cell);
+        }
+        rows.end_row(row.number(), 0, row.is_hidden());
+        if (is_filled) sheet.merged_rows.push_back(row.number());
+    }
+    sheet.rows = std::move(rows);
+}
+
+}  // namespace
+
+void append_to_cell(std::string& text, std::string_view piece) {
+    if (text.size() + piece.size() > kCellBytesMax)
+        throw Refusal{"too_large", "A cell has more than 1 MiB of text. Shorten it."};
+    text += piece;
+}
+
+SheetBuilder::SheetBuilder(Format format, std::string wanted) : wanted_{std::move(wanted)} {
+    sheet_.format = format;
+}
+
+int SheetBuilder::rank_sheet(const std::string& name, bool is_hidden) const {
+    if (wanted_.empty()) return is_hidden ? 1 : 2;
+    if (name == wanted_) return 3;
+    if (text::clean(name) == text::clean(wanted_)) return 2;
+    return !is_hidden && wanted_ == std::to_string(visible_count_) ? 1 : 0;
+}
+
+void SheetBuilder::begin_sheet(std::string name, bool is_hidden) {
+    if (++sheet_count_ > kSheetsMax) refuse_size(kSheetsMax, "sheets");
+    if (!is_hidden) ++visible_count_;
+    name = cut_for_choice(name, 400);
+    const int rank = rank_sheet(name, is_hidden);
+    const bool is_better = rank > best_.rank || (rank == best_.rank && best_.refusal);
+    current_ = {{std::move(name), is_hidden, {}}, is_better ? rank : 0};
+}
+
+bool SheetBuilder::needs_rows() const {
+    return !current_.has_first_row || (current_.rank > 0 && !current_.refusal);
+}
+
+void SheetBuilder::keep_refusal(const Refusal& refusal) {
+    current_.refusal = {refusal.code, "Sheet \"" + current_.choice.name + "\": " + refusal.message};
+    current_.rows = {};
+    if (++refusal_count_ > kRefusedSheetsMax) throw Refusal{*current_.refusal};
+}
+
+void SheetBuilder::add_cell(std::uint64_t row, std::uint64_t column, const Cell& cell) {
+    if (cell.shown.empty() || !needs_rows()) return;
+    if (row > kRowNumberMax) refuse_size(kRowNumberMax, "rows, counting the empty ones");
+    const bool is_in_order = current_.next_column == 0
+                                 ? row > current_.row
+                                 : row == current_.row && column >= current_.next_column;
+    if (!is_in_order) refuse_damaged("its cells are not in order");
+    current_.row = row;
+    current_.next_column = column + 1;
+    if (!current_.has_first_row && current_.choice.first_row.size() < 8)
+        current_.choice.first_row.push_back(cut_for_choice(cell.shown, 100));
+    if (current_.rank == 0 || current_.refusal) return;
+    try {
+        current_.rows.add_cell(static_cast<int>(row), column, cell);
+    } catch (const Refusal& refusal) {
+        keep_refusal(refusal);
+    }
+}
+
+void SheetBuilder::end_row(bool is_hidden) {
+    if (std::exchange(current_.next_column, 0) == 0) return;
+    current_.has_first_row = true;
+    try {
+        current_.rows.end_row(static_cast<int>(current_.row), 0, is_hidden);
+    } catch (const Refusal& refusal) {
+        keep_refusal(refusal);
+    }
+}
+
+void SheetBuilder::hide_columns(std::uint64_t first, std::uint64_t count) {
+    if (first >= kColumnsMax || count == 0) return;
+    const auto all = ~std::bitset<kColumnsMax>{};
+    current_.hidden_columns |= all >> (kColumnsMax - std::min(count, kColumnsMax)) << first;
+}
+
+void SheetBuilder::merge(const CellRange& range) {
+    if (current_.rank == 0 || range.first_column >= kColumnsMax) return;
+    if (current_.merges.size() == kMergesMax) refuse_size(kMergesMax, "merged cells");
+    current_.merges.push_back(range);
+}
+
+void SheetBuilder::end_sheet() {
+    if (current_.has_first_row) sheet_.sheets.push_back(current_.choice);
+    if (current_.rank > 0 && (current_.has_first_row || !wanted_.empty()))
+        best_ = std::move(current_);
+    current_ = {};
+}
+
+Sheet SheetBuilder::finish() {
+    if (best_.refusal) throw Refusal{*best_.refusal};
+    if (!best_.has_first_row && !sheet_.sheets.empty()) {
+        std::string names;
+        for (const auto& one : sheet_.sheets)
+            names += (names.empty() ? "\"" : ", \"") + one.name + '"';
+        throw Refusal{"sheet", std::string{"The chosen sheet "} +
+                                   (best_.rank > 0 ? "is empty" : "does not exist") +
+                                   ". Choose one of these: " + names + '.'};
+    }
+    sheet_.name = best_.choice.name;
+    sheet_.is_sheet_guess =
+        wanted_.empty() && std::ranges::count(sheet_.sheets, false, &SheetChoice::is_hidden) != 1;
+    sheet_.rows = std::move(best_.rows);
+    if (!best_.merges.empty()) apply_merges(std::move(best_.merges), sheet_);
+    for (std::size_t column = 0; column < kColumnsMax; ++column) {
+        if (!best_.hidden_columns[column]) continue;
+        std::size_t index = 0;
+        while (index < sheet_.rows.size() && sheet_.rows[index][column].shown.empty()) ++index;
+        if (index < sheet_.rows.size()) sheet_.hidden_columns.push_back(column);
+    }
+    return std::move(sheet_);
+}
+
+}  // namespace sheets

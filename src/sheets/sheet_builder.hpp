@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <bitset>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sheets/sheet.hpp"
+
+namespace sheets {
+
+inline constexpr std::size_t kSheetsMax = 1'000;
+inline constexpr std::size_t kCellBytesMax = 1 << 20;
+inline constexpr std::uint64_t kRowNumberMax = 1 << 24;  // that of LibreOffice
+
+/// Appends to the text of a cell.  Throws `Refusal` above `kCellBytesMax`.
+void append_to_cell(std::string& text, std::string_view piece);
+
+/// Rows count from 1, and columns from 0.  The last ones are included.
+struct CellRange {
+    std::uint64_t first_row, last_row, first_column, last_column;
+};
+
+/// Gets the sheets of a workbook one after the other, and keeps the one that the user wants.  A
+/// sheet that exceeds a limit does not keep the user from importing another one.  All methods can
+/// throw `Refusal`.
+class SheetBuilder {
+  public:
+    /// `wanted` is `ReadOptions::sheet`.
+    SheetBuilder(Format format, std::string wanted);
+
+    void begin_sheet(std::string name, bool is_hidden);
+    /// Returns false if the rest of this sheet can be skipped.
+    [[nodiscard]] bool needs_rows() const;
+    /// Rows and columns must ascend.
+    void add_cell(std::uint64_t row, std::uint64_t column, const Cell& cell);
+    void end_row(bool is_hidden);
+    void hide_columns(std::uint64_t first, std::uint64_t count);
+    void merge(const CellRange& range);
+    void end_sheet();
+
+    /// The result has no rows if no sheet has a value.
+    Sheet finish();
+
+  private:
+    struct Draft {
+        SheetChoice choice;
+        int rank = 0;  // how well the sheet fits the user's wish; 0 if it is not to be kept
+        Rows rows{};
+        std::optional<Refusal> refusal{};
+        std::bitset<kColumnsMax> hidden_columns{};
+        std::vector<CellRange> merges{};
+        std::uint64_t row = 0;
+        std::uint64_t next_column = 0;
+        bool has_first_row = false;
+    };
+    [[nodiscard]] int rank_sheet(const std::string& name, bool is_hidden) const;
+    void keep_refusal(const Refusal& refusal);
+
+    Sheet sheet_;
+    std::string wanted_;
+    Draft current_;
+    Draft best_;
+    std::size_t sheet_count_ = 0;
+    std::size_t visible_count_ = 0;
+    int refusal_count_ = 0;
+};
+
+}  // namespace sheets

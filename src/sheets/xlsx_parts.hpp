@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// The parts of an .xlsx file that all of its sheets share.
+#pragma once
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sheets/number_format.hpp"
+#include "sheets/zip_file.hpp"
+
+namespace sheets {
+
+struct XlsxSheet {
+    std::string name;
+    bool is_hidden = false;
+    std::string part;  // empty if the sheet is a chart
+};
+
+struct XlsxWorkbook {
+    std::vector<XlsxSheet> sheets;
+    bool counts_from_1904 = false;
+    /// The file asks for all formulas to be calculated, as libraries do that cannot calculate.
+    bool needs_calculation = false;
+    std::string strings;                            // the shared strings, one after the other
+    std::vector<std::uint32_t> string_ends;         // in `strings`
+    std::map<std::uint32_t, NumberFormat> formats;  // by their ids
+    std::vector<std::uint32_t> styles;              // the id of each style's format
+
+    /// Throws `Refusal` if there is no such string.
+    [[nodiscard]] std::string_view find_string(std::uint32_t index) const;
+};
+
+/// Throws `Refusal`.
+XlsxWorkbook read_xlsx_parts(ZipReader& zip);
+
+/// Returns true if the text begins with an escaped UTF-16 unit, such as _x000D_.
+bool starts_with_xlsx_escape(std::string_view text);
+std::string unescape_xlsx_text(std::string_view text);
+
+}  // namespace sheets

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sheets/xlsx_reader.hpp"
+
+#include <algorithm>
+
+#include "sheets/refusals.hpp"
+#include "sheets/sheet_builder.hpp"
+#include "sheets/xlsx_parts.hpp"
+#include "sheets/xml_reader.hpp"
+
+namespace sheets {
+
+namespace {
+
+struct CellAddress {
+    std::uint64_t row;     // from 1
+    std::uint64_t column;  // from 0
+};
+
+/// Reads an address such as AB12.
+CellAddress parse_cell_address(std::string_view text) {
+    std::uint64_t column = 0;
+    std::size_t size = 0;
+    for (; size < std::min<std::size_t>(text.size(), 4) && text[size] >= 'A'; ++size)
+        column = column * 26 + static_cast<std::uint64_t>(text[size] & 0x1F);
+    if (column == 0) refuse_damaged("the address of a cell has no column");
+    return {parse_count(text.substr(size)), column - 1};
+}
+
+class XlsxSheetReader : public XmlHandler {
+  public:
+    XlsxSheetReader(const XlsxWorkbook& book, SheetBuilder& builder)
+        : book_{book}, builder_{builder} {}
+
+    bool open(const XmlTag& tag) override {
+        const auto name = tag.name;
+        is_in_text_ = name == "v" || name == "t";
+        if (is_in_text_) {
+            // Some programs write an inline string in both elements.
+            if (name == "t" && std::exchange(has_value_, false)) text_.clear();
+            has_value_ = name == "v";
+        } else if (name == "c") {
+            open_cell(tag);
+        } else if (name == "row") {
+            address_.row = tag.get("r").empty() ? address_.row + 1 : tag.get_count("r", 0);
+            next_column_ = 0;
+            is_row_hidden_ = tag.is_true("hidden");
+        } else {
+            if (name == "f") has_formula_ = true;
+            if (name == "col" && tag.is_true("hidden")) hide_columns(tag);
+            if (name == "mergeCell") merge(tag.get("ref"));
+            return name == "is" || name == "r" || name == "sheetData" || name == "worksheet" ||
+                   name == "cols" || name == "mergeCells";
+        }
+        return true;
+    }
+    void add_text(std::string_view piece) override {
+        if (is_in_text_) append_to_cell(text_, piece);
+    }
+    void close(std::string_view name) override {
+        is_in_text_ = false;
+        if (name == "c") close_cell();
+        if (name == "row") builder_.end_row(is_row_hidden_);
+        if (name == "worksheet") builder_.end_row(false);
+    }
+    [[nodiscard]] bool is_done() const override { return !builder_.needs_rows(); }
+
+  private:
+    void open_cell(const XmlTag& tag) {
+        const auto address = tag.get("r");
+        address_ =
+            address.empty() ? CellAddress{address_.row, next_column_} : parse_cell_address(address);
+        next_column_ = address_.column + 1;
+        type_ = tag.get("t");
+        style_ = tag.get_count("s", 0);
+        text_.clear();
+        has_formula_ = has_value_ = false;
+    }
+    void close_cell() {
+        if (type_ != "s" || text_.empty())
+            return builder_.add_cell(address_.row, address_.column, make_cell().view());
+        const auto text = book_.find_string(parse_count(text_));
+        builder_.add_cell(address_.row, address_.column, {text, text});
+    }
+    void hide_columns(const XmlTag& tag) {
+        const std::uint64_t first = tag.get_count("min", 0);
+        const std::uint64_t last = tag.get_count("max", 0);
+        if (first >= 1 && first <= last) builder_.hide_columns(first - 1, last - first + 1);
+    }
+    void merge(std::string_view range) {
+        const auto first = parse_cell_address(range.substr(0, range.find(':')));
+        const auto last = parse_cell_address(range.substr(range.find(':') + 1));
+        builder_.merge({first.row, last.row, first.column, last.column});
+    }
+
+    /// A library that cannot calculate leaves out the result of a formula, or writes 0.
+    [[nodiscard]] bool lacks_result() const {
+        if (!has_formula_) return false;
+        if (type_ == "str") return text_.empty() && (!has_value_ || book_.needs_calculation);
+        return text_.empty() || (text_ == "0" && book_.needs_calculation && is_number());
+    }
+    [[nodiscard]] bool is_number() const { return type_.empty() || type_ == "n"; }
+    [[nodiscard]] OwnedCell make_cell() const {
+        if (lacks_result()) return {"=", {}, CellType::formula};
+        if (text_.empty()) return {};
+        if (type_ == "e") return {text_, {}, CellType::error};
+        if (type_ == "d") return make_iso_cell(text_);
+        if (type_ == "b")
+            return text_ == "1" || text_ == "true" ? OwnedCell{"TRUE", "true", CellType::boolean}
+                                                   : OwnedCell{"FALSE", "false", CellType::boolean};
+        if (!is_number()) return {unescape_xlsx_text(text_)};
+        const auto number = Decimal::parse(text_);
+        if (!number) return {"#NUM!", {}, CellType::error};
+        if (style_ >= book_.styles.size()) return make_number_cell(*number, {});
+        return book_.formats.at(book_.styles[style_]).make_cell(*number, book_.counts_from_1904);
+    }
+
+    const XlsxWorkbook& book_;
+    SheetBuilder& builder_;
+    CellAddress address_{0, 0};
+    std::uint64_t next_column_ = 0;
+    bool is_row_hidden_ = false;
+    std::string type_;
+    std::uint32_t style_ = 0;
+    std::string text_;
+    bool is_in_text_ = false;
+    bool has_value_ = false;
+    bool has_formula_ = false;
+};
+
+}  // namespace
+
+Sheet read_xlsx(ZipReader& zip, const std::string& wanted) {
+    const auto book = read_xlsx_parts(zip);
+    SheetBuilder builder{Format::xlsx, wanted};
+    for (const auto& sheet : book.sheets) {
+        builder.begin_sheet(sheet.name, sheet.is_hidden);
+        XlsxSheetReader reader{book, builder};
+        if (!sheet.part.empty()) read_xml(zip, sheet.part, reader);
+        builder.end_sheet();
+    }
+    return builder.finish();
+}
+
+}  // namespace sheets
