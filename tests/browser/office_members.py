@@ -3,8 +3,9 @@
 import json
 
 from browser.devtools import Browser, Tab
-from harness import claims_of, student, wait_for
+from harness import FOLDER, claims_of, student, wait_for
 from keyfiles import decrypt, write_line
+from saved_files import send_in_mails
 from browser.office import ANNA, INES, IVO, PASSPHRASE, WEN, Page, Person, start_office
 
 node, second, _ = start_office()
@@ -41,7 +42,10 @@ admin.click("Sign in")
 admin.see("Choose your wallet file.")
 admin.open_wallet(write_line("letter.txt", "Dear Anna"))
 admin.see("This file is not a wallet.")
-admin.open_wallet(ANNA.wallet_file, "another passphrase")
+admin.open_wallet(write_line("long.txt", "a" * 70_000))
+admin.see("A wallet has at most 64 KiB.")
+(FOLDER / "mailed.jwe").write_bytes(send_in_mails(ANNA.wallet_file.read_text())["utf-16"])
+admin.open_wallet(FOLDER / "mailed.jwe", "another passphrase")
 admin.see("This passphrase does not open the wallet.")
 admin.check_accessibility()
 for minutes, text in (-30, "minutes slow"), (30, "minutes fast"):

@@ -7,6 +7,7 @@ import subprocess
 
 from browser.devtools import Browser, Tab
 from harness import FOLDER, TESTS, wait_for
+from saved_files import send_in_mails
 
 PAGE = TESTS.parent / "web/verify.html"
 subprocess.run([TESTS.parent / "web/bundle", FOLDER / "web"], check=True)
@@ -27,7 +28,7 @@ chooser = tab.call("DOM.querySelector", nodeId=root, selector="#file")["nodeId"]
 def verdict(token, known):
     """Chooses a file with this token, and returns the text of the result."""
     file = FOLDER / f"{next(numbers)}.proof"  # the browser ignores it if the same file is chosen again
-    file.write_text(token + "\n")
+    file.write_bytes(token if isinstance(token, bytes) else f"{token}\n".encode())
     tab.run(f"document.querySelector('#known').value = {json.dumps(known)}")
     tab.run("document.querySelector('#result').replaceChildren()")
     tab.call("DOM.setFileInputFiles", files=[str(file)], nodeId=chooser)
@@ -48,6 +49,11 @@ assert verdict(valid["token"], "0" * 64).startswith("Not verified\n"), "another 
 assert "HEIGHT.ID" in verdict(valid["token"], "x")
 changed = valid["token"][:-9] + ("A" if valid["token"][-9] != "A" else "B") + valid["token"][-8:]
 assert "The signature of the token is wrong." in verdict(changed, valid["network"])
+
+for name, saved in send_in_mails(valid["token"]).items():
+    assert verdict(saved, f" <{valid['network'].upper()}>.") == shown, name
+assert "The limit is 8 MiB" in verdict("a" * (9 << 20), valid["network"])
+assert "is a certificate" in verdict("e30.eyJjcmVkZW50aWFsU3ViamVjdCI6e319.AAAA", valid["network"])
 
 # If the user knows another block than the one that the proof begins with, the page says what to type.
 pinned = next(v for v in vectors if v["rule"] is None and v["trusted"] and v.get("pin", {}).get("height")

@@ -15,6 +15,7 @@ from browser.devtools import Browser, Tab
 from harness import ENV, FOLDER, JOTCHAIN, claims_of, wait_for
 from jotchain.encoding import from_base64url
 from browser.office import ANNA, INES, IVO, OFFICES, WEN, Page, npm, start_office
+from saved_files import send_in_mails
 
 SITE = FOLDER / "www/check"
 MARKUP = '"></script><img src=x onerror=alert(1)>'
@@ -248,6 +249,11 @@ assert page.download("Save as a file").read_text() == long["credential"]
 picture = page.download("Save as a picture").read_bytes()
 assert MARKUP in xml.etree.ElementTree.fromstring(picture).itertext()
 drop(picture, "Genuine")
+
+for saved in send_in_mails(transcript["credential"]).values():
+    drop(saved, "Genuine")
+scan(transcript["link"][:-20] + "%20" + transcript["link"][-20:] + "%3E.", "Genuine")
+drop("a" * (9 << 20), "File too large")
 
 for forged in forgeries["forged"]:
     drop(forged, "Not genuine")

@@ -2,6 +2,7 @@
 // Pictures that contain a credential, as section 5.3 of Open Badges 3.0 defines them.
 /** @import {CertificateFacts} from "./types.js" */
 import {toBytes} from "./encoding.js";
+import {decodeSavedText, unwrapToken} from "./saved_text.js";
 
 // The type and keyword of the chunk are followed by: not compressed, no language, no translation.
 const PNG_CHUNK_START = "iTXtopenbadgecredential\0\0\0\0\0";
@@ -69,6 +70,6 @@ function extractFromPng(png) {
 /** Returns the credential of a PNG or SVG file, or the text of a file. @param {Uint8Array} file */
 export function extractCredential(file) {
   if (file[0] === 0x89) return extractFromPng(file);
-  const text = new TextDecoder().decode(file).trim();
-  return /<openbadges:credential\s+verify="([\w.-]+)"/.exec(text)?.[1] ?? text;
+  const text = decodeSavedText(file);
+  return unwrapToken(/<openbadges:credential\s+verify=["']([^"'<]+)["']/.exec(text)?.[1] ?? text);
 }

@@ -8,6 +8,7 @@
 import {isText, isTranscript, verifyCredential} from "./credential.js";
 import {fromBase64url, hashText, toBytes} from "./encoding.js";
 import {verify} from "./errors.js";
+import {unwrapToken} from "./saved_text.js";
 
 const LINK = /#([0-9a-f-]{36})\.([\w-]{22})\.([\w-]{43})$/;
 
@@ -57,6 +58,7 @@ async function findStatus(site, credential, facts) {
 
 /** @param {string} credential @param {T.PublishedSite} site @returns {Promise<T.Check>} */
 export async function checkCertificate(credential, site) {
+  credential = unwrapToken(credential);
   const facts = await verifyCredential(credential, site).catch(() => undefined);
   if (!facts) return explainFailure(credential, site);
   return findStatus(site, credential, facts).catch(() => ({verdict: "offline", facts}));
@@ -74,12 +76,21 @@ async function decryptCredential(jwe, secret, id) {
   return credential;
 }
 
+/** A browser escapes what a mail program has put into the link. @param {string} link */
+function unwrapLink(link) {
+  try {
+    return unwrapToken(decodeURIComponent(link.slice(link.lastIndexOf("#"))));
+  } catch {
+    return "";
+  }
+}
+
 /**
  * Checks the link of a QR code.  Only the part after `#` counts, so no other server is asked.
  * @param {string} link @param {T.PublishedSite} site @returns {Promise<T.Check>}
  */
 export async function checkCertificateLink(link, site) {
-  const [, uuid, file, key] = LINK.exec(link) ?? [];
+  const [, uuid, file, key] = LINK.exec(unwrapLink(link)) ?? [];
   if (!key) return {verdict: "unreadable"};
   const id = `urn:uuid:${uuid}`;
   try {

@@ -15,6 +15,7 @@ export {
 } from "./errors.js";
 export {watchEvents} from "./events.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";
+export {unwrapToken} from "./saved_text.js";
 export {Sealer, privateSchema} from "./schema.js";
 export {TerminalSigner} from "./terminal_signer.js";
 export {readSelfSignedToken, readToken} from "./tokens.js";

@@ -7,9 +7,10 @@ import {canonicalJson, fromHex, hashText} from "./encoding.js";
 import {verify} from "./errors.js";
 import {listRoot, verifyRecord} from "./merkle.js";
 import {readBlock, readProof} from "./proof_format.js";
+import {unwrapToken} from "./saved_text.js";
 import {isSignedBy, signingInput, thumbprint} from "./tokens.js";
 
-const FILE_CHARACTERS_MAX = 8_388_608;
+export const PROOF_BYTES_MAX = 8_388_608;
 
 /** @param {Proof} proof @param {Block} start @param {Trust} trust */
 function verifyStart(proof, start, {network, pin}) {
@@ -107,11 +108,11 @@ function disclose(facts, values) {
 /**
  * Returns what the proof shows, or throws VerificationError.  Do not take `trust` from the person
  * who gave you the proof.
- * @param {string} text @param {Trust} trust @returns {Promise<Proven>}
+ * @param {string | Uint8Array} text @param {Trust} trust @returns {Promise<Proven>}
  */
 export async function verifyProof(text, trust) {
-  verify(text.length <= FILE_CHARACTERS_MAX, "The file is too large for a proof.");
-  const {token, values} = await splitSdJwt(text.trim());
+  verify(text.length <= PROOF_BYTES_MAX, "The file is too large for a proof. The limit is 8 MiB.");
+  const {token, values} = await splitSdJwt(unwrapToken(text));
   const proof = await readProof(token);
   const start = await readBlock(proof.start.block);
   verifyStart(proof, start, trust);

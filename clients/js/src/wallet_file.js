@@ -4,13 +4,14 @@ import {
   canonicalJson, encodeJson, fromBase64url, parseJson, randomBytes, sha256, toBase64url, toBytes,
 } from "./encoding.js";
 import {InputError, VerificationError, WrongPassphraseError, verify} from "./errors.js";
+import {cleanPassphrase, listSpellings, unwrapToken} from "./saved_text.js";
 import {RS256, isPublicKey, thumbprint} from "./tokens.js";
 import {Wallet} from "./wallet.js";
 
 const FORMAT = {alg: "PBES2-HS512+A256KW", cty: "jwk+json", enc: "A256GCM"};
 const ITERATIONS_MIN = 600_000;
 const ITERATIONS_MAX = 1_200_000;
-const FILE_BYTES_MAX = 65_536;
+export const WALLET_BYTES_MAX = 65_536;
 const PASSPHRASE_CHARACTERS_MIN = 12;
 const TAG_BYTES = 16;
 const DAMAGED = "The file is damaged, or is not a wallet file. Use its backup.";
@@ -30,7 +31,7 @@ const checksum = async (iterations, salt, wrapped) =>
 
 /** Checks everything that needs no passphrase. @param {string} text */
 async function parseFile(text) {
-  const parts = text.length <= FILE_BYTES_MAX ? text.trim().split(".") : [];
+  const parts = text.split(".");
   verify(parts.length === 5, DAMAGED);
   const [header, wrapped, iv, ciphertext, tag] = parts.map(fromBase64url);
   const {p2c: iterations, p2s, chk, ...format} = parseJson(header) ?? {};
@@ -66,15 +67,27 @@ export async function importWallet(privateKey) {
   return new Wallet(key, jwk, await thumbprint(jwk));
 }
 
-/** @param {string} text the content of a wallet file @param {string} passphrase */
-export async function openWallet(text, passphrase) {
+/** @param {Awaited<ReturnType<typeof parseFile>>} file @param {string} passphrase */
+async function unwrapContentKey({iterations, salt, wrapped}, passphrase) {
+  for (const spelling of listSpellings(passphrase)) {
+    const key = await deriveWrappingKey(spelling, salt, iterations).then((wrappingKey) =>
+      crypto.subtle.unwrapKey("raw", wrapped, wrappingKey, "AES-KW", "AES-GCM", false, ["decrypt"]))
+      .catch(() => undefined);
+    if (key) return key;
+  }
+  throw new WrongPassphraseError("The passphrase is wrong.");
+}
+
+/** @param {string | Uint8Array} saved the content of a wallet file @param {string} passphrase */
+export async function openWallet(saved, passphrase) {
+  verify(saved.length <= WALLET_BYTES_MAX,
+    "The file is too large for a wallet file. The limit is 64 KiB.");
+  const text = unwrapToken(saved);
   if (text.startsWith("{"))
     throw new InputError("The key of this wallet is in an HSM. Use `jotchain login --browser`.");
-  const {iterations, salt, wrapped, cipher, encrypted} = await parseFile(text);
-  const key = await deriveWrappingKey(passphrase, salt, iterations)
-    .then((wrappingKey) =>
-      crypto.subtle.unwrapKey("raw", wrapped, wrappingKey, "AES-KW", "AES-GCM", false, ["decrypt"]))
-    .catch(() => Promise.reject(new WrongPassphraseError("The passphrase is wrong.")));
+  const file = await parseFile(text);
+  const {cipher, encrypted} = file;
+  const key = await unwrapContentKey(file, passphrase);
   let plaintext;
   try {
     plaintext = new Uint8Array(await crypto.subtle.decrypt(cipher, key, encrypted));
@@ -89,6 +102,7 @@ export async function openWallet(text, passphrase) {
 /** Returns a new wallet and the content of its file, which is the only copy of the key.
  * @param {string} passphrase */
 export async function createWallet(passphrase) {
+  passphrase = cleanPassphrase(passphrase);
   if ([...passphrase].length < PASSPHRASE_CHARACTERS_MIN)
     throw new InputError(`A passphrase needs at least ${PASSPHRASE_CHARACTERS_MIN} characters.`);
   const {privateKey} = await crypto.subtle.generateKey(

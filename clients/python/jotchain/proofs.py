@@ -6,6 +6,7 @@ from .encoding import canonical_json, sha256
 from .errors import verify
 from .merkle import list_root, verify_record
 from .proof_format import read_block, read_proof
+from .saved_text import unwrap_token
 from .tokens import is_signed_by, signing_input, thumbprint
 
 FILE_CHARACTERS_MAX = 8 << 20
@@ -13,9 +14,10 @@ FILE_CHARACTERS_MAX = 8 << 20
 
 def verify_proof(text, *, network=None, pin=None):
     """Returns what the proof shows, or raises VerificationError.  It needs the id of the network, or a pin with
-    `height` and `id`.  Do not take them from the person who gave you the proof."""
-    verify(len(text) <= FILE_CHARACTERS_MAX, "The file is too large for a proof.")
-    token, values = split_sd_jwt(text.strip())
+    `height` and `id`.  Do not take them from the person who gave you the proof.  `text` may be the bytes of a
+    file."""
+    verify(len(text) <= FILE_CHARACTERS_MAX, "The file is too large for a proof. The limit is 8 MiB.")
+    token, values = split_sd_jwt(unwrap_token(text))
     proof = read_proof(token)
     start = _verify_start(proof, network, pin)
     final = _verify_succession(proof, start) if "steps" in proof else start

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Private keys, and their files (docs/SPEC.md, section 8)."""
+import contextlib
 import hashlib
 import re
 import time
@@ -11,6 +12,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from .encoding import from_base64url, matches, parse_json, sha256, to_base64url
 from .errors import InputError, VerificationError, WrongPassphraseError, verify
+from .saved_text import list_spellings, unwrap_token
 from .tokens import RS256, public_numbers, read_integer, signing_input, thumbprint
 
 ALGORITHM = "PBES2-HS512+A256KW"
@@ -32,16 +34,16 @@ def _unwrap_key(header, wrapped, passphrase):
     verify(matches(HEADER, header), DAMAGED)
     salt, iterations = from_base64url(header["p2s"]), header["p2c"]
     verify(header.get("chk") in (None, to_base64url(sha256(str(iterations), salt, wrapped)[:6])), DAMAGED)
-    key = hashlib.pbkdf2_hmac("sha512", passphrase.encode(), f"{ALGORITHM}\0".encode() + salt, iterations, 32)
-    try:
-        return keywrap.aes_key_unwrap(key, wrapped)
-    except keywrap.InvalidUnwrap:
-        raise WrongPassphraseError("The passphrase is wrong.") from None
+    for spelling in list_spellings(passphrase):
+        key = hashlib.pbkdf2_hmac("sha512", spelling.encode(), f"{ALGORITHM}\0".encode() + salt, iterations, 32)
+        with contextlib.suppress(keywrap.InvalidUnwrap):
+            return keywrap.aes_key_unwrap(key, wrapped)
+    raise WrongPassphraseError("The passphrase is wrong.")
 
 
 def _decrypt_key(text, passphrase):
-    parts = text.strip().split(".")
-    verify(len(text) <= FILE_BYTES_MAX and len(parts) == 5, DAMAGED)
+    parts = text.split(".")
+    verify(len(parts) == 5, DAMAGED)
     header, wrapped, iv, ciphertext, tag = map(from_base64url, parts)
     verify((len(wrapped), len(iv), len(tag)) == (40, 12, 16), DAMAGED)
     cipher = AESGCM(_unwrap_key(parse_json(header), wrapped, passphrase))
@@ -64,8 +66,10 @@ class Wallet:
 
     @classmethod
     def open(cls, path, passphrase):
-        with open(path, encoding="ascii", errors="replace") as file:
-            text = file.read(FILE_BYTES_MAX + 1)
+        with open(path, "rb") as file:
+            saved = file.read(FILE_BYTES_MAX + 1)
+        verify(len(saved) <= FILE_BYTES_MAX, "The file is too large for a wallet file. The limit is 64 KiB.")
+        text = unwrap_token(saved)
         if text.startswith("{"):
             raise InputError(f"The key of {path} is in an HSM. Use the commands of jotchain.")
         return cls(_decrypt_key(text, passphrase))

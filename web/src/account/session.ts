@@ -2,6 +2,7 @@
 // Begins and ends sessions.  A key is only in the memory of this tab, so a reload forgets it.
 import {signal} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
+import {unwrapToken} from "jotchain/saved_text";
 import {TerminalSigner} from "jotchain/terminal_signer";
 import type {Wallet} from "jotchain/wallet";
 import type {Signer} from "jotchain/types";
@@ -39,7 +40,7 @@ async function signInWithCode(code: string) {
 }
 
 function followAddress([page, ...args]: string[]) {
-  if (page === "login") signInWithCode(args[0] ?? "");
+  if (page === "login") signInWithCode(unwrapToken(args[0] ?? ""));
   else if (page !== "sign-in" && page !== "welcome") returnAddress = linkTo(page, ...args);
 }
 

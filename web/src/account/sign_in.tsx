@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import {ApiError, InputError, WrongPassphraseError, openWallet} from "jotchain";
+import {ApiError, InputError, WrongPassphraseError, openWallet, unwrapToken} from "jotchain";
+import {WALLET_BYTES_MAX} from "jotchain/wallet_file";
 import {nameOf} from "../state/network";
 import {navigate} from "../state/router";
 import {client, walletId} from "../state/session";
@@ -11,9 +12,6 @@ import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
 import {forgetFile, rememberedFile, rememberedName} from "./preferences";
 import {applicant, notice, signIn, signOut} from "./session";
-
-/** This is more than any wallet file has. */
-const READ_BYTES_MAX = 100_000;
 
 function refuseFile(error: unknown): never {
   if (error instanceof WrongPassphraseError)
@@ -34,7 +32,8 @@ export async function findOwner(keyId: string) {
 async function submit(data: FormData) {
   const file = data.get("file") as File | null;
   if (file?.name === "") throw new FieldError("file", t.account.chooseFile);
-  const text = await file?.slice(0, READ_BYTES_MAX).text() ?? rememberedFile.value;
+  if (file && file.size > WALLET_BYTES_MAX) throw new FieldError("file", t.account.tooLarge);
+  const text = file ? unwrapToken(new Uint8Array(await file.arrayBuffer())) : rememberedFile.value;
   const wallet = await openWallet(text, String(data.get("passphrase"))).catch(refuseFile);
   const owner = await findOwner(wallet.keyId);
   if (!owner) {

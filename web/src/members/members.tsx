@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // #members, and the links that people send to an admin: #members/join/KEY and #members/key/TOKEN.
+import {unwrapToken} from "jotchain";
 import {useState} from "preact/hooks";
 import {downloadCsv} from "../records/export";
 import {type Member, hasRole, me} from "../state/network";
@@ -69,7 +70,8 @@ function MemberTable() {
   </>;
 }
 
-function Requests({args: [kind, value]}: PageProps) {
+function Requests({args: [kind, pasted = ""]}: PageProps) {
+  const value = unwrapToken(pasted);
   if (hasRole("admin"))
     return kind === "key" ? <KeyRequest token={value}/> : <JoinRequests keyId={value}/>;
   if (!kind) return null;

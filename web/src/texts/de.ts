@@ -551,6 +551,7 @@ const texts: Texts = {
       "verwenden Sie das Wiederherstellungsblatt mit „jotchain wallet recover“, oder bitten Sie " +
       "einen Admin um einen neuen Schlüssel.",
     noWallet: "Diese Datei ist kein Wallet.",
+    tooLarge: "Diese Datei ist kein Wallet. Ein Wallet hat höchstens 64 KiB.",
     inHsm: "Diese Datei enthält keinen Schlüssel. Nutzen Sie für ein HSM den Befehl unten.",
     replaced: "Dieser Schlüssel wurde ersetzt. Öffnen Sie Ihre neuere Wallet-Datei.",
     revoked: (day, admins) => `Ihr Wallet wurde am ${day} gesperrt. Fragen Sie ${admins}.`,

@@ -392,6 +392,7 @@ const texts = {
     wrongPassphrase: "This passphrase does not open the wallet. If it is lost, use the " +
       "recovery sheet with “jotchain wallet recover”, or ask an admin for a new key.",
     noWallet: "This file is not a wallet.",
+    tooLarge: "This file is not a wallet. A wallet has at most 64 KiB.",
     inHsm: "This file contains no key. For a wallet in an HSM, use the command below.",
     replaced: "This key was replaced. Open your newer wallet file.",
     revoked: (day: string, admins: string) =>

@@ -43,13 +43,16 @@ async function show(pending?: Promise<Result>) {
 async function checkBytes(bytes: Uint8Array): Promise<Result> {
   const check = await checkCertificate(extractCredential(bytes), site);
   const isPaper = PDF_OR_PHOTO.test(String.fromCharCode(...bytes.subarray(0, 12)));
-  return check.verdict === "unreadable" && isPaper ? {verdict: "paper"} : check;
+  if (check.verdict === "unreadable" && isPaper) return {verdict: "paper"};
+  // The credential of a large picture can be at its start.
+  const isLarge = check.verdict === "unreadable" && bytes.length > FILE_BYTES_MAX;
+  return isLarge ? {verdict: "large"} : check;
 }
 
 function checkFile(file?: File) {
   if (!file) return;
   history.replaceState(null, "", "#");  // The link belongs to another certificate.
-  show(file.slice(0, FILE_BYTES_MAX).arrayBuffer().then(
+  show(file.slice(0, FILE_BYTES_MAX + 1).arrayBuffer().then(
     (bytes) => checkBytes(new Uint8Array(bytes)),
     () => ({verdict: "unreadable"})));
 }

@@ -7,12 +7,12 @@ import {type Kind, button, element, icon} from "../../ui/elements";
 import type {Texts} from "./texts";
 
 /** The page cannot read the code in a PDF or a photo.  Such a file gets the verdict "paper". */
-export type Result = Omit<Check, "verdict"> & {verdict: Check["verdict"] | "paper"};
+export type Result = Omit<Check, "verdict"> & {verdict: Check["verdict"] | "paper" | "large"};
 
 const KINDS: Record<Result["verdict"], Kind> = {
   genuine: "good", part: "good", withdrawn: "bad", forged: "bad", unlisted: "bad",
   outdated: "warn", offline: "warn", foreign: "warn", unreadable: "warn", unreachable: "warn",
-  paper: "warn",
+  paper: "warn", large: "warn",
 };
 
 const formatDay = (t: Texts, seconds = 0) =>
