@@ -1,6 +1,6 @@
 # jotc compiles and tests contracts/*.jot during the build.  The result is linked into the programs as data.
 add_executable(jotc jotc/main.cpp)
-target_link_libraries(jotc PRIVATE workbench)
+target_link_libraries(jotc PRIVATE workbench text)
 file(GLOB contract_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/contracts/*.jot)
 set(generated ${CMAKE_BINARY_DIR}/generated)
 file(MAKE_DIRECTORY ${generated})

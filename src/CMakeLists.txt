@@ -29,16 +29,16 @@ jot_module(postgres       HOT USES base contract ledger chain private_data engin
                          LINKS PkgConfig::libpq Threads::Threads)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
-jot_module(wallet             USES base jose                         LINKS OpenSSL::Crypto)
+jot_module(wallet             USES base jose text                    LINKS OpenSSL::Crypto)
 jot_module(log                USES base)
 jot_module(http               USES base jose api store log           LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               contract disk chain_store log http
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
-jot_module(client             USES base jose oisc wire contract ledger chain lang workbench api store wallet log http node)
+jot_module(client             USES base jose oisc wire text contract ledger chain lang workbench api store wallet log http node)
 jot_module(tables             USES base jose csv contract ledger store read_model wallet log http node client)
 jot_module(backup             USES base chain chain_store store wallet log node client)
-jot_module(certificates       USES base jose api store wallet client     LINKS jot_built_in)
+jot_module(certificates       USES base jose text api store wallet client LINKS jot_built_in)
 jot_module(setup              USES base jose ledger chain api store miner wallet http node client)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "text/input_limits.hpp"
+#include "text/saved_text.hpp"
 #include "workbench/testing.hpp"
 
 namespace {
@@ -23,7 +25,11 @@ struct Failure {
 std::string read(const std::filesystem::path& path) {
     std::ifstream in{path, std::ios::binary};
     if (!in) throw Failure{"cannot read " + path.string()};
-    return {std::istreambuf_iterator<char>{in}, {}};
+    std::string bytes(text::kContractLimit.bytes + 1, '\0');
+    bytes.resize(static_cast<std::size_t>(in.read(bytes.data(), std::ssize(bytes)).gcount()));
+    if (bytes.size() > text::kContractLimit.bytes)
+        throw Failure{text::describe_excess(path.string(), text::kContractLimit)};
+    return text::decode_source(bytes, text::Syntax::contract);
 }
 
 void add_payloads(const std::string& path, std::vector<std::string>& payloads) {

@@ -13,7 +13,9 @@ namespace backup {
 
 namespace {
 
-using client::read_text;
+std::string read_text(const std::string& path) {
+    return client::read_bytes(path, text::kKeyFileLimit);
+}
 using client::RefusedError;
 using client::UsageError;
 using client::write_text;

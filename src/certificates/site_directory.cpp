@@ -6,6 +6,7 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "store/data_dir.hpp"
+#include "text/input_limits.hpp"
 #include "wallet/random.hpp"
 
 namespace certificates {
@@ -34,7 +35,8 @@ SiteDirectory::SiteDirectory(std::filesystem::path path, const std::string& netw
 
 std::string SiteDirectory::read(const std::string& name) const {
     const auto file = path_ / name;
-    return is_regular_file(symlink_status(file)) ? read_text(file.string()) : "";
+    return is_regular_file(symlink_status(file)) ? read_bytes(file.string(), text::kSiteFileLimit)
+                                                 : "";
 }
 
 void SiteDirectory::write(const std::string& name, std::string_view text) {

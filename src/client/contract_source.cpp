@@ -11,6 +11,7 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "log/notes.hpp"
+#include "text/saved_text.hpp"
 #include "workbench/testing.hpp"
 #include "workbench/trace.hpp"
 
@@ -34,7 +35,8 @@ std::string describe_failure(const Source& source, const workbench::TestResult& 
 }  // namespace
 
 Source compile_file(const std::string& file) {
-    Source source{file, read_text(file), {}};
+    const auto bytes = read_bytes(file, text::kContractLimit);
+    Source source{file, text::decode_source(bytes, text::Syntax::contract), {}};
     auto contract = lang::compile(source.text);
     if (contract) {
         source.contract = std::move(*contract);

@@ -4,8 +4,10 @@
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
 #include "client/user_files.hpp"
 #include "http/http_client.hpp"
+#include "text/saved_text.hpp"
 
 namespace client {
 
@@ -21,24 +23,26 @@ std::string download_torrent(const std::string& url) {
     return std::move(reply.body);
 }
 
+wire::Magnet read_magnet(std::string_view bytes, std::vector<std::string>& trackers) {
+    const auto magnet = parse_pasted_magnet(bytes);
+    if (!magnet) throw RefusedError{magnet.error()};
+    trackers.insert(trackers.end(), magnet->trackers.begin(), magnet->trackers.end());
+    return *magnet;
+}
+
 }  // namespace
 
 wire::Magnet read_join_link(const std::string& link, std::vector<std::string>& trackers) {
-    if (link.empty())
+    if (text::trim_blanks(link).empty())
         throw UsageError{"The link is empty. If another command should have printed it, check that "
                          "its node is running."};
-    if (link.starts_with("magnet:")) {
-        const auto magnet = wire::parse_magnet(link);
-        if (!magnet)
-            throw RefusedError{
-                std::string{RefusedError{base::Refusal{magnet.fault()}}.what()} +
-                ". The link may be incomplete. Copy the whole link, and put it in quotes."};
-        trackers.insert(trackers.end(), magnet->trackers.begin(), magnet->trackers.end());
-        return *magnet;
-    }
-    const bool remote = link.starts_with("http://") || link.starts_with("https://");
-    const std::string text = remote ? download_torrent(link) : read_text(link);
+    const auto url = text::unwrap_link(link);
+    const bool remote = url.starts_with("http://") || url.starts_with("https://");
+    if (link.starts_with("magnet:") || (contains_magnet(link) && !names_input(link)))
+        return read_magnet(link, trackers);
+    const std::string text = remote ? download_torrent(url) : read_bytes(link, text::kTorrentLimit);
     const auto torrent = base::read_torrent(text);
+    if (!torrent && !remote && contains_magnet(text)) return read_magnet(text, trackers);
     if (!torrent || !torrent->v2)
         throw RefusedError{
             base::Refusal{base::Fault::bad_torrent, link + " is not a BitTorrent v2 file"}};

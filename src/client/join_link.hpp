@@ -7,8 +7,8 @@
 
 namespace client {
 
-/// Reads a magnet link, a .torrent file, or the HTTP address of one.  Adds their trackers to
-/// `trackers`.
+/// Reads a magnet link, a file that contains one, a .torrent file, or the HTTP address of one.
+/// Adds their trackers to `trackers`.
 wire::Magnet read_join_link(const std::string& link, std::vector<std::string>& trackers);
 
 }  // namespace client

@@ -9,6 +9,7 @@
 #include "client/errors.hpp"
 #include "contract/ports.hpp"
 #include "oisc/image.hpp"
+#include "text/saved_text.hpp"
 
 namespace client {
 
@@ -56,6 +57,7 @@ std::string find_wallet_id(const std::string& url, const std::string& wallet) {
     }
     if (found.size() == 1) return found.front();
     if (found.empty()) {
+        if (auto id = text::unwrap_token(wallet); wallets.find(id) != nullptr) return id;
         const auto meant = base::closest_match(wallet, names);
         throw UsageError{"No registered wallet has the id or name " + wallet + '.' +
                          (meant.empty() ? " `jotchain wallet list` shows all wallets."

@@ -8,6 +8,7 @@
 #include "api/request.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
 #include "wire/magnet.hpp"
 
 namespace client {
@@ -33,7 +34,7 @@ bool is_about(const chain::Proof& proof, const ProofSubject& subject) {
 }  // namespace
 
 ledger::Checkpoint parse_pin(const std::string& text) {
-    const auto pin = wire::parse_final(text);
+    const auto pin = wire::parse_final(unwrap_hex_id(text));
     if (!pin)
         throw UsageError{text +
                          " does not identify a block. Use HEIGHT.ID, as the network has published "

@@ -4,8 +4,9 @@
 #include <fmt/core.h>
 
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
 #include "client/user_files.hpp"
-#include "wire/magnet.hpp"
+#include "text/saved_text.hpp"
 
 namespace client {
 
@@ -17,15 +18,17 @@ constexpr const char* kHowToTrust =
 }  // namespace
 
 TrustedBlocks read_trust_file(const std::string& file) {
-    const auto trust = chain::parse_network_trust(read_text(file));
+    // No string of this file contains a blank, so it may be wrapped anywhere, like a token.
+    const auto trust =
+        chain::parse_network_trust(text::unwrap_token(read_bytes(file, text::kTrustFileLimit)));
     if (!trust)
         throw UsageError{file + " is not a trust file. `jotchain network trust` writes one."};
     return {trust->network, trust->pin};
 }
 
 TrustedBlocks read_link(const std::string& link) {
-    const auto magnet = wire::parse_magnet(link);
-    if (!magnet) throw UsageError{RefusedError{base::Refusal{magnet.fault()}}.what()};
+    const auto magnet = parse_pasted_magnet(link);
+    if (!magnet) throw UsageError{magnet.error()};
     TrustedBlocks trusted{magnet->network, std::nullopt};
     if (magnet->final && magnet->final->height.value > 0)
         trusted.pin = {magnet->final->height, magnet->final->id};

@@ -33,8 +33,8 @@ TEST(NewNetwork, has_three_valid_blocks_and_is_never_overwritten) {
         write_genesis_file(small_network(), *test_keys::signer("founder"), home.path(), dir);
 
     ledger::ValidationCache cache;
-    const auto file =
-        chain::verify_file(client::read_text(home / node::kGenesisFile), client::now(), cache);
+    const auto file = chain::verify_file(
+        client::read_bytes(home / node::kGenesisFile, text::kBlocksLimit), client::now(), cache);
     ASSERT_TRUE(file);
     EXPECT_EQ(file->blocks, 3);
     EXPECT_EQ(file->tip->network, ids.network);

@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "base/hash.hpp"
+#include "text/input_limits.hpp"
 #include "wallet/error.hpp"
 #include "wallet/random.hpp"
 
@@ -88,10 +89,13 @@ std::string read_file(const fs::path& path, std::size_t bytes_max) {
     std::string text;
     while (text.size() <= bytes_max && read_some(file, bytes_max + 1 - text.size(), text)) {
     }
-    if (text.size() > bytes_max)
-        throw Error{path.string() + " is too large. The limit is " + std::to_string(bytes_max) +
-                    " bytes."};
-    return text;
+    if (text.size() <= bytes_max) return text;
+    auto limit = text::kKeyFileLimit;
+    limit.bytes = bytes_max;
+    std::error_code has_no_size;
+    const auto size = fs::file_size(path, has_no_size);
+    throw Error{text::describe_excess(path.string(), limit,
+                                      has_no_size ? std::nullopt : std::optional{size})};
 }
 
 void write_new_file(const fs::path& path, std::string_view text) {

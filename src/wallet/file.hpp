@@ -25,8 +25,8 @@ class File {
 bool read_some(const File& file, std::size_t count, std::string& text);
 void write_all(const File& file, std::string_view text);
 
-/// Returns the content of a file.  Throws std::system_error, and Error if the file has more than
-/// `bytes_max` bytes.
+/// Returns the content of a file, of which it leaves no copy in memory.  Throws std::system_error,
+/// and Error if the file has more than `bytes_max` bytes.
 std::string read_file(const std::filesystem::path& path, std::size_t bytes_max);
 
 /// Writes a new file with mode 0600.  Returns when it is on the disk.  If the process is killed,

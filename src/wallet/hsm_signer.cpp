@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "wallet/hsm_signer.hpp"
 
+#include "text/saved_text.hpp"
 #include "wallet/file.hpp"
 
 namespace wallet {
+
+bool is_hsm_wallet(std::string_view text) { return text::unwrap_token(text).starts_with('{'); }
 
 std::unique_ptr<HsmSigner> HsmSigner::create(const std::filesystem::path& path,
                                              const Pkcs11Uri& uri, std::optional<int> bits) {
@@ -22,7 +25,7 @@ std::unique_ptr<HsmSigner> HsmSigner::create(const std::filesystem::path& path,
 
 base::Result<std::unique_ptr<HsmSigner>> HsmSigner::open(const std::filesystem::path& path,
                                                          std::string_view text) {
-    const auto file = base::parse_json(text);
+    const auto file = base::parse_json(text::decode_source(text, text::Syntax::json));
     if (!file || !base::has_members(*file, {"jwk", "uri"})) return base::Fault::bad_jwe;
     const auto key = jose::PublicKey::from_jwk(*file->find("jwk"));
     const auto* const uri = file->find("uri")->string();

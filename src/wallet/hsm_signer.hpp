@@ -14,7 +14,7 @@ namespace wallet {
 
 /// Returns true if the text of a wallet file refers to a key in an HSM.  Such a file is a JSON
 /// object with the public key (`jwk`) and the `uri` of the private key.  It contains no secret.
-inline bool is_hsm_wallet(std::string_view text) { return text.starts_with('{'); }
+bool is_hsm_wallet(std::string_view text);
 
 /// Signs with a key in an HSM.  The functions throw PinError, Error and std::system_error.
 class HsmSigner final : public jose::DeviceSigner {

@@ -6,6 +6,7 @@
 
 #include "jose/jwe.hpp"
 #include "jose/secret.hpp"
+#include "text/saved_text.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
@@ -87,8 +88,7 @@ std::string encrypt_keys(std::string_view plaintext, std::string_view passphrase
 
 base::Result<std::string> decrypt_keys(std::string_view text, std::string_view passphrase) {
     disable_core_dumps();
-    if (text.ends_with('\n')) text.remove_suffix(1);  // an editor may have added it
-    return jose::decrypt_with_passphrase(text, passphrase);
+    return jose::decrypt_with_passphrase(text::unwrap_token(text), passphrase);
 }
 
 base::Result<std::unique_ptr<jose::Signer>> signer_from_jwk(std::string_view jwk) {

@@ -7,9 +7,11 @@
 
 #include <cstdlib>
 #include <system_error>
+#include <utility>
 
 #include "base/json.hpp"
 #include "jose/secret.hpp"
+#include "text/saved_text.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
@@ -75,6 +77,22 @@ std::string read_typed_line(const File& terminal) {
     throw Error{"No passphrase was entered."};
 }
 
+/// In UTF-16, the byte of a line end can be a part of another character.
+bool ends_with_filled_line(std::string_view bytes) {
+    return bytes.ends_with('\n') && !text::is_wide_text(bytes) && !text::trim_blanks(bytes).empty();
+}
+
+/// Returns the first line that is not blank, and whether it has a line end.
+std::pair<std::string_view, bool> find_filled_line(std::string_view utf8) {
+    for (;;) {
+        const auto end = utf8.find('\n');
+        const auto line = text::trim_zero_width(utf8.substr(0, end));
+        if (end == std::string_view::npos || !text::trim_blanks(line).empty())
+            return {line, end != std::string_view::npos};
+        utf8.remove_prefix(end + 1);
+    }
+}
+
 }  // namespace
 
 bool is_long_enough(std::string_view passphrase) {
@@ -93,20 +111,33 @@ std::string generate_passphrase() {
     return text;
 }
 
-std::string passphrase_from_file(const fs::path& path) {
+std::string copy_secret(std::string_view start, std::string_view end) {
+    std::string copy;
+    copy.reserve(start.size() + end.size() + sizeof copy);
+    copy.append(start).append(end);
+    return copy;
+}
+
+std::string passphrase_from_file(const fs::path& path, std::string* first_line) {
+    constexpr std::size_t kReadBytesMax = 4 * (kPassphraseBytesMax + 4);  // even in UTF-32
     disable_core_dumps();
     const File file{path, O_RDONLY | O_NOCTTY};
-    jose::Secret line{{}};
-    line.bytes.reserve(kPassphraseBytesMax + 3);
-    while (line.bytes.size() < kPassphraseBytesMax + 2 && !line.bytes.ends_with('\n') &&
-           read_some(file, 1, line.bytes)) {
+    jose::Secret saved{{}};
+    saved.bytes.reserve(kReadBytesMax);
+    while (saved.bytes.size() < kReadBytesMax && !ends_with_filled_line(saved.bytes) &&
+           read_some(file, 1, saved.bytes)) {
     }
-    if (line.bytes.ends_with('\n')) line.bytes.pop_back();
-    if (line.bytes.ends_with('\r')) line.bytes.pop_back();
-    if (line.bytes.size() > kPassphraseBytesMax)
-        throw Error{"The first line of " + path.string() +
-                    " is too long for a passphrase. The limit is 1024 bytes."};
-    return std::move(line.bytes);  // a short copy would be on the stack, where nothing wipes it
+    const jose::Secret decoded{text::decode_saved_text(saved.bytes)};
+    const auto [line, has_end] = find_filled_line(decoded.bytes);
+    if (line.size() > kPassphraseBytesMax || (!has_end && saved.bytes.size() == kReadBytesMax))
+        throw Error{
+            text::describe_excess("The first line of " + path.string(), text::kPassphraseLimit)};
+    if (first_line != nullptr) {
+        auto bytes = std::string_view{saved.bytes}.substr(0, saved.bytes.find('\n'));
+        if (bytes.ends_with('\r')) bytes.remove_suffix(1);
+        *first_line = copy_secret(bytes);
+    }
+    return copy_secret(line);
 }
 
 std::optional<std::string> passphrase_from_environment() {

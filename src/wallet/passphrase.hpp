@@ -6,9 +6,11 @@
 #include <string>
 #include <string_view>
 
+#include "text/input_limits.hpp"
+
 namespace wallet {
 
-inline constexpr std::size_t kPassphraseBytesMax = 1024;
+inline constexpr std::size_t kPassphraseBytesMax = text::kPassphraseLimit.bytes;
 inline constexpr std::size_t kPassphraseCharactersMin = 12;
 
 /// Returns true if a new file may get this passphrase.
@@ -17,10 +19,18 @@ bool is_long_enough(std::string_view passphrase);
 /// Returns 125 random bits as five groups of five letters and digits.
 std::string generate_passphrase();
 
-/// Returns the first line of a file, without its line end.  Reads nothing after that line, so the
-/// file can be a pipe such as /dev/stdin or /dev/fd/N.  Throws std::system_error, and Error if the
-/// line is longer than `kPassphraseBytesMax`.
-std::string passphrase_from_file(const std::filesystem::path& path);
+/// Returns the first line of a file that is not blank, decoded, and without the characters at its
+/// ends that have no width.  Spaces remain.  Reads nothing after that line of UTF-8, so the file
+/// can be a pipe such as /dev/stdin or /dev/fd/N.  Throws std::system_error, and Error if the line
+/// is longer than `kPassphraseBytesMax`.
+///
+/// `first_line` receives the bytes before the first LF, which release eab3a6f took as they were.
+std::string passphrase_from_file(const std::filesystem::path& path,
+                                 std::string* first_line = nullptr);
+
+/// Joins two parts of a secret on the heap.  A short copy would be on the stack, where nothing
+/// wipes it.
+std::string copy_secret(std::string_view start, std::string_view end = {});
 
 /// Returns the environment variable JOTCHAIN_PASSPHRASE, or nullopt if it is not set or empty.
 std::optional<std::string> passphrase_from_environment();

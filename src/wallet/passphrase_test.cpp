@@ -81,7 +81,9 @@ TEST(Passphrase, is_the_first_line_of_a_file) {
     EXPECT_EQ(first_line_of("secret\r\n"), "secret");
     EXPECT_EQ(first_line_of("two words \nsecond line\n"), "two words ");
     EXPECT_EQ(first_line_of(""), "");
-    EXPECT_EQ(first_line_of("\nsecret"), "");
+    EXPECT_EQ(first_line_of("\n \r\nsecret"), "secret");
+    EXPECT_EQ(first_line_of("\ufeffsecret\u200b\rsecond line\r"), "secret");
+    EXPECT_EQ(first_line_of(std::string{"\xff\xfe\x0a\x4e\xeb\0\r\0\n\0x\0", 12}), "上ë");
     const std::string longest(wallet::kPassphraseBytesMax, 'x');
     EXPECT_EQ(first_line_of(longest + "\r\n"), longest);
     EXPECT_EQ(first_line_of(longest), longest);

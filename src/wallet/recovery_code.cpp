@@ -8,6 +8,7 @@
 #include "base/hash.hpp"
 #include "jose/secret.hpp"
 #include "jose/value_jwe.hpp"
+#include "text/saved_text.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/random.hpp"
 
@@ -53,11 +54,12 @@ std::string generate_recovery_code() {
 }
 
 std::optional<std::string> parse_recovery_code(std::string_view typed) {
+    const jose::Secret unwrapped{text::unwrap_token(typed)};
     jose::Secret symbols{{}};
-    symbols.bytes.reserve(typed.size());
-    for (const char key : typed) {
+    symbols.bytes.reserve(unwrapped.bytes.size());
+    for (const char key : unwrapped.bytes) {
         const auto upper = static_cast<char>(std::toupper(static_cast<unsigned char>(key)));
-        if (upper == ' ' || upper == '-') continue;
+        if (upper == '-') continue;
         symbols.bytes += upper == 'O' ? '0' : upper == 'I' || upper == 'L' ? '1' : upper;
     }
     const std::string_view all{symbols.bytes};
@@ -74,8 +76,8 @@ std::string encrypt_passphrase(std::string_view passphrase, std::string_view cod
 
 base::Result<std::string> decrypt_passphrase(std::string_view text, std::string_view code) {
     disable_core_dumps();
-    if (text.ends_with('\n')) text.remove_suffix(1);  // an editor may have added it
-    return jose::decrypt_directly(text, jose::Secret{derive_recovery_key(code)});
+    return jose::decrypt_directly(text::unwrap_token(text),
+                                  jose::Secret{derive_recovery_key(code)});
 }
 
 }  // namespace wallet

@@ -23,5 +23,7 @@ jot_fuzz(image     USES lang contract)
 jot_fuzz(json      USES base contract)
 jot_fuzz(magnet    USES wire)
 jot_fuzz(message   USES wire)
+# Uses single files, because `client` depends on most other modules.
+jot_fuzz(saved_text USES wire text fmt::fmt SOURCES ${PROJECT_SOURCE_DIR}/src/client/pasted_link.cpp)
 jot_fuzz(token     USES jose)
 jot_fuzz(torrent   USES base)

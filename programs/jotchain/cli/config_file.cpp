@@ -8,6 +8,7 @@
 
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
+#include "text/saved_text.hpp"
 
 namespace programs {
 
@@ -38,13 +39,29 @@ ConfigEntry make_config_entry(const toml::key& key, const toml::node& value) {
     return entry;
 }
 
+std::string read_toml(const std::string& path) {
+    // toml++ limits nested values, but recurses for each part of a key such as `a.b.c`.
+    constexpr std::size_t kDotsMax = 256;
+    std::string toml;
+    try {
+        toml = text::decode_source(read_bytes(path, text::kSettingsLimit), text::Syntax::toml);
+    } catch (const TooLargeError& error) {
+        throw UsageError{error.what()};
+    }
+    if (text::count_in_code(toml, text::Syntax::toml, '.') > kDotsMax)
+        throw UsageError{path + " is nested too deeply: the limit is " + std::to_string(kDotsMax) +
+                         " dots outside strings. Write each setting as key = value, and put text "
+                         "in quotes."};
+    return toml;
+}
+
 }  // namespace
 
 std::vector<ConfigEntry> read_config_file(const std::string& path) {
     std::error_code error;
     if (!std::filesystem::exists(path, error) && error)
         throw UsageError{path + " cannot be read: " + error.message() + '.'};
-    const auto text = read_text(path);
+    const auto text = read_toml(path);
     std::vector<ConfigEntry> entries;
     try {
         const toml::table table = toml::parse(std::string_view{text});

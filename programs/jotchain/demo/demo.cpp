@@ -165,7 +165,7 @@ class Demo {
                            "2",
                            "--segment-blocks",
                            std::to_string(kSegmentBlocks)});
-        const auto genesis = read_text(home + "/registration_blocks.txt");
+        const auto genesis = read_bytes(home + "/registration_blocks.txt", text::kBlocksLimit);
         std::string_view rest{genesis};
         (void)chain::read_next_block(rest);  // block 0 has no entries
         const auto functions = registration_tokens(*chain::read_next_block(rest));

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/wallets/passphrases.hpp"
 
+#include <algorithm>
 #include <filesystem>
+#include <iterator>
 
+#include "base/json.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
 #include "log/notes.hpp"
+#include "text/saved_text.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/passphrase.hpp"
@@ -23,42 +27,77 @@ std::string describe_wrong_passphrase(const std::string& path) {
                   "The admins can give a wallet a new key: see `jotchain wallet set-key --help`.");
 }
 
+Passphrase make_passphrase(std::string given) {
+    auto passphrase =
+        std::make_shared<PassphraseText>(wallet::copy_secret(text::trim_zero_width(given)));
+    passphrase->as_given.bytes = wallet::copy_secret(given);
+    jose::wipe(given);
+    return passphrase;
+}
+
 }  // namespace
 
 Passphrase read_passphrase(const std::string& file) {
     if (file.empty()) return nullptr;
-    return std::make_shared<jose::Secret>(wallet::passphrase_from_file(file));
+    auto passphrase = std::make_shared<PassphraseText>("");
+    passphrase->bytes = wallet::passphrase_from_file(file, &passphrase->as_given.bytes);
+    return passphrase;
 }
 
 Passphrase given_passphrase(const CommonOptions& common) {
     if (auto passphrase = read_passphrase(common.passphrase_file)) return passphrase;
     auto variable = wallet::passphrase_from_environment();
-    return variable ? std::make_shared<jose::Secret>(std::move(*variable)) : nullptr;
+    return variable ? make_passphrase(std::move(*variable)) : nullptr;
+}
+
+std::vector<Passphrase> list_spellings(const Passphrase& passphrase) {
+    std::vector<Passphrase> spellings{passphrase};
+    const auto add = [&spellings](std::string_view start, std::string_view end = {}) {
+        auto other = std::make_shared<PassphraseText>(wallet::copy_secret(start, end));
+        const auto is_same = [&other](const Passphrase& one) { return one->bytes == other->bytes; };
+        if (!other->bytes.empty() && std::ranges::none_of(spellings, is_same))
+            spellings.push_back(std::move(other));
+    };
+    add(passphrase->as_given.bytes);
+    add(text::trim_blanks(passphrase->bytes));
+    // A passphrase that has opened one file can have the mark, and another file can lack it.
+    const auto unmarked = text::trim_zero_width(passphrase->bytes);
+    add(unmarked);
+    add(text::kByteOrderMark, unmarked);
+    return spellings;
 }
 
 Passphrase ask_passphrase(const std::string& path) {
-    return std::make_shared<jose::Secret>(
-        wallet::passphrase_from_terminal("Passphrase for " + path + ": "));
+    return make_passphrase(wallet::passphrase_from_terminal("Passphrase for " + path + ": "));
 }
 
 Passphrase choose_passphrase(Passphrase given, const std::string& path) {
-    if (!given) return std::make_shared<jose::Secret>(wallet::new_passphrase_from_terminal(path));
+    if (!given) given = make_passphrase(wallet::new_passphrase_from_terminal(path));
     if (!wallet::is_long_enough(given->bytes))
         throw UsageError{"The new passphrase for " + path +
                          " is too short. Choose one with at least 12 characters."};
+    if (text::trim_blanks(given->bytes).size() != given->bytes.size())
+        logging::write_note("warning: The new passphrase for " + path +
+                            " begins or ends with a space, which is a part of it.");
+    if (!base::is_utf8(given->bytes))
+        logging::write_note("warning: The new passphrase for " + path +
+                            " is not UTF-8, so it cannot be typed. Keep its file as it is.");
     return given;
 }
 
 Passphrase generate_passphrase_file(const std::string& file) {
-    auto passphrase = std::make_shared<jose::Secret>(wallet::generate_passphrase());
+    auto passphrase = std::make_shared<PassphraseText>(wallet::generate_passphrase());
     wallet::write_new_file(file, passphrase->bytes);
     return passphrase;
 }
 
 std::unique_ptr<DecryptedFile> try_passphrases(const std::string& path, const std::string& text,
                                                const std::vector<Passphrase>& known) {
-    for (const auto& passphrase : known) {
-        if (!passphrase) continue;
+    std::vector<Passphrase> spellings;
+    for (const auto& passphrase : known)
+        if (passphrase)
+            std::ranges::move(list_spellings(passphrase), std::back_inserter(spellings));
+    for (const auto& passphrase : spellings) {
         auto plaintext = wallet::decrypt_keys(text, passphrase->bytes);
         if (plaintext)
             return std::unique_ptr<DecryptedFile>{

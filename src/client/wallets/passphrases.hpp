@@ -9,13 +9,23 @@
 
 namespace client {
 
+/// `bytes` is the passphrase without the invisible characters that an editor puts around it.
+struct PassphraseText : jose::Secret {
+    using Secret::Secret;
+    /// The bytes that the user has passed.  Release eab3a6f encrypted files with these.
+    jose::Secret as_given{{}};
+};
+
 /// A passphrase, which is wiped when its last user is gone.
-using Passphrase = std::shared_ptr<const jose::Secret>;
+using Passphrase = std::shared_ptr<const PassphraseText>;
 
 /// Returns the first line of the file, or null if `file` is empty.
 Passphrase read_passphrase(const std::string& file);
 /// Returns the passphrase from --passphrase-file or the environment, or null.
 Passphrase given_passphrase(const CommonOptions& common);
+/// Returns the passphrase and its other spellings with which a file may have been encrypted: as it
+/// was given, without spaces at its ends, and after a byte order mark.
+std::vector<Passphrase> list_spellings(const Passphrase& passphrase);
 /// Asks on the terminal for the passphrase of the file `path`.
 Passphrase ask_passphrase(const std::string& path);
 
@@ -29,11 +39,12 @@ Passphrase generate_passphrase_file(const std::string& file);
 struct DecryptedFile {
     std::string text;  // as it is on the disk
     jose::Secret plaintext;
-    Passphrase passphrase;
+    Passphrase passphrase;  // in the spelling that has opened the file
 };
 
-/// Decrypts `text`, the content of the file `path`.  Tries the `known` passphrases that are not
-/// null.  Returns null if all are wrong.  Throws RefusedError if the file is damaged.
+/// Decrypts `text`, the content of the file `path`.  Tries all spellings of the `known`
+/// passphrases that are not null.  Returns null if all are wrong.  Throws RefusedError if the file
+/// is damaged.
 std::unique_ptr<DecryptedFile> try_passphrases(const std::string& path, const std::string& text,
                                                const std::vector<Passphrase>& known);
 /// Decrypts it with `given`.  If that is null, it asks up to three times.  Throws RefusedError.

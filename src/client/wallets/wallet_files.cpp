@@ -2,7 +2,6 @@
 #include "client/wallets/wallet_files.hpp"
 
 #include <filesystem>
-#include <fstream>
 
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -12,6 +11,7 @@
 #include "node/files/vote_store.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
+#include "text/saved_text.hpp"
 
 namespace client {
 
@@ -38,9 +38,7 @@ std::string wallet_path(const CommonOptions& common) {
 }
 
 std::string wallet_name(const CommonOptions& common) {
-    std::ifstream in{name_path(common)};
-    std::string name;
-    std::getline(in, name);
+    const auto name = read_first_line(name_path(common));
     return ledger::is_label(name) ? name : "";
 }
 
@@ -85,7 +83,7 @@ std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
 }
 
 base::WalletId parse_wallet_id(const std::string& text) {
-    const auto id = base::id_from_text<base::WalletId>(text);
+    const auto id = base::id_from_text<base::WalletId>(text::unwrap_token(text));
     if (!id)
         throw UsageError{text +
                          " is not the id of a wallet. `jotchain wallet list` shows the ids."};
@@ -93,8 +91,7 @@ base::WalletId parse_wallet_id(const std::string& text) {
 }
 
 std::string read_wallet_token(const std::string& file) {
-    std::string token = read_text(file);
-    token.erase(token.find_last_not_of(" \r\n") + 1);  // an editor or a mail program may add them
+    auto token = text::unwrap_token(read_bytes(file, text::kWalletTokenLimit));
     if (!jose::parse_jws(token, jose::Typ::wallet))
         throw UsageError{file +
                          " does not contain a wallet token. `jotchain wallet token` prints one."};

@@ -40,6 +40,16 @@ for command in (("wallet", "new"),
     node.cli(*command, "--passphrase-file", FILE)
     check_memory(command)
 
+# Decoding leaves no copy either.
+WIDE = FOLDER / "wide"
+WIDE.write_text(f"\r\n{PASSPHRASE}\r\n", encoding="utf-16")
+node.cli("wallet", "export", FOLDER / "plain.pem", "--unencrypted", "--passphrase-file", WIDE)
+check_memory("a passphrase in UTF-16", PASSPHRASE.encode("utf-16-le").decode())
+pem = (FOLDER / "plain.pem").read_text()
+(FOLDER / "plain.pem").write_text(pem, encoding="utf-16")
+node.cli("wallet", "import", FOLDER / "plain.pem", "--wallet", "wide", "--passphrase-file", WIDE)
+check_memory("a key in UTF-16", pem.split("\n")[-4], pem.split("\n")[-4].encode("utf-16-le").decode())
+
 node.start("--member", "--passphrase-file", FILE, mine=False, environment={"LD_PRELOAD": ""}).kill(signal.SIGTERM)
 node.cli("wallet", "passwd", "--passphrase-file", FILE, "--new-passphrase-file", FILE, "--recovery-sheet", FOLDER / "sheet")
 code = find_recovery_code((FOLDER / "sheet").read_text())

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <filesystem>
-
 #include "api/access/join_code.hpp"
 #include "client/client.hpp"
 #include "client/members.hpp"
 #include "client/sign_in.hpp"
 #include "client/transactions.hpp"
+#include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
+#include "text/saved_text.hpp"
 
 namespace programs {
 
@@ -42,10 +42,12 @@ void print_join_requests(const CommonOptions& common) {
 }
 
 void send_declined_codes(const AdmitOptions& options) {
-    for (const auto& code : options.declined)
-        if (!api::parse_join_code(code))
-            throw UsageError{code + " is not a code. `jotchain admit` lists the codes."};
-    const base::Json::Array codes(options.declined.begin(), options.declined.end());
+    base::Json::Array codes;
+    for (const auto& given : options.declined) {
+        const auto code = api::parse_join_code(text::unwrap_token(given));
+        if (!code) throw UsageError{given + " is not a code. `jotchain admit` lists the codes."};
+        codes.emplace_back(*code);
+    }
     const auto answer =
         sign_in(options.common, "sessions")
             .post("/v1/join-requests/decline", base::Json::object({{"codes", codes}}));
@@ -69,11 +71,16 @@ std::string fetch_join_token(const CommonOptions& common, const std::string& cod
         ". Ask the person for the code again, and to which node the request was sent."};
 }
 
+/// The name of a file loses nothing, so that it cannot become a code.
+std::string unwrap_code(const std::string& argument) {
+    return names_input(argument) ? argument : text::unwrap_token(argument);
+}
+
 /// A code comes first, so that a file with the name of a code cannot take its place.
 std::string find_token_to_admit(const AdmitOptions& options) {
-    if (const auto code = api::parse_join_code(options.request))
+    if (const auto code = api::parse_join_code(unwrap_code(options.request)))
         return fetch_join_token(options.common, *code);
-    if (options.request != "-" && !std::filesystem::exists(options.request))
+    if (!names_input(options.request))
         throw UsageError{options.request + " is neither a file nor a code of 16 characters. "
                                            "`jotchain admit` lists the requests to join."};
     return read_wallet_token(options.request);

@@ -49,7 +49,7 @@ class NodeRecords final : public contract::RecordView {
 
 workbench::Records read_records(const std::string& file, const lang::File& contract,
                                 workbench::PrivateValues& values) {
-    auto records = workbench::Records::from_json(parse_user_json(read_text(file), file));
+    auto records = workbench::Records::from_json(read_json(file, text::kRecordsLimit));
     if (!records)
         throw RefusedError{
             file + " does not contain records in the form {\"collection\": {\"key\": value}}."};

@@ -10,6 +10,7 @@
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "text/saved_text.hpp"
 #include "workbench/coverage.hpp"
 
 namespace programs {
@@ -73,13 +74,14 @@ bool read_number(std::string_view& line, std::int64_t& number) {
 std::map<std::string, Cost> read_costs(const std::string& file) {
     if (!std::filesystem::exists(file))
         throw RefusedError{file + " does not exist. Create it with --write."};
-    const auto text = read_text(file);
+    const auto text = text::decode_saved_text(read_bytes(file, text::kCostsLimit));
     std::map<std::string, Cost> costs;
     int number = 0;
     for (std::string_view rest = text; !rest.empty();) {
         auto line = rest.substr(0, rest.find('\n'));
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
         ++number;
+        line = text::trim_blanks(line);
         if (line.empty() || line.starts_with('#')) continue;
         Cost cost;
         const bool valid = read_number(line, cost.gas) && read_number(line, cost.instructions);

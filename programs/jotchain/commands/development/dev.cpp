@@ -64,7 +64,8 @@ class DevSession {
         : network_{network},
           log_{options.json ? logging::Logger::Style::json : logging::Logger::Style::plain},
           signer_{open_wallet(network.common())} {
-        for (const auto& file : options.files) files_.push_back({file, read_text(file), {}});
+        for (const auto& file : options.files)
+            files_.push_back({file, read_bytes(file, text::kContractLimit), {}});
     }
 
     void add_sample() const {
@@ -109,7 +110,8 @@ class DevSession {
         for (auto& file : files_) {
             std::ifstream in{file.name, std::ios::binary};
             if (!in) continue;  // some editors delete the file before they write the new one
-            std::string text{std::istreambuf_iterator<char>{in}, {}};
+            std::string text(text::kContractLimit.bytes + 1, '\0');  // `process` refuses more
+            text.resize(static_cast<std::size_t>(in.read(text.data(), std::ssize(text)).gcount()));
             if (text != file.text) {
                 file.text = std::move(text);
             } else if (text != file.processed) {
@@ -238,7 +240,8 @@ class DevSession {
 };
 
 void run_dev(const DevOptions& options) {
-    for (const auto& file : options.files) (void)read_text(file);  // report a wrong name at once
+    for (const auto& file : options.files)
+        (void)read_bytes(file, text::kContractLimit);  // report a wrong name at once
     const StopSignals signals;
     DevNetwork network{options.network};
     if (!network.start(signals)) return;

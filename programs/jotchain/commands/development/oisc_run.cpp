@@ -14,6 +14,7 @@
 #include "oisc/classic.hpp"
 #include "oisc/machine.hpp"
 #include "programs/jotchain/cli/command_line.hpp"
+#include "text/saved_text.hpp"
 
 namespace programs {
 
@@ -116,8 +117,26 @@ void run_dialect(const std::vector<std::int64_t>& image, std::size_t cells,
     run_words<Dialect::esolang, Word>(image, cells, options);
 }
 
+/// Decodes a program that is text.  Binary words can look like UTF-16, so it then needs its mark.
+std::string read_program(const OiscRunOptions& options) {
+    auto bytes = read_bytes(options.image, text::kProgramLimit);
+    if (options.format == oisc::Format::binary) return bytes;
+    auto decoded = text::decode_source(bytes, text::Syntax::toml);  // it has the same comments
+    const bool is_unmarked = text::is_wide_text(bytes) && !bytes.starts_with("\xff\xfe") &&
+                             !bytes.starts_with("\xfe\xff");
+    const bool is_text = !is_unmarked && std::ranges::all_of(decoded, [](char c) {
+        return c == '\t' || c == '\n' || (c >= ' ' && c <= '~');
+    });
+    const bool has_utf8_mark = bytes.starts_with(text::kByteOrderMark);
+    if (options.format == oisc::Format::text || is_text) return decoded;
+    if (has_utf8_mark && base::is_utf8(decoded) && !decoded.contains('\0'))
+        throw RefusedError{options.image + " seems to be text with letters that are not ASCII. "
+                                           "Choose with --format text or --format binary."};
+    return bytes;
+}
+
 void run_program(const OiscRunOptions& options) {
-    const auto image = oisc::read_classic(read_text(options.image), options.word, options.format);
+    const auto image = oisc::read_classic(read_program(options), options.word, options.format);
     if (!image) throw RefusedError{options.image + ": " + image.error()};
     constexpr std::size_t kCells = 65'536;
     const auto cells =

@@ -6,6 +6,8 @@
 
 #include "chain/block.hpp"
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
+#include "client/user_files.hpp"
 #include "node/files/pinned_block.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -48,9 +50,8 @@ std::optional<std::int64_t> find_height(const std::string& home, const base::Blo
 
 /// Returns the id of the network: the id of block 0, whose token is the first line of the file.
 base::NetworkId read_network_id(const std::string& home) {
-    std::ifstream in{home + "/registration_blocks.txt"};
-    std::string line;
-    if (!std::getline(in, line))
+    const auto line = read_first_line(home + "/registration_blocks.txt");
+    if (line.empty())
         throw UsageError{home + " does not belong to a network. Choose another directory with "
                                 "--home."};
     return {base::sha256(line)};
@@ -69,7 +70,7 @@ store::DataDir lock_data_dir(const std::string& home) {
 
 void pin_block(const ChainPinOptions& options) {
     const auto& home = options.common.home;
-    const auto block = wire::parse_final(options.block);
+    const auto block = wire::parse_final(unwrap_hex_id(options.block));
     if (!block)
         throw UsageError{options.block + " does not identify a block. Use HEIGHT.ID, as printed by "
                                          "`jotchain chain`."};

@@ -2,10 +2,10 @@
 #include <unistd.h>
 
 #include <cstdio>
-#include <iostream>
 
 #include "backup/restore.hpp"
 #include "client/errors.hpp"
+#include "client/user_files.hpp"
 #include "node/files/genesis_file.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -32,9 +32,7 @@ void ask_whether_old_node_is_gone() {
                                   "Then pass --old-node-is-gone."};
     print_error(danger);
     std::fputs("Is the old node stopped, and can it never start again? (yes/no) ", stderr);
-    std::string answer;
-    std::getline(std::cin, answer);
-    if (answer != "yes")
+    if (read_answer() != "yes")
         throw RefusedError{"Nothing was restored. Stop the old node permanently, and answer yes."};
 }
 

@@ -11,6 +11,7 @@
 #include "api/access/credentials.hpp"
 #include "backup/backup_manifest.hpp"
 #include "client/errors.hpp"
+#include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "log/log_text.hpp"
@@ -73,6 +74,14 @@ void run_until_signal(node::Node& node, const wire::Magnet* link) {
         throw;
     }
     end_waiter();
+}
+
+/// OpenSSL would search a file of any size.  The node reports a file that cannot be read.
+void check_tls_size(const std::string& path) {
+    if (::access(path.c_str(), R_OK) != 0) return;
+    if (std::filesystem::is_regular_file(path))
+        (void)InputFile{path}.check_size(text::kTlsFileLimit);
+    if (std::filesystem::is_character_file(path)) (void)read_bytes(path, text::kTlsFileLimit);
 }
 
 /// Makes the error that ends a node the last event of its log.  The message can quote a peer, so it
@@ -291,6 +300,7 @@ void add_node_options(Command& command, NodeOptions& options) {
 }
 
 void check_node_options(NodeOptions& options) {
+    for (const auto& file : {options.node.tls_cert, options.node.tls_key}) check_tls_size(file);
     if (options.node.tls_cert.empty() != options.node.tls_key.empty())
         throw UsageError{"--tls-cert and --tls-key belong together. Pass both or neither." +
                          options.configuration.describe_origins({"--tls-cert", "--tls-key"})};

@@ -2,6 +2,7 @@
 #include <cctype>
 
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
 #include "http/certificate_pin.hpp"
 #include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -20,9 +21,8 @@ struct TlsTrustOptions {
 void pin_certificate(const TlsTrustOptions& options) {
     if (!options.url.starts_with("https://"))
         throw UsageError{"The address of the node must begin with https://: " + options.url};
-    std::string digits;
-    for (const char c : options.fingerprint)
-        if (c != ':') digits += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    auto digits = unwrap_hex_id(options.fingerprint);
+    std::erase(digits, ':');
     const auto hash = base::hash_from_hex(digits);
     if (!hash)
         throw UsageError{options.fingerprint +

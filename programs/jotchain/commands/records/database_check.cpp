@@ -4,13 +4,14 @@
 #include <fmt/chrono.h>
 #include <fmt/core.h>
 
-#include <fstream>
 #include <optional>
 
 #include "chain/unsigned_proof.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
 #include "client/proofs.hpp"
+#include "client/user_files.hpp"
 #include "log/log_text.hpp"
 #include "postgres/check.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
@@ -26,9 +27,9 @@ namespace {
 /// The block with which the proof must begin.
 ledger::Checkpoint find_trusted_start(const CheckTrust& trust, const std::string& home) {
     if (!trust.pin.empty()) return parse_pin(trust.pin);
-    if (!trust.network.empty()) return {{0}, parse_network_id(trust.network)};
-    std::ifstream genesis{home + "/registration_blocks.txt"};
-    if (std::string token; std::getline(genesis, token)) return {{0}, {base::sha256(token)}};
+    if (!trust.network.empty()) return {{0}, parse_network_id(unwrap_hex_id(trust.network))};
+    if (const auto token = read_first_line(home + "/registration_blocks.txt"); !token.empty())
+        return {{0}, {base::sha256(token)}};
     throw UsageError{"It is not known which network you trust, and the database cannot say that. "
                      "Pass its id with --network, or a block that it has published with --pin."};
 }
@@ -40,7 +41,7 @@ chain::BlockToken prove_final_block(const std::string& url, const ledger::Checkp
         get(url, fmt::format("/v1/succession?from={}&at={}", start.height.value, height.value));
     members_of(json);
     // With a pin alone, the id can come from the node, because the witnesses have signed it.
-    const auto network = !trust.network.empty() ? parse_network_id(trust.network)
+    const auto network = !trust.network.empty() ? parse_network_id(unwrap_hex_id(trust.network))
                          : start.height.value == 0
                              ? start.id
                              : parse_network_id(text_of(get(url, "/v1/network"), "id"));

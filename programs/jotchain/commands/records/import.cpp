@@ -40,7 +40,7 @@ csv::Table read_table_file(const std::string& path) {
     if (std::filesystem::file_size(path) > csv::kFileBytesMax)
         throw UsageError{fmt::format("{} is larger than {} MiB. Split it into several files.", path,
                                      csv::kFileBytesMax >> 20)};
-    auto table = csv::read_table(read_text(path));
+    auto table = csv::read_table(read_bytes(path, text::kTableLimit));
     if (!table) throw UsageError{path + ": " + table.error()};
     return std::move(*table);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include "client/certificate_hint.hpp"
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
 #include "client/user_files.hpp"
@@ -8,6 +9,7 @@
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/commands/records/proof_output.hpp"
 #include "store/format_0.hpp"
+#include "text/saved_text.hpp"
 
 namespace programs {
 
@@ -23,10 +25,12 @@ struct ProofRenewOptions {
 };
 
 SignedProof read_proof(const std::string& file) {
-    auto text = read_text(file);
+    const auto bytes = read_bytes(file, text::kProofLimit);
+    const auto text = text::unwrap_token(bytes);
     if (const auto why = store::explain_format_0_file(file, text); !why.empty())
         throw RefusedError{why};
-    if (text.ends_with('\n')) text.pop_back();
+    if (const auto why = explain_certificate_file(file, bytes); !why.empty())
+        throw RefusedError{why};
     const auto refuse = [&file](const base::Refusal& why) {
         return RefusedError{file + " is not a valid proof. " + RefusedError{why}.what()};
     };

@@ -63,7 +63,7 @@ Json read_actions(const SubmitOptions& options) {
     if (text != "-" && !std::filesystem::exists(text))
         throw UsageError{
             text + " is not an action, a file or JSON. `jotchain actions` lists all actions."};
-    return parse_user_json(read_text(text), text == "-" ? "stdin" : text);
+    return read_json(text, text::kActionsLimit);
 }
 
 /// Of the private values, it shows those that the user has just given.

@@ -2,6 +2,7 @@
 #include "ledger/tx.hpp"
 #include "api/request.hpp"
 #include "client/client.hpp"
+#include "client/pasted_link.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -29,8 +30,8 @@ void add_tx(CommandLine& line) {
         .required();
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {
-        auto found =
-            get(node_url(options.common), "/v1/transactions/" + api::percent_encode(options.id));
+        auto found = get(node_url(options.common),
+                         "/v1/transactions/" + api::percent_encode(unwrap_hex_id(options.id)));
         if (text_of(found, "status") == "lost")
             if (const auto tx = ledger::parse_tx(text_of(found, "token")))
                 found.set("actions", base::Json{tx->actions});

@@ -3,14 +3,17 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <fstream>
 #include <iterator>
 
+#include "base/base64url.hpp"
 #include "chain/block.hpp"
 #include "chain/verify.hpp"
+#include "client/blocks_input.hpp"
+#include "client/certificate_hint.hpp"
 #include "client/clock.hpp"
 #include "client/disclosed_values.hpp"
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
 #include "client/private_values.hpp"
 #include "client/proofs.hpp"
 #include "client/proven_records.hpp"
@@ -21,6 +24,7 @@
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/format_0.hpp"
+#include "text/saved_text.hpp"
 
 namespace programs {
 
@@ -62,13 +66,13 @@ TrustedBlocks read_trusted_blocks(const VerifyOptions& options) {
     if (!options.trust.empty()) return read_trust_file(options.trust);
     if (!options.link.empty()) return read_link(options.link);
     TrustedBlocks trusted;
-    if (!options.network.empty()) trusted.network = parse_network_id(options.network);
+    if (!options.network.empty())
+        trusted.network = parse_network_id(unwrap_hex_id(options.network));
     if (!options.pin.empty()) trusted.pin = parse_pin(options.pin);
     if (trusted.network || trusted.pin) return trusted;
     store::refuse_format_0(options.common.home);
-    std::ifstream genesis{options.common.home + "/registration_blocks.txt"};
-    std::string token;
-    if (std::getline(genesis, token)) trusted.network = base::NetworkId{base::sha256(token)};
+    const auto token = read_first_line(options.common.home + "/registration_blocks.txt");
+    if (!token.empty()) trusted.network = base::NetworkId{base::sha256(token)};
     return trusted;
 }
 
@@ -192,6 +196,16 @@ void keep_until_exit(const chain::ValidBlockPtr& tip) {
     [[gnu::used]] static const auto* kept = new chain::ValidBlockPtr{tip};
 }
 
+/// The header of the first token is within this many bytes.
+constexpr std::size_t kStartBytes = 64 * text::kKiB;
+
+bool begins_with_block(std::string_view bytes) {
+    const auto token = text::unwrap_token(bytes.substr(0, kStartBytes));
+    return base::base64url_decode(token.substr(0, token.find('.')))
+        .value_or("")
+        .contains(R"("typ":"block+jwt")");
+}
+
 void verify_blocks(const VerifyOptions& options, std::string_view text) {
     const auto trusted = read_trusted_blocks(options);
     node::VerifierThreads verifiers;
@@ -199,6 +213,11 @@ void verify_blocks(const VerifyOptions& options, std::string_view text) {
     cache.verifiers = &verifiers;
     const auto file = chain::verify_file(text, now(), cache, chain::Ancestors::in_file);
     if (!file) {
+        if (file.error().fault == base::Fault::block_shape && !text.ends_with('\n') &&
+            begins_with_block(text))
+            reject(options, std::string{RefusedError{file.error()}.what()} +
+                                ". The file does not end with a line end, so it may be cut off. "
+                                "Copy it again, or add the line end.");
         const auto first = chain::parse_block_token(text.substr(0, text.find('\n')));
         if (first || first.error().fault != file.error().fault)
             reject(options, RefusedError{file.error()}.what());
@@ -235,14 +254,34 @@ void verify_blocks(const VerifyOptions& options, std::string_view text) {
     print_row("state root", state_root);
 }
 
-void verify(const VerifyOptions& options) {
-    const auto text = read_text(options.file);
+void refuse_format_0(const VerifyOptions& options, std::string_view text) {
     if (const auto why = store::explain_format_0_file(options.file, text); !why.empty())
         reject(options, why);
-    std::string_view line{text};
-    if (line.ends_with('\n')) line.remove_suffix(1);
-    if (chain::is_proof(strip_disclosures(line))) return verify_proof(options, line);
-    verify_blocks(options, text);
+}
+
+void verify_file(const VerifyOptions& options) {
+    const InputFile file{options.file};
+    auto start = file.read_piece(kStartBytes);
+    if (begins_with_block(start)) {
+        const BlocksInput blocks{file, start};
+        refuse_format_0(options, blocks.text());
+        return verify_blocks(options, blocks.text());
+    }
+    const auto bytes = file.read_rest(text::kProofLimit, std::move(start));
+    const auto token = text::unwrap_token(bytes);
+    refuse_format_0(options, token);
+    if (chain::is_proof(strip_disclosures(token))) return verify_proof(options, token);
+    if (const auto why = explain_certificate_file(options.file, bytes); !why.empty())
+        reject(options, why);
+    verify_blocks(options, bytes);  // says why the first line is no block
+}
+
+void verify(const VerifyOptions& options) {
+    try {
+        verify_file(options);
+    } catch (const TooLargeError& error) {
+        reject(options, error.what());
+    }
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/new_wallet.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
+#include "text/saved_text.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
@@ -38,16 +39,23 @@ std::string read_imported_file(const std::string& file) {
 
 /// Returns the key of the file as DER.
 base::Result<std::string> read_imported_key(const WalletImportOptions& options) {
-    const jose::Secret text{read_imported_file(options.file)};
+    const jose::Secret saved{read_imported_file(options.file)};
     auto passphrase = read_passphrase(options.key_passphrase_file);
-    if (text.bytes.starts_with("eyJ"))  // the header of a JWE
+    if (jose::Secret{text::unwrap_token(saved.bytes)}.bytes.starts_with("eyJ"))  // a JWE's header
         return wallet::private_der_from_foreign_jwk(
-            decrypt_file(options.file, text.bytes, passphrase)->plaintext.bytes);
-    if (!text.bytes.contains("-----BEGIN "))
-        return wallet::private_der_from_foreign_jwk(text.bytes);
-    if (!wallet::is_encrypted_pem(text.bytes)) return wallet::private_der_from_pem(text.bytes);
+            decrypt_file(options.file, saved.bytes, passphrase)->plaintext.bytes);
+    const jose::Secret pem{text::unwrap_pem(saved.bytes)};
+    // The members that make the key contain no blanks, so a JWK may be wrapped like a token.
+    if (!pem.bytes.contains("-----BEGIN "))
+        return wallet::private_der_from_foreign_jwk(
+            jose::Secret{text::unwrap_token(saved.bytes)}.bytes);
+    if (!wallet::is_encrypted_pem(pem.bytes)) return wallet::private_der_from_pem(pem.bytes);
     if (!passphrase) passphrase = ask_passphrase(options.file);
-    return wallet::private_der_from_pem(text.bytes, passphrase.get());
+    for (const auto& spelling : list_spellings(passphrase))
+        if (auto der = wallet::private_der_from_pem(pem.bytes, spelling.get());
+            der || der.fault() != base::Fault::wrong_passphrase)
+            return der;
+    return base::Fault::wrong_passphrase;
 }
 
 void import_wallet(const WalletImportOptions& options) {

@@ -52,7 +52,7 @@ void recover_wallet(const WalletRecoverOptions& options) {
                            ". The sheet is for another wallet or for an earlier passphrase, or the "
                            "file is damaged. Use the newest sheet, or a backup from the time of "
                            "this one."};
-    const Passphrase passphrase = std::make_shared<jose::Secret>(std::move(*found));
+    const Passphrase passphrase = std::make_shared<PassphraseText>(std::move(*found));
     const auto opened = try_passphrases(first, wallet::read_key_file(first), {passphrase});
     if (!opened)
         throw RefusedError{"The code opens " + path + ", but the passphrase in it does not open " +

@@ -115,7 +115,7 @@ class KeySwitch {
         const store::DataDir dir{home_};
         if (keeps_old_) {
             const auto votes = dir.read_file(node::VoteStore::kFile, kFileBytesMax);
-            dir.write_file(kPreviousKeyFile, read_text(wallet_), 0600);
+            dir.write_file(kPreviousKeyFile, read_bytes(wallet_, text::kKeyFileLimit), 0600);
             if (votes) dir.write_file(node::VoteStore::kPreviousFile, *votes, 0600);
         }
         wallet::replace_files(std::filesystem::path{wallet_}.parent_path(), files);

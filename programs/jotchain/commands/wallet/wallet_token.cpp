@@ -2,6 +2,7 @@
 #include "api/access/join_code.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/pasted_link.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -23,8 +24,9 @@ struct WalletTokenOptions {
 /// Computes the code itself, because a malicious node could answer with the code of its own key.
 void send_join_request(const WalletTokenOptions& options, const std::string& name) {
     const auto url = node_url(options.common);
-    const auto network = parse_network_id(
-        options.network.empty() ? text_of(get(url, "/v1/network"), "id") : options.network);
+    const auto network =
+        parse_network_id(options.network.empty() ? text_of(get(url, "/v1/network"), "id")
+                                                 : unwrap_hex_id(options.network));
     const auto token = sign_wallet_token(*open_wallet(options.common), name, &network);
     post(url, "/v1/join-requests", token);
     const auto applicant = api::read_applicant(token).value();
@@ -42,7 +44,7 @@ void print_wallet_token(const WalletTokenOptions& options) {
     if (name.empty()) throw UsageError{"This wallet has no name yet. Pass one with --name."};
     if (options.send) return send_join_request(options, name);
     std::optional<base::NetworkId> network;
-    if (!options.network.empty()) network = parse_network_id(options.network);
+    if (!options.network.empty()) network = parse_network_id(unwrap_hex_id(options.network));
     std::optional<base::WalletId> wallet;
     if (!options.new_key_of.empty()) wallet = parse_wallet_id(options.new_key_of);
     print(sign_wallet_token(*open_wallet(options.common), name, network ? &*network : nullptr,
