@@ -6,6 +6,7 @@
 #include <unicode/uchar.h>
 #include <unicode/uspoof.h>
 #include <algorithm>
+#include <array>
 #include <cstdint>
 
 #include "text/strings_icu.hpp"
@@ -35,6 +36,18 @@ icu::UnicodeString normalise(const icu::Normalizer2* (*form)(UErrorCode&),
     });
 }
 
+/// The skeleton of Unicode Technical Standard 39, without case.
+std::string make_skeleton(const icu::UnicodeString& text) {
+    static const icu::LocalUSpoofCheckerPointer checker{call_icu(uspoof_open)};
+    // Capitals come first, because more of them look alike: `B` and `В`, but not `b` and `в`.
+    auto capitals = normalise(icu::Normalizer2::getNFKCCasefoldInstance, text);
+    capitals.toUpper(icu::Locale::getRoot());
+    icu::UnicodeString skeleton;
+    return to_utf8(call_icu([&](UErrorCode* status) {
+        return uspoof_getSkeletonUnicodeString(checker.getAlias(), 0, capitals, skeleton, status);
+    }));
+}
+
 }  // namespace
 
 std::string to_nfc(std::string_view utf8) {
@@ -56,16 +69,21 @@ std::string clean(std::string_view utf8) {
 }
 
 std::string look_alike_key(std::string_view utf8) {
-    static const icu::LocalUSpoofCheckerPointer checker{call_icu(uspoof_open)};
-    const auto skeleton = [](const icu::UnicodeString& text) {
-        icu::UnicodeString result;
-        return call_icu([&](UErrorCode* status) {
-            return uspoof_getSkeletonUnicodeString(checker.getAlias(), 0, text, result, status);
-        });
-    };
-    // Capitals come first, because more of them look alike: `B` and `В`, but not `b` and `в`.
-    auto text = normalise(icu::Normalizer2::getNFKCCasefoldInstance, from_utf8(clean(utf8)));
-    return to_utf8(skeleton(text.toUpper(icu::Locale::getRoot())));
+    static const auto kAsciiSkeletons = [] {
+        std::array<std::string, 0x80> skeletons;
+        for (UChar32 c = 0; auto& skeleton : skeletons) skeleton = make_skeleton({c++});
+        return skeletons;
+    }();
+    const auto text = clean(utf8);
+    std::string key;
+    if (is_ascii(text))
+        for (const unsigned char c : text) key += kAsciiSkeletons.at(c);
+    else
+        key = make_skeleton(from_utf8(text));
+    // A spreadsheet drops the leading zeros of a number.  The skeleton of `01` is `Ol`.
+    if (!key.empty() && key.find_first_not_of("Ol23456789") == std::string::npos)
+        key.erase(0, std::min(key.find_first_not_of('O'), key.size() - 1));
+    return key;
 }
 
 }  // namespace text

@@ -14,9 +14,9 @@ std::string to_nfc(std::string_view utf8);
 /// they can have a meaning, as the zero-width non-joiner has in Persian.
 std::string clean(std::string_view utf8);
 
-/// Returns the same bytes for texts that a reader can take for each other: `s1` and `S1`, or a
-/// Latin and a Cyrillic `A`.  The result is only for comparisons, and can change with the version
-/// of ICU.
+/// Returns the same bytes for texts that a reader can take for each other: `s1` and `S1`, a
+/// Latin and a Cyrillic `A`, or `7` and `007`.  The result is only for comparisons, and can change
+/// with the version of ICU.
 std::string look_alike_key(std::string_view utf8);
 
 }  // namespace text

@@ -20,4 +20,12 @@ TEST(NormalForm, gives_texts_that_look_alike_one_key) {
     EXPECT_NE(look_alike_key("AB-02"), look_alike_key("AB-01"));
 }
 
+TEST(NormalForm, ignores_the_leading_zeros_of_a_number_in_a_key) {
+    for (const char* other : {"7", "07", "OO7", "００７"})
+        EXPECT_EQ(look_alike_key(other), look_alike_key("007")) << other;
+    EXPECT_EQ(look_alike_key("000"), look_alike_key("0"));
+    EXPECT_NE(look_alike_key("0"), look_alike_key(""));
+    EXPECT_NE(look_alike_key("70"), look_alike_key("7"));
+}
+
 }  // namespace text
