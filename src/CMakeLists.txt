@@ -23,7 +23,7 @@ jot_module(api       PURE     USES base contract ledger chain private_data engin
                          TESTS_USE testnet)
 jot_module(sim       PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk)
-jot_module(read_model         USES base contract ledger chain private_data engine api
+jot_module(read_model         USES base text contract ledger chain private_data engine api
                          TESTS_USE testnet lang disk chain_store LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(postgres       HOT USES base contract ledger chain private_data engine api lang
                          LINKS PkgConfig::libpq Threads::Threads)

@@ -13,6 +13,7 @@
 #include "api/openapi.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/entry_search.hpp"
+#include "api/records/keys.hpp"
 #include "api/records/lists.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/records/private_values.hpp"
@@ -331,6 +332,9 @@ constexpr std::array kEndpoints{
              "Lists the collections, and counts their records."},
     Endpoint{"GET", "/v1/records/{collection}", list_records, anyone,
              "Lists, sorts and searches the records of a collection."},
+    Endpoint{"POST", "/v1/keys", find_keys, anyone,
+             "Finds the keys of records that are the given texts, or look like them.",
+             "application/json"},
     Endpoint{"GET", "/v1/transactions", list_transactions, anyone,
              "Lists the transactions in blocks, newest first."},
     Endpoint{"GET", "/v1/history/{collection}/{key}", list_versions, anyone,

@@ -203,7 +203,7 @@ void RecordReader::read(const RecordSelection& selection,
                         const std::function<void(ListedRecord)>& visit) {
     for (const auto& filter : selection.where) check_member(filter.first);
     const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
-    if (!sort.empty()) check_member(sort);
+    if (!sort.empty() && sort != "key") check_member(sort);
     const auto limit = selection.limit.value_or(INT64_MAX);
     std::set<std::string> seen;
     auto by_key = selection;

@@ -84,8 +84,10 @@ class PageReader {
         : collection_{collection},
           query_{query},
           after_{std::move(after)},
-          member_{collection.members.contains(query.sort) ? query.sort : ""},
-          selected_{select_records(collection, query)} {}
+          member_{collection.resolve_sort(query.sort)},
+          selected_{select_records(collection, query)} {
+        if (!collection.members.contains(member_)) member_.clear();
+    }
 
     RecordPage read() {
         auto page = query_.limit == 0 ? RecordPage{} : read_rows();
@@ -113,10 +115,11 @@ class PageReader {
     RecordPage scan_sort_keys() {
         const auto start = after_.value_or(Cursor{query_.descending ? "\xff" : "", 0});
         auto row = database_.query(
-            query_.descending ? "SELECT record, sort_key FROM sort_keys WHERE member = ? AND "
-                                "(sort_key, record) < (?, ?) ORDER BY sort_key DESC, record DESC"
-                              : "SELECT record, sort_key FROM sort_keys WHERE member = ? AND "
-                                "(sort_key, record) > (?, ?) ORDER BY sort_key, record",
+            query_.descending
+                ? "SELECT record, sort_key FROM sort_keys WHERE member = ? AND (sort_key, record) "
+                  "< (CAST(? AS BLOB), ?) ORDER BY sort_key DESC, record DESC"
+                : "SELECT record, sort_key FROM sort_keys WHERE member = ? AND (sort_key, record) "
+                  "> (CAST(? AS BLOB), ?) ORDER BY sort_key, record",
             {collection_.sorted_member(member_), start.sort_key, start.record});
         PageFiller page{database_, query_.offset, query_.limit};
         while (row.next())
@@ -125,11 +128,11 @@ class PageReader {
     }
 
     std::string read_sort_key(std::int64_t record) {
-        auto row = database_.query(member_.empty() ? "SELECT key FROM records WHERE id = ?"
+        auto row = database_.query(is_key(member_) ? "SELECT key FROM records WHERE id = ?"
                                                    : "SELECT value FROM latest WHERE record = ?",
                                    {record});
         if (!row.next()) throw DamagedFile{"a record is missing"};
-        return member_.empty() ? row.text(0)
+        return is_key(member_) ? sort_key_of(member_, row.text(0), {})
                                : sort_key_of(parse_members(row.view(0)).find(member_));
     }
 
@@ -193,12 +196,11 @@ class PageReader {
     std::optional<RecordIds> selected_;
 };
 
-bool passes_filters(std::string_view text, const RecordQuery& query) {
-    if (query.filters.empty()) return true;
+bool passes_filters(std::string_view text, const std::vector<Filter>& filters) {
+    if (filters.empty()) return true;
     const auto record = parse_members(text);
-    return std::ranges::all_of(query.filters, [&](const auto& filter) {
-        return std::ranges::count(sort_keys_of_filter(filter.value),
-                                  sort_key_of(record.find(filter.member))) > 0;
+    return std::ranges::all_of(filters, [&](const Filter& filter) {
+        return filter.accepts(sort_key_of(record.find(filter.member)));
     });
 }
 
@@ -217,6 +219,7 @@ RecordPage read_earlier_page(const Collection& collection, const RecordQuery& qu
                   "SELECT key, id FROM records WHERE collection = ? AND +key > ? AND key IN "
                   "(SELECT value FROM json_each(?)) ORDER BY key",
                   {collection.id, after.sort_key, keys});
+    const auto filters = make_filters(database, query);
     RecordPage page;
     std::size_t bytes = 0;
     for (std::int64_t scanned = 0; query.limit > 0 && record.next(); ++scanned) {
@@ -232,7 +235,7 @@ RecordPage read_earlier_page(const Collection& collection, const RecordQuery& qu
                            {after.record, query.at->next().value * kPositionsPerBlock});
         if (!version.next() || version.view(0).empty()) continue;
         bytes += version.view(0).size();
-        if (passes_filters(version.view(0), query))
+        if (passes_filters(version.view(0), filters))
             page.rows.push_back(
                 {after.sort_key, version.text(0), {version.integer(1) / kPositionsPerBlock}});
     }
@@ -256,7 +259,8 @@ std::optional<std::string> refuse_member(const Collection& collection, const Rec
 
 std::expected<RecordPage, std::string> read_page(const Collection& collection,
                                                  const RecordQuery& query) {
-    if (auto why = refuse_member(collection, query, query.sort)) return std::unexpected{*why};
+    if (auto why = refuse_member(collection, query, collection.resolve_sort(query.sort)))
+        return std::unexpected{*why};
     for (const auto& filter : query.filters)
         if (auto why = refuse_member(collection, query, filter.member))
             return std::unexpected{*why};

@@ -143,13 +143,6 @@ struct Lists : testing::Test {
     PrivateIndex index;
 };
 
-TEST(Terms, folding_removes_case_accents_and_punctuation) {
-    EXPECT_EQ(fold("Zoë Ünal-Øster, ŁUKASZ Weiß"), "zoe unal oster lukasz weiss");
-    EXPECT_EQ(fold("Nguyễn İpek Zoe\u0308"), "nguyen ipek zoe");
-    EXPECT_EQ(fold("Νίκος"), fold("ΝΙΚΟΣ"));
-    EXPECT_EQ(fold("\"a\"* OR (b:^"), "a or b");
-}
-
 TEST(Terms, numbers_sort_before_texts_and_missing_values) {
     const Json::Array values{-base::kJsonIntegerMax,
                              -10,
@@ -158,9 +151,9 @@ TEST(Terms, numbers_sort_before_texts_and_missing_values) {
                              10,
                              base::kJsonIntegerMax,
                              "",
-                             "A+",
-                             "A-",
                              "a b",
+                             "A-",
+                             "A+",
                              "Åb",
                              "B",
                              false,
@@ -215,6 +208,119 @@ TEST_F(Lists, sort_a_selection_that_is_too_large_for_memory) {
         ages_of(list({.collection = "people", .search = "oslo", .sort = "age", .limit = 500}));
     EXPECT_EQ(ages.size(), 36U * 60);
     EXPECT_TRUE(std::ranges::is_sorted(ages));
+}
+
+TEST_F(Lists, search_public_and_private_texts_alike_in_every_script) {
+    const Texts names{"राम शर्मा", "मीरा",      "مُحَمَّد",        "OBrien", "O’Brien",  "O Brien",
+                      "山田太郎", "山田 花子", "สมชายใจดีมาก", "김민수", "Jean-Luc", "Müller"};
+    Json::Array in_public;
+    Json::Array in_private;
+    for (const auto& name : names) {
+        const std::string key{static_cast<char>('p' + in_public.size() / 10),
+                              static_cast<char>('0' + in_public.size() % 10)};
+        in_public.push_back(put(key, name, 1, "x"));
+        in_private.push_back(put(key, "x", 1, name));
+    }
+    const auto disclosures = unsent;
+    for (const bool is_private : {false, true}) {
+        unsent = disclosures;
+        mine({is_private ? in_private : in_public});
+        const std::pair<const char*, Texts> cases[] = {{"राम", {"p0"}},
+                                                       {"محمد", {"p2"}},
+                                                       {"O'Brien", {"p3", "p4", "p5"}},
+                                                       {"obrien", {"p3", "p4"}},
+                                                       {"太郎", {"p6"}},
+                                                       {"田", {"p6", "p7"}},
+                                                       {"山田花子", {"p7"}},
+                                                       {"山田　太郎", {"p6"}},
+                                                       {"郎太", {}},
+                                                       {"\"山田\"", {"p7"}},
+                                                       {"ใจดี", {"p8"}},
+                                                       {"มชายใจดีมาก", {"p8"}},
+                                                       {"มชายใจดีมาย", {}},
+                                                       {"민수", {"p9"}},
+                                                       {"jeanluc", {"q0"}},
+                                                       {"luc p", {}},
+                                                       {"luc q", {"q0"}},
+                                                       {"mueller", {"q1"}},
+                                                       {"\"a\"* OR (b:^", {}},
+                                                       {"?", {}}};
+        for (const auto& [search, keys] : cases)
+            EXPECT_EQ(list({.collection = "people", .search = search, .reads_private = is_private}),
+                      keys)
+                << search << (is_private ? " in private" : " in public");
+    }
+}
+
+TEST_F(Lists, sort_by_the_collation_unless_they_follow_the_bytes_of_the_keys) {
+    mine({{put("CAL-10", "Яна", 1, "Яна"), put("CAL-2", "Іван", 1, "Іван"),
+           put("cal-3", "Ärger", 1, "Ärger"), put("CAL-02", "Zug", 1, "Zug")}});
+    for (const char* search : {"", "cal"}) {
+        const auto sort = [&](const char* member, bool descending) {
+            return list({.collection = "people",
+                         .search = search,
+                         .sort = member,
+                         .descending = descending,
+                         .limit = 1,
+                         .reads_private = true});
+        };
+        EXPECT_EQ(sort("", false), (Texts{"CAL-02", "CAL-10", "CAL-2", "cal-3"}));
+        EXPECT_EQ(sort("", true), (Texts{"cal-3", "CAL-2", "CAL-10", "CAL-02"}));
+        EXPECT_EQ(sort("key", false), (Texts{"CAL-02", "CAL-2", "cal-3", "CAL-10"}));
+        EXPECT_EQ(sort("key", true), (Texts{"CAL-10", "cal-3", "CAL-2", "CAL-02"}));
+        for (const char* member : {"town", "name"})
+            EXPECT_EQ(sort(member, false), (Texts{"cal-3", "CAL-02", "CAL-2", "CAL-10"}));
+    }
+    mine({{put("CAL-4", "x", 1, "x"), Json::object({{"action", "drop"}, {"id", "CAL-2"}})}});
+    EXPECT_EQ(list({.collection = "people", .sort = "key"}),
+              (Texts{"CAL-02", "cal-3", "CAL-4", "CAL-10"}));
+}
+
+TEST_F(Lists, filter_by_every_form_of_a_text_unless_the_forms_are_two_keys) {
+    const Texts towns{"Köln", "Ko\u0308ln", "Köln\u00a0", "köln", "Koln", "Köln 1"};
+    Json::Array actions;
+    for (const auto& town : towns)
+        actions.push_back(put(std::to_string(actions.size()), town, 1, town));
+    mine({actions});
+    const auto expect = [&](const std::string& value, const Texts& keys) {
+        api::RecordQuery query{.collection = "people", .filters = {{"name", value}}};
+        query.reads_private = true;
+        EXPECT_EQ(list(query), keys) << value;
+        query.filters = {{"town", value}};
+        EXPECT_EQ(list(query), keys) << value;
+        query.at = tip->height();
+        EXPECT_EQ(list(query), keys) << value;
+    };
+    for (const auto& town : std::span{towns}.first(3)) expect(town, {"0", "1", "2"});
+    mine({{put(towns[0], "x", 1, "x"), put(towns[1], "x", 1, "x")}});
+    expect(towns[0], {"0"});
+    expect(towns[1], {"1"});
+    EXPECT_EQ(list({.collection = "people", .keys = {towns[1]}}), Texts{towns[1]});
+}
+
+TEST_F(Lists, find_the_keys_that_look_like_a_text) {
+    mine({{put("S1", "x", 1, "x"), put("s1", "x", 1, "x"), put("S2", "x", 1, "x")},
+          {Json::object({{"action", "drop"}, {"id", "s1"}})}});
+    read([](Reader& reader) {
+        std::map<std::string, bool> found;
+        for (const auto& [record, exists] : reader.find_similar_keys("Ѕ1 "))
+            found[record.collection + '/' + record.key] = exists;
+        EXPECT_EQ(found, (std::map<std::string, bool>{{"people/S1", true}, {"people/s1", false}}));
+    });
+}
+
+TEST_F(Lists, are_made_again_if_another_version_has_made_their_words) {
+    mine({{put("a", "Oslo", 1, "Yan")}});
+    ASSERT_EQ(search_privately("oslo"), Texts{"a"});
+    writer.reset();
+    Database{path, Database::Mode::write}.execute(
+        "UPDATE terms SET version = '1, ICU 50.1';"
+        "INSERT INTO search (search) VALUES ('delete-all')");
+    {
+        const ReadModel model{path, view(), [](const std::string&) {}};
+        while (model.info().height < tip->height()) std::this_thread::yield();
+    }
+    EXPECT_EQ(search_privately("oslo"), Texts{"a"});
 }
 
 TEST_F(Lists, have_a_version_for_each_transaction_and_the_reason_of_a_refusal) {

@@ -6,6 +6,8 @@
 
 #include "read_model/pages.hpp"
 #include "read_model/schema.hpp"
+#include "read_model/similar_keys.hpp"
+#include "read_model/terms.hpp"
 
 namespace read_model {
 
@@ -102,7 +104,7 @@ std::vector<api::CollectionInfo> Reader::list_collections() {
     while (row.next()) {
         collections.push_back({row.text(0), row.integer(1)});
         for (const auto& [name, member] : read_members(database_, row.integer(2)))
-            if (!name.empty())
+            if (!is_key(name))
                 collections.back().members.push_back(
                     {name, member.is_private && !member.is_public});
     }
@@ -122,11 +124,21 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
                                 query.reads_private ? private_index_.find(id) : nullptr};
     auto page = read_page(collection, query);
     if (!page) return page;
-    if (!collection.members.contains(query.sort)) page->unknown_member = query.sort;
+    if (!collection.members.contains(collection.resolve_sort(query.sort)))
+        page->unknown_member = query.sort;
     for (const auto& filter : query.filters)
         if (!collection.members.contains(filter.member)) page->unknown_member = filter.member;
     check_rows(query.collection, *page, at);
     return page;
+}
+
+std::vector<api::SimilarKey> Reader::find_similar_keys(const std::string& text) {
+    std::vector<api::SimilarKey> keys;
+    for (auto& key : list_similar_keys(database_, text)) {
+        const bool exists = block_.state.get(key).has_value();
+        keys.push_back({std::move(key), exists});
+    }
+    return keys;
 }
 
 std::vector<api::RecordVersion> Reader::list_versions(const ledger::RecordKey& key,

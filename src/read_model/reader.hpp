@@ -26,6 +26,7 @@ class Reader final : public api::Queries {
     std::vector<api::CollectionInfo> list_collections() override;
     std::expected<api::RecordPage, std::string> list_records(
         const api::RecordQuery& query) override;
+    std::vector<api::SimilarKey> find_similar_keys(const std::string& text) override;
     std::vector<api::RecordVersion> list_versions(const ledger::RecordKey& key, std::int64_t before,
                                                   std::int64_t limit) override;
     std::vector<api::TransactionRow> list_transactions(const api::TransactionQuery& query) override;

@@ -6,6 +6,7 @@
 #include "contract/disclosure.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
+#include "text/search.hpp"
 
 namespace read_model {
 
@@ -48,7 +49,8 @@ void RecordIndex::write_update(std::int64_t record, const Update& update) {
         if (update.after && after.sort_keys.at(member) == sort_key)
             after.sort_keys.erase(member);
         else
-            database_.run("DELETE FROM sort_keys WHERE member = ? AND sort_key = ? AND record = ?",
+            database_.run("DELETE FROM sort_keys WHERE member = ? AND sort_key = CAST(? AS BLOB) "
+                          "AND record = ?",
                           {member, sort_key, record});
     }
     for (auto& [member, sort_key] : after.sort_keys)
@@ -64,7 +66,8 @@ void RecordIndex::write_update(std::int64_t record, const Update& update) {
 void RecordIndex::write_sort_keys() {
     std::ranges::sort(new_sort_keys_);  // so that each page of the file is written once
     for (const auto& [member, sort_key, record] : new_sort_keys_)
-        database_.run("INSERT INTO sort_keys VALUES (?, ?, ?)", {member, sort_key, record});
+        database_.run("INSERT INTO sort_keys VALUES (?, CAST(? AS BLOB), ?)",
+                      {member, sort_key, record});
     new_sort_keys_.clear();
 }
 
@@ -74,11 +77,15 @@ void RecordIndex::add_sorting(std::int64_t collection, const std::string& name) 
     if (!members.contains(name) || members[name].is_sorted) return;
     auto& member = members[name];
     auto row = database_.query(
-        "SELECT record, value FROM latest WHERE record >= ? AND record < ? AND value IS NOT NULL",
+        "SELECT record, key, value FROM latest WHERE record >= ? AND record < ? AND value IS NOT "
+        "NULL",
         {collection * kRecordsPerCollection, (collection + 1) * kRecordsPerCollection});
     while (row.next()) {
-        new_sort_keys_.emplace_back(member.id, sort_key_of(parse_members(row.view(1)).find(name)),
-                                    row.integer(0));
+        new_sort_keys_.emplace_back(
+            member.id,
+            sort_key_of(name, row.text(1),
+                        is_key(name) ? base::Json{} : parse_members(row.view(2))),
+            row.integer(0));
         if (new_sort_keys_.size() == kKeysInMemoryMax) write_sort_keys();
     }
     write_sort_keys();
@@ -90,15 +97,16 @@ RecordIndex::Terms RecordIndex::find_terms(std::int64_t collection, const std::s
                                            const std::string& text) {
     constexpr std::size_t kNameBytesMax = 64;
     const auto record = parse_members(text);
-    note_member(collection, "", key);
+    if (members_of(collection).empty())
+        for (const char* name : {"", kCollatedKey}) note_member(collection, name, key);
     for (const auto& [name, value] : *record.members())
-        if (!name.empty() && name.size() <= kNameBytesMax) note_member(collection, name, value);
+        if (!is_key(name) && name.size() <= kNameBytesMax) note_member(collection, name, value);
     Terms terms;
     for (const auto& [name, member] : members_of(collection))
-        if (member.is_sorted)
-            terms.sort_keys[member.id] = name.empty() ? key : sort_key_of(record.find(name));
+        if (member.is_sorted) terms.sort_keys[member.id] = sort_key_of(name, key, record);
     append_words(key, terms.words);
     append_words(record, terms.words);
+    terms.words += text::list_fragments(terms.words);
     return terms;
 }
 

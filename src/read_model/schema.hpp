@@ -9,12 +9,15 @@
 
 namespace read_model {
 
-/// A file with an older version is made again.  Raise it when the schema or terms.cpp changes.
-inline constexpr std::int64_t kSchemaVersion = 3;
+/// A file with an older version is made again.  Raise it when the schema changes.  A change of
+/// words or sort keys needs only another `terms_version`.
+inline constexpr std::int64_t kSchemaVersion = 4;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
-/// Rows of `members` for one collection: its key, and the first 32 names that its records use.
-inline constexpr std::size_t kMembersMax = 33;
+/// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
+inline constexpr std::size_t kMembersMax = 34;
+/// The member that stands for the key in the order of the collation.
+inline constexpr const char* kCollatedKey = "(key)";
 
 /// The column `id_start` of the table `entries`.
 inline std::int64_t id_start(const base::EntryId& id) {
@@ -24,6 +27,10 @@ inline std::int64_t id_start(const base::EntryId& id) {
 }
 
 inline constexpr const char* kSchema = R"(
+CREATE TABLE terms (                 -- one row: what has made the words and sort keys
+    version TEXT NOT NULL
+);
+
 CREATE TABLE blocks (                -- the newest row says how far the file is
     height        INTEGER PRIMARY KEY,
     id            TEXT NOT NULL,
@@ -62,8 +69,10 @@ CREATE TABLE records (               -- a row remains when its record is deleted
     id         INTEGER PRIMARY KEY,  -- collection * 2^40 + number, so a collection is a range
     collection INTEGER NOT NULL,
     key        TEXT NOT NULL,
+    look_alike TEXT NOT NULL,        -- the same for keys that a reader can take for each other
     UNIQUE (collection, key)
 );
+CREATE INDEX records_by_look ON records (look_alike);
 
 CREATE TABLE versions (              -- the newest version of a record is the current one
     id       INTEGER PRIMARY KEY,
@@ -76,7 +85,7 @@ CREATE INDEX versions_by_record ON versions (record, position);
 CREATE TABLE members (
     id         INTEGER PRIMARY KEY,
     collection INTEGER NOT NULL,
-    name       TEXT NOT NULL,        -- the empty name stands for the key
+    name       TEXT NOT NULL,        -- the empty name and `(key)` stand for the key
     is_private INTEGER NOT NULL DEFAULT 0,  -- a record has had a digest there
     is_public  INTEGER NOT NULL DEFAULT 0,  -- a record has had a plain value there
     is_sorted  INTEGER NOT NULL,     -- it has rows in sort_keys
@@ -85,7 +94,7 @@ CREATE TABLE members (
 
 CREATE TABLE sort_keys (             -- of the current records
     member   INTEGER NOT NULL,
-    sort_key TEXT NOT NULL,
+    sort_key BLOB NOT NULL,
     record   INTEGER NOT NULL,
     PRIMARY KEY (member, sort_key, record)
 ) WITHOUT ROWID;

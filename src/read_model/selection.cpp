@@ -3,16 +3,16 @@
 
 #include <algorithm>
 #include <iterator>
-#include <sstream>
+#include <span>
 
 #include "read_model/schema.hpp"
-#include "read_model/terms.hpp"
+#include "read_model/similar_keys.hpp"
+#include "text/normal_form.hpp"
+#include "text/search.hpp"
 
 namespace read_model {
 
 namespace {
-
-constexpr std::size_t kSearchWordsMax = 8;  // further ones are ignored
 
 RecordIds read_ids(Rows&& row) {
     RecordIds ids;
@@ -26,43 +26,83 @@ RecordIds unite(const RecordIds& a, const RecordIds& b) {
     return both;
 }
 
-RecordIds scan_private(const Collection& collection, const auto& matches) {
+/// nullopt means all records.
+using Selection = std::optional<RecordIds>;
+
+RecordIds intersect(const Selection& selected, RecordIds ids) {
+    if (!selected) return ids;
+    RecordIds common;
+    std::ranges::set_intersection(*selected, ids, std::back_inserter(common));
+    return common;
+}
+
+RecordIds scan_private(const Collection& collection, const Selection& selected,
+                       const auto& matches) {
+    const auto& records = *collection.private_terms;
+    const auto first = collection.first_record();
     RecordIds ids;
-    for (auto record = collection.first_record(); const auto& terms : *collection.private_terms) {
+    if (selected) {
+        for (const auto record : *selected)
+            if (matches(records.at(static_cast<std::size_t>(record - first))))
+                ids.push_back(record);
+        return ids;
+    }
+    for (auto record = first; const auto& terms : records) {
         if (matches(terms)) ids.push_back(record);
         ++record;
     }
     return ids;
 }
 
-RecordIds find_sort_keys(const Collection& collection, const std::string& member,
-                         const std::vector<std::string>& sort_keys) {
-    if (!collection.members.contains(member)) return {};
-    if (collection.is_private(member))
-        return scan_private(collection, [&](const PrivateTerms& terms) {
-            return std::ranges::count(sort_keys, terms.sort_key(member)) > 0;
+RecordIds apply_filter(const Collection& collection, const Selection& selected,
+                       const Filter& filter) {
+    if (!collection.members.contains(filter.member)) return {};
+    if (collection.is_private(filter.member))
+        return scan_private(collection, selected, [&](const PrivateTerms& terms) {
+            return filter.accepts(terms.sort_key(filter.member));
         });
     RecordIds ids;
-    for (const auto& sort_key : sort_keys) {
-        auto rows = collection.database.query(
-            "SELECT record FROM sort_keys WHERE member = ? AND sort_key = ? ORDER BY record",
-            {collection.sorted_member(member), sort_key});
-        ids = unite(ids, read_ids(std::move(rows)));
+    for (const auto& [first, last] : filter.ranges) {
+        auto found = read_ids(
+            collection.database.query("SELECT record FROM sort_keys WHERE member = ? AND "
+                                      "sort_key BETWEEN CAST(? AS BLOB) AND CAST(? AS BLOB)",
+                                      {collection.sorted_member(filter.member), first, last}));
+        if (!std::ranges::is_sorted(found)) std::ranges::sort(found);
+        ids = unite(ids, found);
     }
-    return ids;
+    return intersect(selected, std::move(ids));
 }
 
 /// Requires: the word is folded, so it has no character of the query language of FTS5.
-RecordIds find_word(const Collection& collection, const std::string& word, bool is_whole) {
+RecordIds find_word(const Collection& collection, const Selection& selected,
+                    const std::string& word, bool is_whole) {
+    if (selected && selected->empty()) return {};
+    const bool is_substring = !is_whole && text::is_unspaced(word);
+    std::string match;
+    for (const auto& start : is_substring ? text::cover_with_fragments(word) : std::vector{word})
+        match += '"' + start + (is_whole ? "\" " : "\"* ");
     const auto first = collection.first_record();
-    auto ids = read_ids(collection.database.query(
-        "SELECT rowid FROM search WHERE search MATCH ? AND rowid >= ? AND rowid < ? ORDER BY rowid",
-        {'"' + word + (is_whole ? "\"" : "\"*"), first, first + kRecordsPerCollection}));
+    auto ids = intersect(selected, read_ids(collection.database.query(
+                                       "SELECT rowid FROM search WHERE search MATCH ? AND rowid >= "
+                                       "? AND rowid < ? ORDER BY rowid",
+                                       {match, first, first + kRecordsPerCollection})));
     if (collection.private_terms == nullptr) return ids;
-    const auto wanted = ' ' + word + (is_whole ? " " : "");
-    return unite(ids, scan_private(collection, [&](const PrivateTerms& terms) {
+    const auto wanted = (is_substring ? "" : " ") + word + (is_whole ? " " : "");
+    return unite(ids, scan_private(collection, selected, [&](const PrivateTerms& terms) {
                      return terms.words.contains(wanted);
                  }));
+}
+
+RecordIds find_term(const Collection& collection, const Selection& selected,
+                    const text::SearchTerm& term, bool is_whole) {
+    RecordIds ids;
+    for (const auto& words : term) {
+        auto found = find_word(collection, selected, words.front(), is_whole);
+        for (const auto& word : std::span{words}.subspan(1))
+            found = find_word(collection, std::move(found), word, is_whole);
+        ids = ids.empty() ? std::move(found) : unite(ids, found);
+    }
+    return ids;
 }
 
 }  // namespace
@@ -74,29 +114,42 @@ bool Collection::is_private(const std::string& member) const {
            (private_terms != nullptr || !members.at(member).is_public);
 }
 
+std::string Collection::resolve_sort(const std::string& sort) const {
+    return sort == "key" && !members.contains(sort) ? kCollatedKey : sort;
+}
+
 std::int64_t Collection::sorted_member(const std::string& member) const {
     if (!members.at(member).is_sorted) throw SortKeysMissing{id, member};
     return members.at(member).id;
 }
 
+bool Filter::accepts(std::string_view sort_key) const {
+    return std::ranges::any_of(ranges, [sort_key](const SortKeyRange& range) {
+        return sort_key >= range.first && sort_key <= range.last;
+    });
+}
+
+std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query) {
+    std::vector<Filter> filters;
+    for (const auto& [member, value] : query.filters)
+        filters.push_back(
+            {member, sort_keys_of_filter(value, is_one_of_two_keys(database, value))});
+    return filters;
+}
+
 std::optional<RecordIds> select_records(const Collection& collection,
                                         const api::RecordQuery& query) {
-    std::optional<RecordIds> selected;
-    const auto keep_only = [&](RecordIds ids) {
-        RecordIds common;
-        if (selected) std::ranges::set_intersection(*selected, ids, std::back_inserter(common));
-        selected = std::move(selected ? common : ids);
-    };
-    if (!query.keys.empty()) keep_only(find_sort_keys(collection, "", query.keys));
-    for (const auto& [member, value] : query.filters)
-        keep_only(find_sort_keys(collection, member, sort_keys_of_filter(value)));
-    const auto folded = fold(query.search);
-    if (folded.empty() && query.search.find_first_not_of(' ') != query.search.npos) keep_only({});
-    const bool is_whole = query.search.starts_with('"') && query.search.ends_with('"');
-    std::istringstream words{folded};
-    std::string word;
-    for (std::size_t count = 0; count < kSearchWordsMax && words >> word; ++count)
-        keep_only(find_word(collection, word, is_whole));
+    Selection selected;
+    Filter keys;
+    for (const auto& key : query.keys) keys.ranges.push_back({key, key});
+    if (!query.keys.empty()) selected = apply_filter(collection, selected, keys);
+    for (const auto& filter : make_filters(collection.database, query))
+        selected = apply_filter(collection, selected, filter);
+    const auto terms = text::parse_search(query.search);
+    const auto search = text::clean(query.search);
+    if (terms.empty() && !search.empty()) return RecordIds{};
+    const bool is_whole = search.starts_with('"') && search.ends_with('"');
+    for (const auto& term : terms) selected = find_term(collection, selected, term, is_whole);
     return selected;
 }
 

@@ -4,6 +4,7 @@
 #include "api/records/queries.hpp"
 #include "read_model/private_index.hpp"
 #include "read_model/record_index.hpp"
+#include "read_model/terms.hpp"
 
 namespace read_model {
 
@@ -24,9 +25,21 @@ struct Collection {
     [[nodiscard]] std::int64_t first_record() const;
     /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;
+    /// Returns the member that `sort` names.  `key` is the key, unless records have such a member.
+    [[nodiscard]] std::string resolve_sort(const std::string& sort) const;
     /// Returns the id of an existing member.  Throws SortKeysMissing.
     [[nodiscard]] std::int64_t sorted_member(const std::string& member) const;
 };
+
+/// A condition for the sort key of a member.
+struct Filter {
+    std::string member;
+    std::vector<SortKeyRange> ranges;
+
+    [[nodiscard]] bool accepts(std::string_view sort_key) const;
+};
+/// A filter accepts all forms of a text, unless they are the keys of different records.
+std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query);
 
 /// Numbers of records in ascending order.
 using RecordIds = std::vector<std::int64_t>;

@@ -3,7 +3,6 @@
 
 #include <sqlite3.h>
 
-#include <array>
 #include <ctime>
 
 #include "read_model/page_checksums.hpp"
@@ -31,44 +30,6 @@ std::chrono::nanoseconds thread_time() {
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
     return std::chrono::seconds{time.tv_sec} + std::chrono::nanoseconds{time.tv_nsec};
 }
-
-/// The tokenizer `unicode61` of the full-text search.  With it, we need no library for Unicode.
-class Tokenizer {
-  public:
-    Tokenizer() {
-        fts5_api* api = nullptr;
-        sqlite3_stmt* statement = nullptr;
-        sqlite3_prepare_v2(database_.handle(), "SELECT fts5(?)", -1, &statement, nullptr);
-        sqlite3_bind_pointer(statement, 1, static_cast<void*>(&api), "fts5_api_ptr", nullptr);
-        sqlite3_step(statement);
-        sqlite3_finalize(statement);
-        void* context = nullptr;
-        std::array options{"remove_diacritics", "2"};
-        if (api == nullptr ||
-            api->xFindTokenizer(api, "unicode61", &context, &functions_) != SQLITE_OK ||
-            functions_.xCreate(context, options.data(), options.size(), &state_) != SQLITE_OK)
-            throw std::runtime_error{"SQLite was built without full-text search (FTS5)"};
-    }
-    ~Tokenizer() { functions_.xDelete(state_); }
-
-    std::string run(std::string_view text) {
-        const auto append = [](void* output, int, const char* word, int size, int, int) {
-            auto& so_far = *static_cast<std::string*>(output);
-            if (!so_far.empty() && size > 0) so_far += ' ';
-            so_far.append(word, static_cast<std::size_t>(size));
-            return SQLITE_OK;
-        };
-        std::string words;
-        functions_.xTokenize(state_, &words, FTS5_TOKENIZE_DOCUMENT, text.data(),
-                             static_cast<int>(text.size()), append);
-        return words;
-    }
-
-  private:
-    Database database_{":memory:", Database::Mode::write};
-    fts5_tokenizer functions_{};
-    Fts5Tokenizer* state_ = nullptr;
-};
 
 }  // namespace
 
@@ -160,11 +121,6 @@ bool Database::has_moved() const {
     int moved = 0;
     sqlite3_file_control(handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
     return moved != 0;
-}
-
-std::string tokenize(std::string_view text) {
-    thread_local Tokenizer tokenizer;
-    return tokenizer.run(text);
 }
 
 }  // namespace read_model

@@ -80,7 +80,4 @@ class Database {
     std::map<const char*, std::unique_ptr<sqlite3_stmt, Close>> statements_;
 };
 
-/// Returns the words of a text in lower case and without accents, separated by single spaces.
-std::string tokenize(std::string_view text);
-
 }  // namespace read_model

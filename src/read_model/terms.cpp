@@ -6,7 +6,11 @@
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
 #include "contract/disclosure.hpp"
+#include "read_model/schema.hpp"
 #include "read_model/sqlite.hpp"
+#include "text/collation.hpp"
+#include "text/normal_form.hpp"
+#include "text/search.hpp"
 
 namespace read_model {
 
@@ -15,7 +19,6 @@ using base::Json;
 namespace {
 
 constexpr std::size_t kWordsBytesMax = 4'096;
-constexpr std::size_t kSortedBytesMax = 64;
 
 bool is_digest_or_id(const std::string& text) {
     return text.size() == contract::kDigestLength && base::base64url_decode(text).has_value();
@@ -34,33 +37,31 @@ bool is_long_token(const std::string& text) {
 
 void append_text(const std::string& text, std::string& words) {
     if (is_digest_or_id(text) || is_long_token(text)) return;
-    const auto part = text.substr(0, kWordsBytesMax);
-    words += ' ' + fold(part);
-    // `obrien` finds O'Brien too, and `mueller` finds Müller.
-    static constexpr std::pair<std::string_view, std::string_view> kSpellings[] = {
-        {"'", ""},   {"’", ""},   {"ä", "ae"}, {"ö", "oe"},
-        {"ü", "ue"}, {"Ä", "ae"}, {"Ö", "oe"}, {"Ü", "ue"}};
-    auto other = part;
-    for (const auto& [from, to] : kSpellings)
-        for (auto at = other.find(from); at != other.npos; at = other.find(from, at))
-            other.replace(at, from.size(), to);
-    if (other != part) words += ' ' + fold(other);
+    text::append_search_words(std::string_view{text}.substr(0, kWordsBytesMax), words);
+}
+
+/// Has a limited length, and is not the beginning of the result for another text.
+std::string identify_text(const std::string& text) {
+    constexpr std::size_t kPlainBytesMax = 64;
+    if (text.size() <= kPlainBytesMax && !text.contains('\0')) return text + '\0';
+    return '#' + base::hex(base::sha256(text)) + '\0';
+}
+
+/// The sort keys of all forms of a text begin with that of its normal form.  A cursor contains a
+/// sort key, and must fit into a parameter of the API.
+std::string sort_key_of_text(const std::string& text) {
+    constexpr std::size_t kCollatedBytesMax = 256;
+    const auto normal = text::clean(text);
+    const auto start = std::string_view{normal}.substr(0, kCollatedBytesMax);
+    return '2' + text::collation_key(start).substr(0, kCollatedBytesMax) + '\0' +
+           identify_text(normal) + (text == normal ? "" : identify_text(text));
 }
 
 }  // namespace
 
-std::string fold(std::string_view text) {
-    // Unicode does not describe these as Latin letters with an accent.  Each has two bytes, and its
-    // replacement follows.
-    static constexpr std::string_view kRules[] = {"ßss", "æae", "œoe", "øo", "łl", "đd", "ðd",
-                                                  "þth", "ıi",  "ħh",  "ёе", "άα", "έε", "ήη",
-                                                  "ίι",  "όο",  "ύυ",  "ώω", "ϊι", "ϋυ"};
-    auto words = tokenize(text);
-    for (std::size_t at = 0; at < words.size(); ++at)
-        if (static_cast<unsigned char>(words[at]) >= 0xc0)
-            for (const auto rule : kRules)
-                if (words.compare(at, 2, rule, 0, 2) == 0) words.replace(at, 2, rule.substr(2));
-    return words;
+std::string terms_version() {
+    // Raise the number when this file, or a result of the module `text`, changes.
+    return "1, " + text::describe_icu_version();
 }
 
 void append_words(const Json& value, std::string& words) {
@@ -78,18 +79,23 @@ std::string sort_key_of(const Json* value) {
     // Numbers have at most 53 bits, so all sums have the same length and begin with 1.
     if (const auto* number = value->integer())
         return std::to_string(*number + 150'000'000'000'000'000);
-    if (const auto* text = value->string())
-        return '2' + fold(text->substr(0, 4 * kSortedBytesMax)).substr(0, kSortedBytesMax) + '\t' +
-               (text->size() <= kSortedBytesMax ? *text : '#' + base::hex(base::sha256(*text)));
+    if (const auto* text = value->string()) return sort_key_of_text(*text);
     return value->boolean() ? '3' + base::write_json(*value) : "4";
 }
 
-std::vector<std::string> sort_keys_of_filter(const std::string& value) {
-    const Json text{value};
-    std::vector keys{sort_key_of(&text)};
+bool is_key(std::string_view member) { return member.empty() || member == kCollatedKey; }
+
+std::string sort_key_of(const std::string& member, const std::string& key, const Json& record) {
+    if (member.empty()) return key;
+    return member == kCollatedKey ? sort_key_of_text(key) : sort_key_of(record.find(member));
+}
+
+std::vector<SortKeyRange> sort_keys_of_filter(const std::string& value, bool is_exact) {
+    const auto first = sort_key_of_text(is_exact ? value : text::clean(value));
+    std::vector<SortKeyRange> ranges{{first, is_exact ? first : first + '\xff'}};
     if (const auto other = base::parse_json(value); other && (other->integer() || other->boolean()))
-        keys.push_back(sort_key_of(&*other));
-    return keys;
+        ranges.push_back({sort_key_of(&*other), sort_key_of(&*other)});
+    return ranges;
 }
 
 Json parse_members(std::string_view text) {

@@ -9,19 +9,30 @@
 
 namespace read_model {
 
-/// Removes case, accents and punctuation: `Zoë Ünal-Øster` becomes `zoe unal oster`.  The rules are
-/// the same for all languages.
-std::string fold(std::string_view text);
+/// Changes whenever words, sort keys or look-alike keys can, so that the file is made again.
+std::string terms_version();
 
 /// Appends the folded words of all texts and numbers in a value, each after a space.  Leaves out
 /// digests and ids of wallets, and stops at 4 KiB.
 void append_words(const base::Json& value, std::string& words);
 
-/// The bytes of the keys have this order: numbers, texts, other values, and last a missing value,
-/// which is a null pointer.  Different numbers, texts and Booleans have different keys.
+/// The bytes of the keys have this order: numbers, texts in the order of the collation, other
+/// values, and last a missing value, which is a null pointer.  Different numbers, texts and
+/// Booleans have different keys.
 std::string sort_key_of(const base::Json* value);
-/// The sort keys of the values that a filter accepts: `5` accepts the text and the number.
-std::vector<std::string> sort_keys_of_filter(const std::string& value);
+/// Whether this row of the table `members` stands for the key of a record.
+bool is_key(std::string_view member);
+/// The sort key of a record for a row of the table `members`.
+std::string sort_key_of(const std::string& member, const std::string& key,
+                        const base::Json& record);
+
+struct SortKeyRange {
+    std::string first;
+    std::string last;  // inclusive
+};
+/// The sort keys of the values that a filter accepts: `5` accepts the text and the number.  Unless
+/// it is exact, it accepts all texts that have the same normal form.
+std::vector<SortKeyRange> sort_keys_of_filter(const std::string& value, bool is_exact);
 
 /// Parses a record from the file.  One that is not an object becomes `{"value":RECORD}`.  Throws
 /// DamagedFile.

@@ -6,6 +6,8 @@
 #include "api/records/old_blocks.hpp"
 #include "ledger/limits.hpp"
 #include "read_model/schema.hpp"
+#include "read_model/terms.hpp"
+#include "text/normal_form.hpp"
 
 namespace read_model {
 
@@ -40,11 +42,17 @@ Writer::Writer(const std::string& path) : database_{path, Database::Mode::write}
         "PRAGMA wal_autocheckpoint = 8192;"  // pages
         "PRAGMA journal_size_limit = 33554432;");
     const auto version = database_.find_integer("PRAGMA user_version");
-    if (version == kSchemaVersion) return;
-    if (version != 0) throw DamagedFile{"another version of jotchain has written it"};
-    const auto sql =
-        "BEGIN; PRAGMA user_version = " + std::to_string(kSchemaVersion) + ';' + kSchema + "COMMIT";
-    database_.execute(sql.c_str());
+    if (version == 0) {
+        database_.execute(
+            ("BEGIN; PRAGMA user_version = " + std::to_string(kSchemaVersion) + ';' + kSchema)
+                .c_str());
+        database_.run("INSERT INTO terms VALUES (?)", {terms_version()});
+        database_.run("COMMIT");
+    } else if (version != kSchemaVersion) {
+        throw DamagedFile{"another version of jotchain has written it"};
+    }
+    if (!database_.find_integer("SELECT 1 FROM terms WHERE version = ?", {terms_version()}))
+        throw DamagedFile{"the rules for search and order have changed, with jotchain or with ICU"};
 }
 
 base::Height Writer::advance(const chain::ValidBlock& tip) {
@@ -217,8 +225,8 @@ Writer::CurrentRecord Writer::find_or_add_record(const ledger::RecordKey& key) {
     if (const auto id = database_.find_integer(
             "SELECT id FROM records WHERE collection = ? AND key = ?", {collection.id, key.key}))
         return {*id, current_text(*id)};
-    database_.run("INSERT INTO records VALUES (?, ?, ?)",
-                  {collection.next_record, collection.id, key.key});
+    database_.run("INSERT INTO records VALUES (?, ?, ?, ?)",
+                  {collection.next_record, collection.id, key.key, text::look_alike_key(key.key)});
     return {collection.next_record++, std::nullopt};
 }
 

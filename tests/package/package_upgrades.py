@@ -87,8 +87,10 @@ def check_upgrade(old, new):
     assert sorted(path.name for path in keys) == sorted(2 * ["private.jwe", "wallet.jwe", "wallet.recovery.jwe"]), keys
     assert all(path.read_bytes() == content for path, content in keys.items())
 
-    # Both versions have the same formats, so the operator can go back.
+    # Only the read model has a newer format, so the operator can go back after deleting it.
     install(old)
+    for path in first.home.glob("read_model.db*"):
+        path.unlink()
     restart(first)
     register(first, 4)
 

@@ -33,7 +33,7 @@ struct RecordQuery {
     std::vector<std::string> keys = {};  // empty: any key
     std::vector<Filter> filters = {};
     std::string search = {};
-    std::string sort = {};  // a member; empty: the key
+    std::string sort = {};  // a member or `key`; empty: the bytes of the key
     bool descending = false;
     std::optional<base::Height> at = {};  // only with `filters`, `after` and `limit`
     std::string after = {};               // `next` of the previous page
@@ -52,6 +52,11 @@ struct RecordPage {
     std::optional<std::int64_t> total = {};  // of all pages; not known for an earlier height
     std::string next = {};                   // empty on the last page
     std::string unknown_member = {};         // one that the query names, but no record has
+};
+
+struct SimilarKey {
+    ledger::RecordKey record;
+    bool exists = false;  // otherwise the record was deleted or undone
 };
 
 struct TransactionRow {
@@ -104,6 +109,8 @@ class Queries {
     virtual std::vector<CollectionInfo> list_collections() = 0;
     /// The error is a sentence that says what is wrong with the query.
     virtual std::expected<RecordPage, std::string> list_records(const RecordQuery& query) = 0;
+    /// Returns keys of all collections that look like the text, or are the text.
+    virtual std::vector<SimilarKey> find_similar_keys(const std::string& text) = 0;
     /// Newest first, below the position `before`.
     virtual std::vector<RecordVersion> list_versions(const ledger::RecordKey& key,
                                                      std::int64_t before, std::int64_t limit) = 0;

@@ -51,6 +51,7 @@ post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")
+assert post("/v1/keys", {"texts": ["s001"]})["keys"][0]["key"] == "S001"
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "script": "main.js", "document": "OPERATIONS.md",
