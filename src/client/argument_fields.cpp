@@ -160,17 +160,6 @@ Json convert_field_text(std::string_view text, const std::string& type) {
     return is_number ? Json{number} : Json{text};
 }
 
-bool is_date_field(const ArgumentField& field) {
-    const Json& schema = field.schema;
-    if (text_of(schema, "type") != "string") return false;
-    for (const char* hint : {"description", "title"})
-        if (schema.find(hint) && text_of(schema, hint).contains("YYYY-MM-DD")) return true;
-    const auto& name = field.steps.back();
-    return schema_limit(schema, "minLength", 0) == 10 &&
-           schema_limit(schema, "maxLength", 0) == 10 &&
-           (name == "born" || name == "day" || name == "date" || name.ends_with("_date"));
-}
-
 bool has_date_form(std::string_view text) {
     const auto fits = [](char c, char form) {
         return form == '-' ? c == '-' : c >= '0' && c <= '9';
@@ -230,17 +219,29 @@ std::string quote_shell_word(const std::string& text) {
 
 }  // namespace
 
+bool ArgumentField::is_date() const {
+    if (text_of(schema, "type") != "string") return false;
+    for (const char* name : {"description", "title"}) {
+        const auto hint = schema.find(name) ? text_of(schema, name) : "";
+        if (hint.contains("YYYY-MM-DD")) return !hint.contains(":MM") && !hint.contains(":mm");
+    }
+    const auto& name = steps.back();
+    return schema_limit(schema, "minLength", 0) == 10 &&
+           schema_limit(schema, "maxLength", 0) == 10 &&
+           (name == "born" || name == "day" || name == "date" || name.ends_with("_date"));
+}
+
 std::string ArgumentField::describe() const {
-    return is_date_field(*this) ? "a date as YYYY-MM-DD" : describe_schema(schema);
+    return is_date() ? "a date as YYYY-MM-DD" : describe_schema(schema);
 }
 
 std::expected<Json, std::string> ArgumentField::parse(std::string_view text) const {
     if (!base::is_utf8(text) || text.contains('\0'))
         return std::unexpected{path + " is not valid text in UTF-8."};
-    if (is_date_field(*this) && !has_date_form(text))
+    if (is_date() && !has_date_form(text))
         return std::unexpected{path + " must be a date, written as YYYY-MM-DD. For "
                                       "example, 3 April 2004 is 2004-04-03."};
-    if (is_date_field(*this) && !is_calendar_date(text))
+    if (is_date() && !is_calendar_date(text))
         return std::unexpected{path +
                                " is a day that does not exist. Check the month and the day."};
     const auto type = text_of(schema, "type");

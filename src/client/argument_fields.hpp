@@ -21,6 +21,8 @@ struct ArgumentField {
     bool is_required = false;
     bool is_private = false;
 
+    /// Whether the field takes a day without a time, as YYYY-MM-DD.
+    [[nodiscard]] bool is_date() const;
     /// Returns, for example, "text of 1 to 32 characters".
     [[nodiscard]] std::string describe() const;
     /// Converts the text to the type of the field, and checks its limits.  A list is JSON.

@@ -6,6 +6,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
+#include "client/similar_keys.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
@@ -52,7 +53,8 @@ void show_history(const HistoryOptions& options) {
     RecordReader reader{common, request_collection(node_url(common), options.collection)};
     if (options.digests) reader.skip_private_values();
     Json newer;
-    const auto begins_at = reader.read_history(options.key, [&](Json version) {
+    const auto key = resolve_key(node_url(common), options.collection, options.key);
+    const auto begins_at = reader.read_history(key, [&](Json version) {
         if (common.json)
             print_json(version);
         else if (!newer.is_null())

@@ -4,6 +4,7 @@
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
+#include "client/similar_keys.hpp"
 #include "contract/contract.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -48,13 +49,13 @@ Json mark_erased_members(const std::string& url, const std::string& collection, 
 /// Works without the read model.
 void show_one_record(const std::string& url, const StateOptions& options) {
     const auto& collection = options.collection;
-    const auto record = get(url, "/v1/state/" + api::percent_encode(collection) + '/' +
-                                     api::percent_encode(options.key));
+    const auto key = resolve_key(url, collection, options.key);
+    const auto record =
+        get(url, "/v1/state/" + api::percent_encode(collection) + '/' + api::percent_encode(key));
     if (options.digests || contract::is_protocol_collection(collection)) return print_json(record);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
-        if (has_digests(record))
-            values = PrivateValues::request(options.common, collection, options.key);
+        if (has_digests(record)) values = PrivateValues::request(options.common, collection, key);
     });
     if (values.has_undelivered()) note = kUndeliveredValuesNote;
     print_json(values.reveal(mark_erased_members(url, collection, record)));
@@ -113,7 +114,8 @@ void add_state(CommandLine& line) {
     command.add_list("--where MEMBER=VALUE", options.where,
                      "show records whose member has this value. You can repeat the option.");
     command.add_text("--sort MEMBER", options.selection.sort,
-                     "sort by this member; --sort=-MEMBER reverses the order (default: the key)");
+                     "sort by this member or by `key`, with numbers by value; --sort=-MEMBER "
+                     "reverses the order (default: the bytes of the key)");
     command.add_number("--limit NUMBER", options.selection.limit, {1, 1'000'000'000},
                        "show at most this many records (default: all)");
     command.add_flag("--digests", options.digests,

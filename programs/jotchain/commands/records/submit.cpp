@@ -6,6 +6,7 @@
 #include "client/attempt_log.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/normal_texts.hpp"
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
 #include "client/transactions.hpp"
@@ -16,6 +17,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
+#include "programs/jotchain/commands/records/typed_actions.hpp"
 
 namespace programs {
 
@@ -30,6 +32,7 @@ struct SubmitOptions {
     std::vector<std::string> fields;
     std::vector<std::string> keys;  // a list, so that an empty key differs from none
     bool dry_run = false;
+    bool verbatim = false;
     WaitOptions wait;
 };
 
@@ -47,7 +50,13 @@ Json read_named_action(const SubmitOptions& options) {
                              " is not FIELD=VALUE. If a value contains spaces, put it in quotes."};
         texts.emplace_back(field.substr(0, equals), field.substr(equals + 1));
     }
-    auto action = ArgumentFields::request(node_url(options.common), name).make_action(texts);
+    const auto fields = ArgumentFields::request(node_url(options.common), name);
+    // A text that fits its field as it is may be a stored key, so it is normalised later.
+    for (auto& [path, text] : texts)
+        if (const auto* field = fields.find(path);
+            field && !options.verbatim && !field->parse(text))
+            text = normal_text(*field, text);
+    auto action = fields.make_action(texts);
     if (!action) refuse_arguments(name, action.error());
     return std::move(*action);
 }
@@ -111,7 +120,7 @@ void submit(const SubmitOptions& options) {
     if (options.keys.size() > 1) throw UsageError{"Pass --idempotency-key only once."};
     for (const auto& key : options.keys) AttemptLog::check_key(key);
     const auto json = read_actions(options);
-    const auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
+    auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
     for (const Json& action : actions)
         if (action.find("action") == nullptr)
             throw UsageError{
@@ -119,6 +128,7 @@ void submit(const SubmitOptions& options) {
     if (options.dry_run && !options.keys.empty())
         throw UsageError{
             "A dry run does not look for earlier attempts. Leave out --idempotency-key."};
+    if (!options.verbatim) prepare_typed_actions(node_url(options.common), actions);
     if (options.dry_run) return show_dry_run(options.common, actions);
     submit_actions(options.common, actions, options.wait,
                    options.keys.empty() ? "" : options.keys.front());
@@ -146,6 +156,9 @@ void add_submit(CommandLine& line) {
         .required();
     command.add_list("fields", options.fields, "FIELD=VALUE for each field of the action");
     command.add_flag("--dry-run", options.dry_run, "show what would change, and submit nothing");
+    command.add_flag("--verbatim", options.verbatim,
+                     "sign the texts as they are. Otherwise they are normalised: composed (NFC), "
+                     "and without spaces or invisible characters at the ends of keys and names.");
     command.add_list("--idempotency-key KEY", options.keys,
                      "makes it safe to repeat the command on this machine: the actions apply only "
                      "once for each KEY, such as the number of an invoice");

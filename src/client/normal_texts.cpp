@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/normal_texts.hpp"
+
+#include "client/client.hpp"
+#include "contract/disclosure.hpp"
+#include "text/normal_form.hpp"
+
+namespace client {
+
+using base::Json;
+
+namespace {
+
+/// The web application shows a field for more characters with several lines.
+constexpr std::int64_t kLineCharactersMax = 300;
+/// The compiler gives this limit to a `string` without one, which can be prose or a key.
+constexpr std::int64_t kUnstatedCharactersMax = 10'000;
+
+bool takes_text(const ArgumentField& field) { return text_of(field.schema, "type") == "string"; }
+
+bool may_be_stored_key(const ArgumentField& field) {
+    return takes_text(field) && !field.is_private;
+}
+
+bool is_prose(const ArgumentField& field, std::string_view text, std::string_view trimmed) {
+    const auto& name = field.steps.back();
+    if (!takes_text(field) || field.is_date() || is_id_field(field) || name.ends_with("_id"))
+        return false;
+    if (trimmed.contains('\n')) return true;
+    if (name == "name" || name == "title") return false;
+    const auto limit = field.schema.find("maxLength") ? number_of(field.schema, "maxLength")
+                                                      : kUnstatedCharactersMax;
+    if (limit != kUnstatedCharactersMax) return limit > kLineCharactersMax;
+    return text.contains('\n') || std::ssize(text) > kLineCharactersMax;
+}
+
+/// `field` has the schema of `value`.  An item of a list has the path of the list.
+Json visit_value_texts(ArgumentField field, Json value, const TextVisitor& visit) {
+    if (auto plain = contract::plain_schema(field.schema)) {
+        if (!contract::Schema::parse(*plain)) return value;
+        field.schema = std::move(*plain);
+        field.is_private = true;
+    }
+    if (const auto* text = value.string()) return takes_text(field) ? visit(field, *text) : value;
+    auto part = field;
+    if (const Json* items = field.schema.find("items"); items && value.array()) {
+        part.schema = *items;
+        for (Json& item : *value.array()) item = visit_value_texts(part, item, visit);
+    }
+    if (const Json* properties = field.schema.find("properties")) {
+        part.steps.emplace_back();
+        for (const auto& [name, schema] : *properties->members()) {
+            const Json* member = value.find(name);
+            if (member == nullptr) continue;
+            part.path = field.path + '.' + name;
+            part.steps.back() = name;
+            part.schema = schema;
+            value.set(name, visit_value_texts(part, *member, visit));
+        }
+    }
+    return value;
+}
+
+Json visit_field_texts(const ArgumentField& field, std::size_t step, Json value,
+                       const TextVisitor& visit) {
+    if (step == field.steps.size()) return visit_value_texts(field, std::move(value), visit);
+    if (const Json* member = value.find(field.steps[step]))
+        value.set(field.steps[step], visit_field_texts(field, step + 1, *member, visit));
+    return value;
+}
+
+}  // namespace
+
+bool is_id_field(const ArgumentField& field) {
+    const auto& name = field.steps.back();
+    return name == "id" || name == "key" || name == "new_id";
+}
+
+std::string normal_text(const ArgumentField& field, std::string_view text) {
+    auto normal = text::clean(text);
+    if (normal == text || !base::is_utf8(text)) return std::string{text};
+    if (is_prose(field, text, normal)) normal = text::to_nfc(text);
+    const bool fits_only_as_given = !normal.empty() && !field.parse(normal) && field.parse(text);
+    return fits_only_as_given ? std::string{text} : normal;
+}
+
+Json visit_texts(const ArgumentFields& fields, Json action, const TextVisitor& visit) {
+    for (const auto& field : fields.fields())
+        action = visit_field_texts(field, 0, std::move(action), visit);
+    return action;
+}
+
+NormalTexts::NormalTexts(const std::string& url)
+    : NormalTexts{StoredKeyFinder{std::bind_front(find_stored_keys, url)}} {}
+
+void NormalTexts::note(const ArgumentField& field, std::string_view text) {
+    if (normal_text(field, text) != text && may_be_stored_key(field) &&
+        !asked_.contains(std::string{text}))
+        noted_.emplace(text);
+}
+
+void NormalTexts::note(const ArgumentFields& fields, const Json& action) {
+    visit_texts(fields, action, [this](const ArgumentField& field, const std::string& text) {
+        note(field, text);
+        return text;
+    });
+}
+
+std::string NormalTexts::normalise(const ArgumentField& field, std::string_view text) {
+    auto normal = normal_text(field, text);
+    if (normal == text || !may_be_stored_key(field)) return normal;
+    const std::string given{text};
+    if (!asked_.contains(given)) {
+        noted_.insert(given);
+        auto found = find_(noted_);
+        stored_.current.merge(found.current);
+        stored_.former.merge(found.former);
+        asked_.merge(noted_);
+    }
+    // An enrolment still has the old id of its student.  A new record must not get it.
+    const bool is_stored =
+        stored_.current.contains(given) || (stored_.former.contains(given) && !is_id_field(field));
+    return is_stored ? given : normal;
+}
+
+Json NormalTexts::normalise(const ArgumentFields& fields, const Json& action) {
+    return visit_texts(fields, action, [this](const ArgumentField& field, const std::string& text) {
+        return normalise(field, text);
+    });
+}
+
+}  // namespace client
