@@ -6,8 +6,11 @@
 #include "sheets/refusals.hpp"
 #include "sheets/xlsx_reader.hpp"
 #include "sheets/zip_file.hpp"
+#include "text/input_limits.hpp"
 
 namespace sheets {
+
+static_assert(kFileBytesMax == text::kTableLimit.bytes);
 
 namespace {
 

@@ -42,6 +42,7 @@ constexpr std::array kOddities{
     Oddity{4, R"((?![’‘´–—…“”«»‹›®™©°²³†€\u00a0\u3000-\u30ff])<sign>(?<=\p{L}.)(?!\p{L}))"},
     Oddity{2, R"([³”](?<=\p{L}{3}³)|[–—](?<=<vowel>.)(?=[aeo])|[ºª](?=\p{Ll})|[ºª](?<=\p{L}{4}))"},
     Oddity{2, R"(<sign>(?=<sign>)(?<![\u00a0…”“»€])(?!.\u00a0))"},
+    Oddity{4, R"(°(?<![nN].)(?=\p{Ll})|[»›](?=<accented>(?!\p{L})))"},
     // UTF-8 in another encoding: Ã«
     Oddity{5, R"([ÂÃ][<sign>ŠŒŽšœžŸªºµ])"},
     // Capitals inside a word, scripts in one word, and words of accented letters: Èâàí
@@ -54,17 +55,21 @@ constexpr std::array kOddities{
     Oddity{1, R"([\u0300-\u036f\u0591-\u05c7\u064b-\u0652\uff61-\uff9f])"},
 
     // Western letters where Central European, Baltic or Turkish ones belong: Kovaè, Yýlmaz
-    Oddity{2, R"((?i)è(?=<vowel>|k)|è(?<=[aeoáí].|[^gq]u.)|è(?<=[vš]i.)\b)"},
-    Oddity{2, R"((?i)æ(?=[aiou])|æ(?<=[aeou].)|æ(?<=i.)\b|œ(?![urdbln])|œ(?<=<vowel>.)|ÿ)"},
+    Oddity{2, R"((?i)è(?=<vowel>|k)|è(?<=[aeoáí].|[^gq]u.)|è(?<=i.)\b)"},
+    Oddity{2, R"((?i)æ(?=[aiou])|æ(?<=[aeou].)|æ(?<=i.)\b|œ(?![urdbn])|œ(?<=<vowel>.)|ÿ)"},
     Oddity{2,
            R"((?i)ø(?<=[aeiouáéíý].)|ø(?=[aáéíou])|ì(?=\p{L})(?!nh)|ù(?=[<consonant>šž])(?!ng))"},
     Oddity{2, R"((?i)ò(?<=[aeuáéíì].)|ò(?=[eou])|ñ(?!<vowel>)|ê(?=[bdgkp]|cz)|ï(?<!<vowel>.))"},
-    Oddity{2, R"((?i)ã(?![oeis]|\b)|õ(?<=<vowel><consonant>{1,3}.)(?!e)|û(?<=sz.)|û(?=cs))"},
+    Oddity{2, R"((?i)ã(?![oeis]|\b)|õ(?<=<vowel><consonant>{1,3}.)(?!e)|[õû](?<=sz.)|û(?=cs))"},
     Oddity{2, R"((?i)ð(?<!(?:gu|fri|ei|\ba|da|au|vi|[rgfáéíóúýæö]).)|þ(?![óö]|or|r|ur))"},
     Oddity{2, R"((?i)ý(?=\p{L})(?!r)|ý(?<![nklrvtcdhsb].))"},
+    Oddity{2,
+           R"((?i)ã(?<=[cr].)\b|ç(?<=[lr].)(?=<consonant>)|š(?=[hr])|ø(?<=[bdpt].)(?=i[bck]|em))"},
+    Oddity{2, R"((?i)[âîû](?=\p{L}+[^eo]s\b|s\b)|î(?=[bdgjrvz])|ë(?<=[gi]n.|[lr].|[iy]t.)\b)"},
     // The reverse: Sřren, Peńa, Joăo
     Oddity{2, R"((?i)[çðñþčćďđğķļľłńņňřśşšţťźżž](?<=[<consonant>--[lr]].)(?=<consonant>))"},
     Oddity{2, R"((?i)[ĺŕ]|ń(?=<vowel>)|ă(?=[eo])|ğ(?<!<vowel>.)|[ąęįųě](?<!\p{L}.))"},
+    Oddity{2, R"((?i)č(?=(?:[lnrv]r?e|s)\b)|ę(?=s\b)|ň(?<=<consonant>.)\b|ő(?=es))"},
     Oddity{3, R"((?i)[ığş]\p{L}*?[áéíóú]|[áéíóú]\p{L}*?[ığş])"},
 
     // Cyrillic, Greek, Hebrew, Arabic and Thai, whose code pages use the same bytes

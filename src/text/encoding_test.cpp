@@ -34,7 +34,9 @@ TEST(Encoding, takes_each_western_name_alone_and_all_together_for_windows_1252) 
         "Siobhán O’Brien,D´Angelo,Anaïs Benoît,Jérôme Lebœuf,MÜLLER,JOSÉ MUÑOZ,ÉMILE,Ángel Ibáñez,"
         "Mª Núñez,Tõnu Pärn,Škoda,Žiga,Bjørn Høiland,Mercè Pujol,Conceição,Günther Größ,Özil,"
         "Küçük,Prêt à porter,Maths – Part 2,“Bob”,„Anna“,«Léa»,120 €,£5,20 °C,12 m²,Nº 5,1º ano,"
-        "§ 3,Wait…,Acme®,Ann\u00a0Lee,René,Sigríður,Guðný,Agnès,Ærø,McÉwan,STRAßE,5 µm,½ day";
+        "§ "
+        "3,Wait…,Acme®,Brontë,Châtelet,Tânia,Ivã,Ann\u00a0Lee,René,Sigríður,Guðný,Agnès,Ærø,McÉwan,"
+        "STRAßE,5 µm,½ day";
     auto cases = split_names(names);
     cases.push_back(names);
     for (const auto& name : cases) {
@@ -52,7 +54,8 @@ struct Names {
 constexpr std::array kOtherNames{
     Names{"windows-1250", "Łukasz Wałęsa,Michał Nowak,Kamiński,Dąbrowski,Wiśniewski,Jędrzej"},
     Names{"windows-1250", "Jiří Dvořák,Šimon Čech,Zdeněk,Růžička,Kučera,Vaňková"},
-    Names{"windows-1250", "Ivan Petrović,Ana Kovač,Đorđe,Erdős Pál,Szűcs,Mădălina,Ştefan"},
+    Names{"windows-1250",
+          "Ivan Petrović,Ana Kovač,Božič,Ionică,Đorđe,Erdős Pál,Szűcs,Mădălina,Ştefan"},
     Names{"windows-1251", "Иван Петров,Физика,Олена Шевченко,Ян,Мария"},
     Names{"windows-1253", "Γιώργος Παπαδόπουλος,Μαρία,Φυσική"},
     Names{"windows-1254", "Şahin,Yılmaz,Erdoğan,Ayşe Çelik,İbrahim"},
