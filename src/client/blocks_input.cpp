@@ -45,30 +45,34 @@ class MemoryFile {
     std::size_t size_ = 0;
 };
 
-/// Returns the size of the lines at the start of the text that have the form of tokens.
-std::size_t measure_token_lines(std::string_view text) {
-    constexpr const char* kBase64url =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    std::size_t size = 0;
-    for (std::string line;; size += line.size()) {
-        line = text.substr(size, text.substr(size, ledger::kEntryBytesMax + 1).find('\n') + 1);
-        const char* at = line.c_str();
-        for (const char separator : {'.', '.', '\n'}) {
-            at += std::strspn(at, kBase64url);
-            if (*at++ != separator) return size;
-        }
+bool has_token_form(const std::string& line) {
+    constexpr const char* kCharacters =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.";
+    return std::strspn(line.c_str(), kCharacters) == line.size() &&
+           line.find('.') != line.rfind('.');
+}
+
+/// Returns false if the text has a token in each line.  One damaged byte can spoil two lines.  Such
+/// a text is not unwrapped either, so that the validation names the rule that it breaks.
+bool needs_unwrapping(std::string_view text) {
+    int spoiled = 0;
+    for (std::string line; !text.empty(); text.remove_prefix(line.size() + 1)) {
+        const auto end = text.substr(0, ledger::kEntryBytesMax + 1).find('\n');
+        if (end == std::string_view::npos) return true;
+        line = text.substr(0, end);
+        if (has_token_form(line)) continue;
+        if (line.empty() || text::trim_blanks(line) != line || ++spoiled > 2) return true;
     }
+    return false;
 }
 
 }  // namespace
 
 BlocksInput::BlocksInput(const InputFile& file, const std::string& start) {
-    constexpr std::size_t kTrailingBlanksMax = 4 * text::kKiB;
     if (const auto size = file.check_size(text::kBlocksLimit)) {
         map(file.descriptor(), *size, file.name());
-        const auto rest = text_.substr(measure_token_lines(text_));
-        text_.remove_suffix(rest.size());
-        if (rest.size() <= kTrailingBlanksMax && text::trim_blanks(rest).empty()) return;
+        while (text_.ends_with("\n\n")) text_.remove_suffix(1);
+        if (!needs_unwrapping(text_)) return;
         unmap();
     }
     map_unwrapped_copy(file, start);
