@@ -3,21 +3,32 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+#include <vector>
+
+#include "text/spellings.hpp"
 
 namespace tables {
 
-std::string trim_non_breaking_spaces(std::string_view cell) {
-    constexpr std::string_view kSpace = "\u00a0";
-    auto rest = cell;
-    while (rest.starts_with(' ') || rest.starts_with(kSpace))
-        rest.remove_prefix(rest.starts_with(' ') ? 1 : kSpace.size());
-    if (cell.substr(0, cell.size() - rest.size()).contains(kSpace)) cell = rest;
-    rest = cell;
-    while (rest.ends_with(' ') || rest.ends_with(kSpace))
-        rest.remove_suffix(rest.ends_with(' ') ? 1 : kSpace.size());
-    return std::string{cell.substr(rest.size()).contains(kSpace) ? rest : cell};
+namespace {
+
+constexpr std::size_t kSpreadsheetDigits = 15;
+
+/// Two words that differ by one wrong, missing or moved letter have a variant in common.
+std::vector<std::string> list_spelling_variants(const std::string& value) {
+    const auto word = text::fold_name(value);
+    std::vector<std::size_t> starts;  // of its characters
+    for (std::size_t at = 0; at < word.size(); ++at)
+        if ((word[at] & 0xc0) != 0x80) starts.push_back(at);
+    if (starts.size() < 5 || starts.size() > 40 || word.find_first_of("0123456789") != word.npos)
+        return {};
+    starts.push_back(word.size());
+    std::vector variants{word};
+    for (std::size_t i = 1; i < starts.size(); ++i)
+        variants.push_back(word.substr(0, starts[i - 1]) + word.substr(starts[i]));
+    return variants;
 }
+
+}  // namespace
 
 bool has_line_break(std::string_view cell) { return cell.contains('\n') || cell.contains('\r'); }
 
@@ -31,12 +42,75 @@ bool is_spreadsheet_error(std::string_view cell) {
     return std::ranges::count(kErrors, cell) > 0;
 }
 
-bool may_have_lost_letter(std::string_view cell) {
-    const auto is_gap = [](char first, unsigned char second) {
-        const bool is_accented = second >= 0xc3 && second <= 0xc5;  // U+00C0 to U+017F
-        return first == '?' && (std::isalpha(second) != 0 || is_accented);
-    };
-    return cell.contains("\ufffd") || std::ranges::adjacent_find(cell, is_gap) != cell.end();
+bool is_placeholder(std::string_view cell) {
+    constexpr std::array kPlaceholders{"NULL", "null", "N/A", "n/a", "NaN", "\\N", "undefined"};
+    return std::ranges::count(kPlaceholders, cell) > 0;
+}
+
+bool has_only_digits(std::string_view cell) {
+    return !cell.empty() && cell.find_first_not_of("0123456789") == cell.npos;
+}
+
+bool has_exponent(std::string_view cell) {
+    const auto e = std::min(cell.find("E+"), cell.find("e+"));
+    if (e == cell.npos || !has_only_digits(cell.substr(e + 2))) return false;
+    if (e == 1) return has_only_digits(cell.substr(0, 1));
+    return e > 2 && has_only_digits(cell.substr(0, 1)) && (cell[1] == '.' || cell[1] == ',') &&
+           has_only_digits(cell.substr(2, e - 2));
+}
+
+bool is_formatted_number(std::string_view cell) {
+    const auto mark = cell.find_last_of(".,");
+    if (mark == cell.npos || mark == 0 || cell.find_first_not_of("0123456789.,") != cell.npos)
+        return false;
+    const auto end = cell.substr(mark + 1);
+    const bool is_one_mark = cell.find_first_of(".,") == mark;
+    return (is_one_mark && (end == "0" || end == "00")) ||
+           (end.size() == 3 && cell.find_first_of(".,") <= 3 &&
+            (cell[mark] == ',' || (mark > 4 && cell[mark - 4] == '.')));
+}
+
+void NumericIds::add(std::string_view id) {
+    if (!has_only_digits(id)) return;
+    ++counts_[id.size()];
+    ++count_;
+    if (id.size() > 1 && id[0] == '0') padded_sizes_.insert(id.size());
+    if (id.size() > kSpreadsheetDigits && id.find_first_not_of('0', kSpreadsheetDigits) != id.npos)
+        has_exact_long_id_ = true;
+}
+
+bool NumericIds::may_have_lost_zeros(std::string_view id) const {
+    constexpr std::size_t kSizeMin = 5;  // shorter numbers are often counted from 1
+    if (!has_only_digits(id) || id[0] == '0') return false;
+    if (!padded_sizes_.empty())
+        return !padded_sizes_.contains(id.size()) && id.size() < *padded_sizes_.rbegin();
+    const auto [size, count] = *counts_.rbegin();
+    return id.size() < size && size >= kSizeMin && counts_.begin()->first + 2 >= size &&
+           count * 2 > count_;
+}
+
+bool NumericIds::may_be_rounded(std::string_view id) const {
+    return !has_exact_long_id_ && id.size() > kSpreadsheetDigits && has_only_digits(id);
+}
+
+void Misspellings::add(const std::string& value) {
+    if (counts_.size() <= kValuesMax) ++counts_[value];
+}
+
+std::map<std::string, std::string> Misspellings::find() const {
+    std::map<std::string, std::string> meant;
+    if (counts_.size() > kValuesMax) return meant;
+    std::map<std::string, std::string> frequent;  // by variant
+    for (const auto& [value, count] : counts_)
+        if (count >= kFrequentMin)
+            for (auto& variant : list_spelling_variants(value))
+                frequent[std::move(variant)] = value;
+    for (const auto& [value, count] : counts_)
+        if (count == 1)
+            for (const auto& variant : list_spelling_variants(value))
+                if (const auto found = frequent.find(variant); found != frequent.end())
+                    meant.emplace(value, found->second);
+    return meant;
 }
 
 }  // namespace tables

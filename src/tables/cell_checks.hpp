@@ -1,17 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
-// Recognises what spreadsheet programs leave in cells.  tests/csv_cases.json has examples.
+// Recognises what spreadsheet programs and typing mistakes do to cells.
 #pragma once
+#include <cstddef>
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
 namespace tables {
 
-/// Removes the spaces at each end if a non-breaking one is among them.
-std::string trim_non_breaking_spaces(std::string_view cell);
 bool has_line_break(std::string_view cell);
 /// Returns true for `#N/A` and the like.
 bool is_spreadsheet_error(std::string_view cell);
-/// Returns true if the text looks as if it was saved in an encoding that lacks one of its letters.
-bool may_have_lost_letter(std::string_view cell);
+/// Returns true for `NULL` and the like, which programs write for a missing value.
+bool is_placeholder(std::string_view cell);
+bool has_only_digits(std::string_view cell);
+/// Returns true for `2.02412E+11`, but not for `1E5`, which no spreadsheet program writes.
+bool has_exponent(std::string_view cell);
+/// Returns true for `20241001.0` and `20,241,001`.
+bool is_formatted_number(std::string_view cell);
+
+/// The ids of a column that have only digits.  `add` must see all ids before the other calls.
+class NumericIds {
+  public:
+    void add(std::string_view id);
+    /// Returns true if the id is shorter than the others, which seem to have a fixed length.
+    [[nodiscard]] bool may_have_lost_zeros(std::string_view id) const;
+    /// Returns true if all long ids have zeros after the 15 digits that spreadsheet programs keep.
+    [[nodiscard]] bool may_be_rounded(std::string_view id) const;
+
+  private:
+    std::map<std::size_t, std::size_t> counts_;  // by length
+    std::size_t count_ = 0;
+    std::set<std::size_t> padded_sizes_;  // of the ids that begin with a zero
+    bool has_exact_long_id_ = false;
+};
+
+/// Finds typing mistakes in a column with few different values.
+class Misspellings {
+  public:
+    void add(const std::string& value);
+    /// Maps each value that occurs once to a similar, frequent one.
+    [[nodiscard]] std::map<std::string, std::string> find() const;
+
+  private:
+    static constexpr std::size_t kValuesMax = 200;
+    static constexpr int kFrequentMin = 10;
+
+    std::map<std::string, int> counts_;
+};
 
 }  // namespace tables

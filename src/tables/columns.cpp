@@ -4,14 +4,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
-#include <cctype>
 #include <set>
 #include <span>
 
-#include "client/errors.hpp"
-#include "contract/disclosure.hpp"
-#include "tables/cell_checks.hpp"
+#include "text/normal_form.hpp"
+#include "text/spellings.hpp"
 
 namespace tables {
 
@@ -20,151 +17,235 @@ using base::Json;
 
 namespace {
 
-/// Makes "Student ID" and "student.id" equal.
-std::string fold_column_name(const std::string& name) {
-    std::string folded;
-    for (const char c : trim_non_breaking_spaces(name))
-        if (!std::string_view{" ._-"}.contains(c))
-            folded += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    return folded;
-}
-
-/// Returns 0 if the name does not mean the field.  A higher number is a better match.
-int rate_column_name(const std::string& name, const ArgumentField& field) {
-    const auto folded = fold_column_name(name);
-    if (folded == fold_column_name(field.path)) return 3;
-    std::string end;
-    for (auto step = field.steps.rbegin(); step != field.steps.rend(); ++step)
-        if (folded == end.insert(0, fold_column_name(*step))) return 2;
-    constexpr std::array kNamesOfBorn{"dateofbirth", "birthdate", "birthday", "dob"};
-    if (field.steps.back() == "born" && std::ranges::count(kNamesOfBorn, folded) > 0) return 1;
-    if (field.steps.back() == "name" && folded == "fullname") return 1;
-    // "Student no" means both `student` and `student.id`.
-    if (field.steps.size() > 1 && field.steps.back() == "id") end.resize(end.size() - 2);
-    return folded == end + "id" || folded == end + "no" || folded == end + "number" ? 1 : 0;
-}
-
-Json make_private_fields_optional(Json schema) {
-    if (!schema.find("properties") || !schema.find("required")) return schema;
-    auto properties = Json::object();
-    auto required = *schema.find("required")->array();
-    for (const auto& [name, property] : *schema.find("properties")->members()) {
-        if (contract::plain_schema(property)) std::erase(required, Json{name});
-        properties.set(name, make_private_fields_optional(property));
-    }
-    schema.set("properties", std::move(properties));
-    schema.set("required", std::move(required));
-    return schema;
-}
-
 const Json* find_nested_member(const Json* value, std::span<const std::string> steps) {
     for (const auto& step : steps)
         if (value != nullptr) value = value->find(step);
     return value;
 }
 
+[[noreturn]] void refuse_column_choice(const std::string& option, const std::string& value,
+                                       std::string message) {
+    throw ImportError{
+        {"bad_choice", std::move(message), Json::object({{"option", option}, {"value", value}})}};
+}
+
+/// Returns the value of `--map` or `--join`.
+std::string write_column_choice(const std::vector<std::size_t>& columns, const std::string& path) {
+    std::string value;
+    for (const auto column : columns)
+        value += fmt::format("{}#{}", value.empty() ? "" : "+", column + 1);
+    return value + '=' + path;
+}
+
+/// Returns true if `name` has the first word of `part`, and more.
+bool includes_name_part(std::string_view name, std::string_view part) {
+    const auto wanted = text::fold_name(part.substr(0, part.find_first_of(" -")));
+    if (text::fold_name(name) == text::fold_name(part)) return false;
+    for (std::size_t at = 0, end = 0; at < name.size(); at = end + 1) {
+        end = std::min(name.find_first_of(" ,-", at), name.size());
+        if (text::fold_name(name.substr(at, end - at)) == wanted) return true;
+    }
+    return false;
+}
+
 }  // namespace
 
-ImportColumns::ImportColumns(ArgumentFields fields, std::vector<std::string> header,
-                             const std::vector<std::string>& maps)
-    : fields_{std::move(fields)},
-      erasable_fields_{fields_.action(), make_private_fields_optional(fields_.schema().document())},
-      header_{std::move(header)},
-      paths_(header_.size()) {
-    std::set<std::size_t> mapped_columns;
-    for (const auto& map : maps) mapped_columns.insert(apply_map(map));
-    const std::set<std::string> mapped_paths{paths_.begin(), paths_.end()};
-    for (std::size_t column = 0; column < header_.size(); ++column) {
-        if (mapped_columns.contains(column)) continue;
-        if (auto path = find_path(header_[column]); !mapped_paths.contains(path))
-            paths_[column] = std::move(path);
-    }
+ImportColumns::ImportColumns(ArgumentFields fields, const sheets::Rows& rows,
+                             std::size_t header_index, const ImportChoices& choices)
+    : fields_{std::move(fields)}, names_{fields_}, rows_{rows}, header_index_{header_index} {
+    for (const auto& name : rows[header_index].to_texts()) header_.push_back(text::clean(name));
+    while (!header_.empty() && header_.back().empty()) header_.pop_back();
+    paths_.resize(header_.size());
+    for (const auto& map : choices.maps) apply_choice("map", map);
+    for (const auto& join : choices.joins) apply_choice("join", join);
+    const bool is_name_chosen = std::ranges::count(paths_, names_.name_path()) > 0;
+    match_names();
+    if (!names_.name_path().empty() && !is_name_chosen) propose_join(names_.name_path());
     check_matches();
 }
 
-std::size_t ImportColumns::apply_map(const std::string& map) {
-    const auto equals = map.rfind('=');
-    if (equals == std::string::npos)
-        throw UsageError{"--map needs COLUMN=FIELD, for example --map 'Faculty=department'."};
-    const auto name = map.substr(0, equals);
-    const auto field = map.substr(equals + 1);
-    const auto found = std::ranges::find(header_, fold_column_name(name), fold_column_name);
-    if (found == header_.end())
-        throw UsageError{"The file has no column " + name + ". Write --map COLUMN=FIELD."};
-    const auto column = static_cast<std::size_t>(found - header_.begin());
-    paths_[column] = find_path(field);
-    if (paths_[column].empty() && !field.empty())
-        throw UsageError{fields_.action() + " has no field " + field +
-                         ". `jotchain actions` lists its fields."};
-    return column;
+std::vector<std::size_t> ImportColumns::columns_of(const std::string& path) const {
+    if (const auto join = joins_.find(path); join != joins_.end()) return join->second;
+    std::vector<std::size_t> columns;
+    for (std::size_t column = 0; column < paths_.size(); ++column)
+        if (paths_[column] == path) columns.push_back(column);
+    return columns;
 }
 
-std::string ImportColumns::find_path(const std::string& name) const {
-    if (fields_.find(name)) return name;
-    for (int rating = 3; rating > 0; --rating) {
-        std::vector<std::string> paths;
-        for (const auto& field : fields_.fields())
-            if (rate_column_name(name, field) == rating) paths.push_back(field.path);
-        if (paths.size() > 1)
-            throw UsageError{name + " can mean " + paths[0] + " or " + paths[1] +
-                             ". Choose one with --map COLUMN=FIELD."};
-        if (!paths.empty()) return paths[0];
-    }
-    return {};
+std::optional<std::size_t> ImportColumns::find_column(const std::string& name) const {
+    if (const auto same = std::ranges::find(header_, name); same != header_.end())
+        return same - header_.begin();
+    const auto folded = text::fold_name(name);
+    for (std::size_t column = 0; column < header_.size(); ++column)
+        if (name == fmt::format("#{}", column + 1)) return column;
+    const auto similar = std::ranges::find(header_, folded, text::fold_name);
+    if (folded.empty() || similar == header_.end()) return std::nullopt;
+    return similar - header_.begin();
 }
 
-void ImportColumns::check_matches() const {
-    for (const auto& field : fields_.fields()) {
-        const auto count = std::ranges::count(paths_, field.path);
-        const auto option = " with --map 'COLUMN=" + field.path + "'.";
-        if (count > 1)
-            throw UsageError{"Several columns match " + field.path + ". Choose one" + option};
-        if (count == 0 && field.is_required)
-            throw UsageError{fmt::format("No column matches {}. The first row has these columns: "
-                                         "\"{}\". Rename one, or choose one{}",
-                                         field.path, fmt::join(header_, "\", \""), option)};
-    }
-}
-
-ImportRow ImportColumns::read(const csv::Row& source) const {
-    ImportRow row;
-    row.number = source.number;
-    const auto refuse = [&row](std::string why) {
-        row.set_status(RowStatus::faulty, std::move(why));
-        return row;
+void ImportColumns::apply_choice(const std::string& option, const std::string& value) {
+    const bool is_join = option == "join";
+    const std::string form = is_join ? "COLUMN+COLUMN=FIELD" : "COLUMN=FIELD";
+    const auto refuse = [&](std::string why) {
+        refuse_column_choice(option, value, std::move(why));
     };
-    if (source.cells.size() > header_.size())
-        return refuse("The row has more cells than the header. Put quotes around text that "
-                      "contains the separator.");
-    if (std::ranges::any_of(fields_.fields(), &ArgumentField::is_private) &&
-        std::ranges::any_of(source.cells, has_line_break))
-        return refuse("A cell has a line break, so it may contain private values of other rows. "
-                      "Remove the line break, or the stray quotes that join the rows.");
-    ArgumentFields::Texts texts;
-    std::vector<const ArgumentField*> erased;
-    for (std::size_t column = 0; column < paths_.size(); ++column) {
-        const auto* field = fields_.find(paths_[column]);
-        const auto cell =
-            column < source.cells.size() ? trim_non_breaking_spaces(source.cells[column]) : "";
-        if (field == nullptr || (cell.empty() && !field->is_required)) continue;
-        if (is_spreadsheet_error(cell))
-            return refuse(field->path + " is an error value of a spreadsheet. Correct the cell.");
-        if (may_have_lost_letter(cell))
-            row.add_warning(field->path +
-                            " may have lost a letter. Save the original sheet as CSV UTF-8.");
-        if (cell.empty() && field->is_private && !field->parse(cell))
-            erased.push_back(field);
-        else
-            texts.emplace_back(field->path, cell);
+    const auto equals = value.rfind('=');
+    if (equals == std::string::npos)
+        refuse(fmt::format("--{0} needs {1}, for example --{0} '{2}'.", option, form,
+                           is_join ? "First name+Last name=name" : "Faculty=department"));
+    const auto field = value.substr(equals + 1);
+    const auto paths = names_.find(field).paths;
+    if (paths.size() > 1)
+        refuse(fmt::format("{} can mean {}. Choose one with --{} {}.", field,
+                           fmt::join(paths, " or "), option, form));
+    if (paths.empty() && (is_join || !field.empty()))
+        refuse(fields_.action() + " has no field " + field +
+               ". `jotchain actions` lists its fields.");
+    std::vector<std::size_t> columns;
+    for (std::size_t at = 0, end = 0; at <= equals; at = end + 1) {
+        end = is_join ? std::min(value.find('+', at), equals) : equals;
+        const auto name = value.substr(at, end - at);
+        const auto column = find_column(name);
+        if (!column)
+            refuse(fmt::format("The file has no column {}. Write --{} {}.", name, option, form));
+        columns.push_back(*column);
+        chosen_.insert(*column);
     }
-    auto action = erasable_fields_.make_action(texts);
-    if (!action) return refuse(action.error());
-    row.action = std::move(*action);
-    for (const auto* field : erased) {
-        field->set_in(row.action, Json::Array{});
-        row.empty_field = field->path;
+    if (columns.size() > 1 && fields_.find(paths[0])->schema.find("type") &&
+        *fields_.find(paths[0])->schema.find("type") != Json{"string"})
+        refuse(paths[0] + " is no text, so it cannot be joined from several columns.");
+    assign(columns, paths.empty() ? "" : paths[0], is_join);
+}
+
+void ImportColumns::assign(const std::vector<std::size_t>& columns, const std::string& path,
+                           bool is_join) {
+    if (is_join) std::ranges::replace(paths_, path, std::string{});
+    for (const auto column : columns) {
+        if (const auto join = joins_.find(paths_[column]); join != joins_.end())
+            std::erase(join->second, column);
+        paths_[column] = path;
     }
-    return row;
+    if (is_join) joins_[path] = columns;
+}
+
+void ImportColumns::match_names() {
+    const std::set<std::string> chosen_paths{paths_.begin(), paths_.end()};
+    std::vector<ColumnNames::Meaning> meanings;
+    std::map<std::string, int> best_ranks;  // by path; all plain ranks count as one
+    for (std::size_t column = 0; column < header_.size(); ++column) {
+        auto meaning =
+            chosen_.contains(column) ? ColumnNames::Meaning{} : names_.find(header_[column]);
+        meaning.rank = std::min(meaning.rank, ColumnNames::kPlainRank);
+        for (const auto& path : meaning.paths)
+            best_ranks[path] = std::max(best_ranks[path], meaning.rank);
+        meanings.push_back(std::move(meaning));
+    }
+    for (std::size_t column = 0; column < header_.size(); ++column) {
+        const auto& [rank, paths] = meanings[column];
+        if (paths.size() == 1 && !chosen_paths.contains(paths[0]) && rank == best_ranks[paths[0]])
+            paths_[column] = paths[0];
+        if (paths.size() < 2 || rank < ColumnNames::kPlainRank) continue;
+        Question question{{"several_fields",
+                           fmt::format("{} can mean {}. Choose one with --map COLUMN=FIELD.",
+                                       header_[column], fmt::join(paths, " or ")),
+                           Json::object({{"column", header_[column]}}), column},
+                          "map"};
+        for (const auto& path : paths) question.choices.push_back(make_choice({column}, path));
+        questions_.push_back(std::move(question));
+    }
+}
+
+void ImportColumns::propose_join(const std::string& path) {
+    std::map<NamePart, std::size_t> parts;
+    for (std::size_t column = 0; column < header_.size(); ++column)
+        if (paths_[column].empty() && !chosen_.contains(column))
+            parts.emplace(find_name_part(header_[column]), column);
+    const auto matched = columns_of(path);
+    const bool has_given = parts.contains(NamePart::given);
+    const bool has_family = parts.contains(NamePart::family);
+    // Beside `Surname` or `Vorname`, the column `Name` may have only the other half.
+    const bool may_be_half = matched.size() == 1 && has_given != has_family &&
+                             text::fold_name(header_[matched[0]]) == "name";
+    if (!may_be_half && !(matched.empty() && has_given && has_family)) return;
+    std::size_t halves = 1;
+    std::size_t wholes = 0;
+    if (may_be_half) {
+        std::tie(halves, wholes) =
+            count_half_names(matched[0], parts[has_given ? NamePart::given : NamePart::family]);
+        if (halves == 0) return;
+        parts[has_given ? NamePart::family : NamePart::given] = matched[0];
+    }
+    parts.erase(NamePart::none);
+    std::vector<std::size_t> columns;
+    for (const auto& part : parts) columns.push_back(part.second);
+    if (header_[columns.back()] == "姓") std::ranges::reverse(columns);
+    auto reversed = columns;
+    std::ranges::rotate(reversed, reversed.end() - 1);
+    Question question{{"join",
+                       path + " seems to be split over several columns. Choose with --join.",
+                       Json::object({{"field", path}})},
+                      "join",
+                      {make_choice(columns, path), make_choice(reversed, path)}};
+    if (may_be_half) question.choices.push_back(make_choice(matched, path));
+    // A public name is that of a thing, such as a course beside the surname of its teacher.
+    if (may_be_half && !fields_.find(path)->is_private) {
+        question.proposal = question.choices.back().value;
+    } else if (wholes == 0) {
+        question.proposal = question.choices.front().value;
+        assign(columns, path, true);
+    }
+    questions_.push_back(std::move(question));
+}
+
+std::pair<std::size_t, std::size_t> ImportColumns::count_half_names(std::size_t name_column,
+                                                                    std::size_t part_column) const {
+    std::size_t halves = 0;
+    std::size_t wholes = 0;
+    for (auto index = header_index_ + 1; index < rows_.size(); ++index) {
+        const auto name = text::clean(rows_[index][name_column].shown);
+        const auto part = text::clean(rows_[index][part_column].shown);
+        if (!name.empty() && !part.empty() && name != header_[name_column])
+            ++(includes_name_part(name, part) ? wholes : halves);
+    }
+    return {halves, wholes};
+}
+
+Question::Choice ImportColumns::make_choice(const std::vector<std::size_t>& columns,
+                                            const std::string& path) const {
+    Question::Choice choice{write_column_choice(columns, path)};
+    if (header_index_ + 1 == rows_.size()) return choice;
+    std::vector<std::string_view> cells;
+    for (const auto column : columns) cells.push_back(rows_[header_index_ + 1][column].shown);
+    choice.examples.push_back(text::clean(fmt::format("{}", fmt::join(cells, " "))));
+    return choice;
+}
+
+void ImportColumns::check_matches() {
+    for (const auto& field : fields_.fields()) {
+        auto columns = columns_of(field.path);
+        const auto option = " with --map 'COLUMN=" + field.path + "'";
+        Question question{{{}, {}, Json::object({{"field", field.path}})}, "map"};
+        if (columns.size() > 1 && !joins_.contains(field.path)) {
+            question.remark.code = "several_columns";
+            question.remark.message = "Several columns match " + field.path + ". Choose one" +
+                                      option + ", or join them with --join.";
+        } else if (columns.empty() && field.is_required) {
+            const auto row = header_index_ == 0
+                                 ? "The first row"
+                                 : fmt::format("Row {}", rows_[header_index_].number());
+            question.remark.code = "no_column";
+            question.remark.message = fmt::format(
+                "No column matches {}. {} has these columns: \"{}\". Rename one, or choose one{}. "
+                "If another row names the columns, pass --header-row.",
+                field.path, row, fmt::join(header_, "\", \""), option);
+            columns = columns_of("");
+        } else {
+            continue;
+        }
+        for (const auto column : columns)
+            question.choices.push_back(make_choice({column}, field.path));
+        questions_.push_back(std::move(question));
+    }
 }
 
 bool ImportColumns::keep_other_values(const Json& record, Json& action) const {

@@ -1,43 +1,64 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "client/argument_fields.hpp"
-#include "csv/table.hpp"
+#include "sheets/rows.hpp"
+#include "tables/column_names.hpp"
+#include "tables/import_choices.hpp"
 #include "tables/import_row.hpp"
 
 namespace tables {
 
-/// Knows which column of a file has which field of an action, and turns rows into actions.
+/// Knows which columns of a file have which field of an action.
 class ImportColumns {
   public:
-    /// `maps` are the values of `--map COLUMN=FIELD`.  Other columns are matched by their names.
-    /// Throws UsageError if a required field has no column, or if a match is ambiguous.
-    ImportColumns(client::ArgumentFields fields, std::vector<std::string> header,
-                  const std::vector<std::string>& maps);
+    /// Applies the maps and joins of `choices`, and matches the other columns by their names.
+    /// `rows` must outlive the object.  Throws ImportError if a choice is invalid.
+    ImportColumns(client::ArgumentFields fields, const sheets::Rows& rows, std::size_t header_index,
+                  const ImportChoices& choices);
 
-    /// The result is faulty if the cells do not fit the schema.
-    [[nodiscard]] ImportRow read(const csv::Row& source) const;
     /// Copies the values of public fields without a column from a record into an action, so that a
     /// correction does not remove them.  Also copies an empty text, for which an export has an
     /// empty cell.  Returns false if there are none.
     bool keep_other_values(const base::Json& record, base::Json& action) const;
 
     [[nodiscard]] const client::ArgumentFields& fields() const { return fields_; }
+    [[nodiscard]] const ColumnNames& names() const { return names_; }
+    /// Returns the names of the columns, without the empty ones at the end.
+    [[nodiscard]] const std::vector<std::string>& header() const { return header_; }
     /// Returns the path of the field of each column.  It is empty if the column is ignored.
     [[nodiscard]] const std::vector<std::string>& paths() const { return paths_; }
+    /// Returns the columns of a field, in the order in which they are joined.
+    [[nodiscard]] std::vector<std::size_t> columns_of(const std::string& path) const;
+    [[nodiscard]] const std::vector<Question>& questions() const { return questions_; }
 
   private:
-    /// Returns the index of the column.
-    std::size_t apply_map(const std::string& map);
-    [[nodiscard]] std::string find_path(const std::string& name) const;
-    void check_matches() const;
+    [[nodiscard]] std::optional<std::size_t> find_column(const std::string& name) const;
+    void apply_choice(const std::string& option, const std::string& value);
+    void assign(const std::vector<std::size_t>& columns, const std::string& path, bool is_join);
+    void match_names();
+    void propose_join(const std::string& path);
+    /// Counts the rows whose name lacks the part, and those whose name has it already.
+    [[nodiscard]] std::pair<std::size_t, std::size_t> count_half_names(
+        std::size_t name_column, std::size_t part_column) const;
+    [[nodiscard]] Question::Choice make_choice(const std::vector<std::size_t>& columns,
+                                               const std::string& path) const;
+    void check_matches();
 
     client::ArgumentFields fields_;
-    client::ArgumentFields erasable_fields_;  // the same, but no private field is required
+    ColumnNames names_;
+    const sheets::Rows& rows_;
+    std::size_t header_index_;
     std::vector<std::string> header_;
     std::vector<std::string> paths_;
+    std::set<std::size_t> chosen_;  // the columns that the user has assigned
+    std::map<std::string, std::vector<std::size_t>> joins_;  // by path
+    std::vector<Question> questions_;
 };
 
 }  // namespace tables

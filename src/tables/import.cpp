@@ -53,15 +53,16 @@ void check_in_parts(RowChecker checker, const RowList& rows, const RowProgress& 
 
 }  // namespace
 
-Import::Import(CommonOptions common, ImportSettings settings, const csv::Table& table,
+Import::Import(CommonOptions common, ImportSettings settings, const ImportFile& file,
                ImportJournal journal)
     : common_{std::move(common)},
       url_{node_url(common_)},
       settings_{std::move(settings)},
-      columns_{ArgumentFields::request(url_, settings_.action), table.header, settings_.maps},
+      columns_{file.columns()},
       journal_{std::move(journal)} {
     find_correction();
-    for (const auto& row : table.rows) rows_.push_back(columns_.read(row));
+    NormalTexts texts{url_};
+    rows_ = file.read_rows(texts);
 }
 
 void Import::find_correction() {
@@ -116,20 +117,22 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
         // A function without collections is called for its events.
         if (collections.empty() && is_valid(*row)) row->status = RowStatus::added;
         if (row->is_unsaved() && !row->empty_field.empty())
-            row->set_status(RowStatus::faulty, row->empty_field + " is missing.");
+            row->refuse({"missing", row->empty_field + " is missing.",
+                         Json::object({{"field", row->empty_field}}),
+                         columns_.columns_of(row->empty_field).front()});
     }
     recognise_sent_rows(valid);
     refuse_duplicates(&ImportRow::record);
     refuse_outdated_rows(runner);
-    for (const auto& name : collections) warn_of_similar_keys(runner.reader(name), valid);
+    for (const auto& name : collections) warn_of_similar_keys(url_, name, valid);
 }
 
 void Import::refuse_outdated_rows(DryRunner& runner) {
     for (auto* row : select_rows(&ImportRow::is_unsaved)) {
         if (row->restores_erased && !settings_.restores_erased)
-            row->set_status(RowStatus::faulty,
-                            "The row would bring back a value that was erased. Remove the row, or "
-                            "pass --restore-erased if the erasure was a mistake.");
+            row->refuse({"restores_erased",
+                         "The row would bring back a value that was erased. Remove the row, or "
+                         "pass --restore-erased if the erasure was a mistake."});
         if (!row->restores_erased && !settings_.allows_revert && !row->record.empty())
             refuse_reverting_row(runner, columns_.fields(), *row);
     }
@@ -170,9 +173,10 @@ void Import::refuse_duplicates(std::string ImportRow::*identity) {
     for (auto& row : rows_) {
         if ((row.*identity).empty()) continue;
         if (const auto first = first_rows.find(row.*identity); first != first_rows.end())
-            row.set_status(RowStatus::faulty,
-                           (row.record.empty() ? "The same values are" : row.record + " is") +
-                               " also in row " + std::to_string(first->second) + '.');
+            row.refuse({row.record.empty() ? "same_values" : "same_record",
+                        (row.record.empty() ? "The same values are" : row.record + " is") +
+                            " also in row " + std::to_string(first->second) + '.',
+                        Json::object({{"record", row.record}, {"row", first->second}})});
         else if (row.status != RowStatus::faulty)
             first_rows.emplace(row.*identity, row.number);
     }

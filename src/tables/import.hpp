@@ -2,7 +2,7 @@
 // Imports a table with any function of a contract.  docs/IMPORT.md describes it for users.
 //
 // The import knows nothing about students or courses.  It learns what a row means from the node:
-// 1. The schema of the function turns cells into arguments (ImportColumns).
+// 1. The schema of the function turns cells into arguments (ImportFile).
 // 2. A dry run shows which record the row writes, and what would change (RowChecker).
 // 3. If the contract refuses the row, a record may have its values already (RecordSearch).
 // 4. An earlier run may have sent the row (ImportJournal).
@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "client/common_options.hpp"
-#include "tables/columns.hpp"
+#include "tables/import_file.hpp"
 #include "tables/row_sender.hpp"
 
 namespace tables {
@@ -24,10 +24,9 @@ class DryRunner;
 
 struct ImportSettings {
     std::string action;
-    std::string correction = {};         // empty: update_X for register_X, add_X and the like
-    std::vector<std::string> maps = {};  // COLUMN=FIELD
-    int wait_seconds = 600;              // for one block, and for its finality
-    bool prints_warning = true;          // for example, that only one node has the values
+    std::string correction = {};  // empty: update_X for register_X, add_X and the like
+    int wait_seconds = 600;       // for one block, and for its finality
+    bool prints_warning = true;   // for example, that only one node has the values
     bool restores_erased = false;
     bool allows_revert = false;
 };
@@ -35,8 +34,8 @@ struct ImportSettings {
 /// All functions can throw RefusedError and ConnectionError.
 class Import {
   public:
-    /// Matches the columns and reads the rows.  Throws UsageError.
-    Import(client::CommonOptions common, ImportSettings settings, const csv::Table& table,
+    /// Reads the rows of `file`, which must outlive the import.  Throws UsageError.
+    Import(client::CommonOptions common, ImportSettings settings, const ImportFile& file,
            ImportJournal journal);
 
     /// Gives each row its status, and changes nothing in the ledger.
@@ -49,7 +48,7 @@ class Import {
     void wait_until_all_final();
 
     [[nodiscard]] const ImportColumns& columns() const { return columns_; }
-    /// Has one row for each row of the table.
+    /// Has one row for each row of data in the file.
     [[nodiscard]] const std::vector<ImportRow>& rows() const { return rows_; }
 
   private:
@@ -65,7 +64,7 @@ class Import {
     client::CommonOptions common_;
     std::string url_;
     ImportSettings settings_;
-    ImportColumns columns_;
+    const ImportColumns& columns_;
     ImportJournal journal_;
     std::vector<ImportRow> rows_;
     std::int64_t seq_ = 0;  // the wallet's next number when the check began

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "base/json.hpp"
 #include "tables/record_comparison.hpp"
+#include "tables/remark.hpp"
 
 namespace tables {
 
@@ -29,7 +31,8 @@ struct ImportRow {
     RowStatus status = RowStatus::added;
     std::string record;                // COLLECTION/KEY, if it is known
     std::string note;                  // the fault, or what is corrected
-    std::string warning;               // does not keep the row from being saved
+    std::optional<Remark> fault;       // none if `note` has the words of a contract
+    std::vector<Remark> warnings;      // do not keep the row from being saved
     std::vector<ValueChange> changes;  // of `record`
     bool restores_erased = false;      // in any record
     /// The row only writes its values to an existing record that has others.  Repeating it is safe.
@@ -37,10 +40,14 @@ struct ImportRow {
     std::int64_t gas = 0;  // of the dry run
     RowReceipt receipt;
 
-    void add_warning(const std::string& text) { warning += (warning.empty() ? "" : " ") + text; }
     void set_status(RowStatus new_status, std::string new_note) {
         status = new_status;
         note = std::move(new_note);
+        fault.reset();
+    }
+    void refuse(Remark why) {
+        set_status(RowStatus::faulty, why.message);
+        fault = std::move(why);
     }
     [[nodiscard]] bool is_unsaved() const {
         return (status == RowStatus::added || status == RowStatus::corrected) &&

@@ -4,11 +4,14 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <cctype>
+#include <map>
+#include <set>
 #include <utility>
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/similar_keys.hpp"
+#include "text/normal_form.hpp"
 
 namespace tables {
 
@@ -16,8 +19,6 @@ using namespace client;
 using base::Json;
 
 namespace {
-
-constexpr std::int64_t kComparedKeysMax = 20'000;
 
 /// `earlier` is from a history, which has `{"...":REASON}` for a value that it cannot show.
 bool may_be_same_value(const Json& earlier, const Json& value) {
@@ -53,11 +54,6 @@ std::vector<ValueChange> select_changed_fields(const ArgumentFields& fields, con
     return changes;
 }
 
-std::string fold_key_case(std::string key) {
-    for (char& c : key) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    return key;
-}
-
 }  // namespace
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
@@ -76,10 +72,12 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
         const char* reason =
             is_certain ? "would undo a correction, because it has the old"
                        : "may undo a correction, but it cannot be compared with the old private";
-        row.set_status(RowStatus::faulty,
-                       fmt::format("The row {} values of {} from block {}. If your file is right, "
-                                   "pass --allow-revert.",
-                                   reason, row.record, number_of(version, "height")));
+        const auto block = number_of(version, "height");
+        row.refuse({is_certain ? "reverts" : "may_revert",
+                    fmt::format("The row {} values of {} from block {}. If your file is right, "
+                                "pass --allow-revert.",
+                                reason, row.record, block),
+                    Json::object({{"block", block}, {"record", row.record}})});
     });
     if (begins_at > 0)
         throw RefusedError{"The rows cannot be compared with the existing records yet, because the "
@@ -87,25 +85,31 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
                            "history, or use another node with --node."};
 }
 
-void warn_of_similar_keys(RecordReader reader, const RowList& rows) {
-    const auto prefix = reader.collection().name + '/';
+void warn_of_similar_keys(const std::string& url, const std::string& collection,
+                          const RowList& rows) {
+    const auto prefix = collection + '/';
     auto added = rows;
     std::erase_if(added, [&](const auto* row) {
         return row->status != RowStatus::added || !row->record.starts_with(prefix);
     });
     if (added.empty()) return;
-    std::map<std::string, std::string> records;  // by their folded names
-    const auto find_or_add = [&records](const std::string& name) {
-        return records.emplace(fold_key_case(name), name).first->second;
-    };
-    reader.skip_private_values();
-    if (reader.collection().count <= kComparedKeysMax)
-        reader.read({.limit = kComparedKeysMax},
-                    [&](const ListedRecord& record) { find_or_add(prefix + record.key); });
-    for (auto* row : added)
-        if (const auto other = find_or_add(row->record); other != row->record)
-            row->add_warning(row->record + " differs from " + other +
-                             " only in capitalisation, and becomes a second record.");
+    std::set<std::string> keys;
+    for (const auto* row : added) keys.insert(row->record.substr(prefix.size()));
+    const auto stored = find_similar_keys(url, collection, keys);
+    std::map<std::string, const ImportRow*> first_rows;  // by what their keys look like
+    for (auto* row : added) {
+        const auto key = row->record.substr(prefix.size());
+        auto other = first_rows.emplace(text::look_alike_key(key), row).first->second->record;
+        if (const auto found = stored.find(key); found != stored.end())
+            other = prefix + found->second;
+        if (other == row->record) continue;
+        row->warnings.push_back(
+            {"similar_key",
+             row->record + " differs from " + other +
+                 " only in capitalisation, leading zeros or characters that look alike, and "
+                 "becomes a second record.",
+             Json::object({{"other", other}, {"record", row->record}})});
+    }
 }
 
 }  // namespace tables

@@ -11,7 +11,9 @@ namespace tables {
 /// A private value that cannot be read counts as equal.
 void refuse_reverting_row(DryRunner& runner, const client::ArgumentFields& fields, ImportRow& row);
 
-/// Warns of each new record of the reader's collection whose key differs from another only in case.
-void warn_of_similar_keys(client::RecordReader reader, const RowList& rows);
+/// Warns of each new record of the collection whose key looks like another, of the node at `url` or
+/// of an earlier row.
+void warn_of_similar_keys(const std::string& url, const std::string& collection,
+                          const RowList& rows);
 
 }  // namespace tables

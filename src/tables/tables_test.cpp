@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 
 #include "client/errors.hpp"
-#include "tables/columns.hpp"
 #include "tables/export_table.hpp"
 #include "tables/import_journal.hpp"
 #include "tests/support/temporary_folder.hpp"
@@ -13,26 +12,6 @@ namespace tables {
 namespace {
 
 using testing::ElementsAre;
-
-client::ArgumentFields book_fields() {
-    return {"add_book", *base::parse_json(R"({"additionalProperties":false,"properties":{
-        "id":{"maxLength":8,"type":"string"},"pages":{"minimum":1,"type":"integer"}},
-        "required":["id","pages"],"type":"object"})")};
-}
-
-TEST(ImportColumns, match_headers_by_name_and_convert_the_cells) {
-    const ImportColumns columns{book_fields(), {"Pages", "shelf", "ID"}, {}};
-    EXPECT_THAT(columns.paths(), ElementsAre("pages", "", "id"));
-    EXPECT_EQ(base::write_json(columns.read({2, {"120", "A", "007"}}).action),
-              R"({"action":"add_book","id":"007","pages":120})");
-    EXPECT_EQ(columns.read({3, {"many", "A", "008"}}).status, RowStatus::faulty);
-}
-
-TEST(ImportColumns, need_a_column_for_each_required_field) {
-    EXPECT_THROW((ImportColumns{book_fields(), {"id", "length"}, {}}), client::UsageError);
-    const ImportColumns mapped{book_fields(), {"id", "length"}, {"length=pages"}};
-    EXPECT_THAT(mapped.paths(), ElementsAre("id", "pages"));
-}
 
 TEST(ImportJournal, tells_the_next_run_which_rows_were_sent) {
     const TemporaryFolder folder;

@@ -6,7 +6,9 @@
 #include <array>
 
 #include "base/hash.hpp"
+#include "client/client.hpp"
 #include "client/errors.hpp"
+#include "csv/table.hpp"
 #include "tables/import.hpp"
 
 namespace programs {
@@ -145,8 +147,8 @@ std::string import_sample(const CommonOptions& common, jose::Signer& signer) {
     for (const auto& department : kSampleDepartments) files.add_courses(department);
     for (std::size_t number = 0; number < kSampleStudents; ++number) files.add_student(number);
     const auto import_file = [&](const std::string& action, const std::string& text) {
-        tables::Import job{
-            common, {.action = action, .prints_warning = false}, csv::read_table(text).value(), {}};
+        const tables::ImportFile file{text, ArgumentFields::request(node_url(common), action), {}};
+        tables::Import job{common, {.action = action, .prints_warning = false}, file, {}};
         job.check(signer, {});
         job.send(signer, {});
         for (const auto& row : job.rows())

@@ -1,4 +1,4 @@
-"""An import notices damaged cells and old files.  The web page shares the cases in tests/csv_cases.json."""
+"""An import notices damaged cells and old files.  Its cases are in tests/csv_cases.json."""
 # Threat: joined-rows, outdated-import
 import json
 

@@ -5,10 +5,13 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <iostream>
+#include <optional>
 
+#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -27,6 +30,8 @@ namespace {
 struct TableImportOptions {
     CommonOptions common;
     tables::ImportSettings settings;
+    tables::ImportChoices choices;
+    std::optional<std::int64_t> header_row;
     std::string file;
     std::string result;
     bool yes = false;
@@ -34,20 +39,28 @@ struct TableImportOptions {
     bool final = false;
 };
 
-csv::Table read_table_file(const std::string& path) {
+tables::ImportFile read_import_file(const TableImportOptions& options) {
+    const auto& path = options.file;
     if (!std::filesystem::is_regular_file(path))
-        throw UsageError{path + " is not a file. Pass the name of a CSV file."};
-    if (std::filesystem::file_size(path) > csv::kFileBytesMax)
+        throw UsageError{path + " is not a file. Pass the name of a CSV, .xlsx or .ods file."};
+    if (std::filesystem::file_size(path) > sheets::kFileBytesMax)
         throw UsageError{fmt::format("{} is larger than {} MiB. Split it into several files.", path,
-                                     csv::kFileBytesMax >> 20)};
-    auto table = csv::read_table(read_bytes(path, text::kTableLimit));
-    if (!table) throw UsageError{path + ": " + table.error()};
-    return std::move(*table);
+                                     sheets::kFileBytesMax >> 20)};
+    const auto bytes = read_bytes(path, text::kTableLimit);
+    try {
+        return {bytes, ArgumentFields::request(node_url(options.common), options.settings.action),
+                options.choices};
+    } catch (const tables::ImportError& error) {
+        throw UsageError{path + ": " + error.what()};
+    }
 }
 
-std::string choose_result_path(const TableImportOptions& options) {
+/// Each sheet of a workbook gets its own result, and so its own journal.
+std::string choose_result_path(const TableImportOptions& options, tables::FileFormat format) {
+    std::ranges::replace(format.sheet, '/', '_');
     if (options.result.empty())
-        return std::filesystem::path{options.file}.replace_extension(".result.csv");
+        return std::filesystem::path{options.file}.replace_extension(
+            (format.sheets.size() > 1 ? '.' + format.sheet : "") + ".result.csv");
     if (std::error_code ignored; std::filesystem::equivalent(options.file, options.result, ignored))
         throw UsageError{"--result would replace the file that is imported. Choose another name."};
     return options.result;
@@ -56,8 +69,8 @@ std::string choose_result_path(const TableImportOptions& options) {
 void confirm_import(std::int64_t rows) {
     ::tcflush(STDIN_FILENO, TCIFLUSH);  // a yes that was typed before the preview does not count
     std::cerr << "Save " << rows << (rows == 1 ? " row" : " rows") << "? [y/N] ";
-    std::string answer;
-    if (!std::getline(std::cin, answer))
+    const auto answer = read_answer();
+    if (!answer)
         throw UsageError{"There was no answer, so nothing was saved. In a script, pass --yes."};
     if (answer != "y" && answer != "Y" && answer != "yes")
         throw RefusedError{"The answer was not yes, so nothing was saved."};
@@ -65,12 +78,12 @@ void confirm_import(std::int64_t rows) {
 
 class ImportCommand {
   public:
-    explicit ImportCommand(const TableImportOptions& options)
+    ImportCommand(const TableImportOptions& options, const tables::ImportFile& file,
+                  std::string result)
         : options_{options},
-          table_{read_table_file(options.file)},
-          result_{choose_result_path(options)},
-          job_{options.common, options.settings, table_, {result_ + ".journal", !options.dry_run}} {
-    }
+          file_{file},
+          result_{std::move(result)},
+          job_{options.common, options.settings, file_, {result_ + ".journal", !options.dry_run}} {}
 
     void run() {
         const auto signer = open_wallet(options_.common);
@@ -134,10 +147,10 @@ class ImportCommand {
     }
 
     const TableImportOptions& options_;
-    csv::Table table_;
+    const tables::ImportFile& file_;
     std::string result_;
     tables::Import job_;
-    ImportReport report_{table_, job_};
+    ImportReport report_{file_, job_};
 };
 
 }  // namespace
@@ -145,19 +158,31 @@ class ImportCommand {
 void add_import(CommandLine& line) {
     auto& command = line.add(
         {.name = "import",
-         .summary = "Submit an action for each row of a CSV file.",
+         .summary = "Submit an action for each row of a CSV, .xlsx or .ods file.",
          .details =
-             "The first row names the columns. The command checks all rows, shows a preview and "
-             "asks once. It leaves out faulty rows, and then ends with exit status 1. After an "
-             "interruption or a correction of the file, run it again: it skips the rows that are "
-             "already saved.",
+             "One row names the columns. The command checks all rows, shows a preview and asks "
+             "once. It leaves out faulty rows, and then ends with exit status 1. If the file is "
+             "ambiguous, it saves nothing, even with --yes, and names the option that decides. "
+             "After an interruption or a correction of the file, run it again: it skips the rows "
+             "that are already saved.",
          .example = "jotchain import students.csv --action register_student"});
     auto& options = command.make_options<TableImportOptions>();
-    command.add_text("file", options.file, "CSV file in UTF-8, UTF-16 or Windows-1252").required();
+    command.add_text("file", options.file, "CSV, .xlsx or .ods file").required();
     command.add_text("--action NAME", options.settings.action, "action for each row").required();
-    command.add_list("--map COLUMN=FIELD", options.settings.maps,
+    command.add_list("--map COLUMN=FIELD", options.choices.maps,
                      "column whose name is not that of its field; COLUMN= ignores it. Repeat the "
                      "option for each column.");
+    command.add_list("--join COLUMN+COLUMN=FIELD", options.choices.joins,
+                     "columns whose cells are joined with a space, such as first and last name");
+    command.add_text("--sheet NAME", options.choices.sheet, "sheet of a workbook, or its number");
+    command.add_text("--encoding NAME", options.choices.encoding,
+                     "encoding of a CSV file, such as Windows-1250");
+    command.add_text("--date-order ORDER", options.choices.date_order,
+                     "order of day, month and year: dmy, mdy or ymd");
+    command.add_text("--decimal-mark MARK", options.choices.decimal_mark,
+                     "mark before decimals: point or comma");
+    command.add_number("--header-row NUMBER", options.header_row, {1, 1'048'576},
+                       "row that names the columns (default: the first that names the fields)");
     command.add_text(
         "--correct-with NAME", options.settings.correction,
         "action for rows that exist with other values (default: update_X for register_X or add_X)");
@@ -173,7 +198,13 @@ void add_import(CommandLine& line) {
     command.add_number("--wait SECONDS", options.settings.wait_seconds, {1, 1'000'000},
                        "maximum time to wait for a block, and for its finality");
     add_common_options(command, options.common, {.node = true, .wallet = true});
-    command.set_action([&options] { ImportCommand{options}.run(); });
+    command.set_action([&options] {
+        options.choices.header_row = static_cast<int>(options.header_row.value_or(0));
+        const auto file = read_import_file(options);
+        auto result = choose_result_path(options, file.format());
+        require_answers(file);
+        ImportCommand{options, file, std::move(result)}.run();
+    });
 }
 
 }  // namespace programs

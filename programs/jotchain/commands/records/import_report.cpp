@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/commands/records/import_report.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <utility>
 
 #include "client/private_values.hpp"
+#include "csv/table.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -49,15 +51,53 @@ void print_value_changes(const tables::ImportRow& row) {
 }
 
 bool shows_warning(const tables::ImportRow& row) {
-    return !row.warning.empty() &&
+    return !row.warnings.empty() &&
            (row.status == tables::RowStatus::added || row.status == tables::RowStatus::corrected);
+}
+
+std::string join_warnings(const tables::ImportRow& row) {
+    std::string text;
+    for (const auto& warning : row.warnings) text += (text.empty() ? "" : " ") + warning.message;
+    return text;
+}
+
+std::string quote_option_value(const std::string& value) {
+    const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-'; };
+    if (std::ranges::all_of(value, is_plain)) return value;
+    std::string word = "'";
+    for (const char c : value) word += c == '\'' ? "'\\''" : std::string{c};
+    return word + '\'';
+}
+
+std::string describe_file_format(const tables::FileFormat& format) {
+    if (format.kind != "csv") return fmt::format("The sheet \"{}\" is read.", format.sheet);
+    const auto separators = format.separator == ','    ? "commas"
+                            : format.separator == ';'  ? "semicolons"
+                            : format.separator == '\t' ? "tabs"
+                                                       : std::string{format.separator};
+    return fmt::format("The file is in {} and uses {}.", format.encoding, separators);
+}
+
+/// Returns, for example, `--date-order dmy: 03/04/2004 = 2004-04-03`.
+std::string describe_choice(const tables::Question& question,
+                            const tables::Question::Choice& choice) {
+    return fmt::format("--{} {}: {}", question.option, quote_option_value(choice.value),
+                       fmt::join(choice.examples, " | "));
+}
+
+/// Says how the file was read where it left a choice.
+std::string describe_proposal(const tables::Question& question) {
+    const auto choice =
+        std::ranges::find(question.choices, question.proposal, &tables::Question::Choice::value);
+    return question.remark.message + " It is read as with " + describe_choice(question, *choice);
 }
 
 std::vector<std::string> make_result_cells(const tables::ImportRow& row) {
     const auto& [transaction, action, height] = row.receipt;
     return {std::to_string(row.number),
             row.is_unsaved() ? "unconfirmed" : describe_row_status(row.status),
-            shows_warning(row) ? row.note + (row.note.empty() ? "" : ". ") + row.warning : row.note,
+            shows_warning(row) ? row.note + (row.note.empty() ? "" : ". ") + join_warnings(row)
+                               : row.note,
             row.record,
             transaction,
             transaction.empty() ? "" : std::to_string(action),
@@ -65,6 +105,23 @@ std::vector<std::string> make_result_cells(const tables::ImportRow& row) {
 }
 
 }  // namespace
+
+void require_answers(const tables::ImportFile& file) {
+    std::string messages;
+    for (const auto& question : file.questions()) {
+        if (!question.is_open()) continue;
+        // The messages about columns name them, and one is enough to show what is wrong.
+        if (question.option == "map") {
+            if (messages.empty()) messages = question.remark.message + ' ';
+            break;
+        }
+        messages += question.remark.message + ' ';
+        print_error("These are the choices for --" + question.option + ':');
+        for (const auto& choice : question.choices)
+            print_error("  " + describe_choice(question, choice));
+    }
+    if (!messages.empty()) throw UsageError{messages + "Nothing was saved."};
+}
 
 std::int64_t ImportReport::count(tables::RowStatus status) const {
     return std::ranges::count(job_.rows(), status, &tables::ImportRow::status);
@@ -79,17 +136,36 @@ std::string ImportReport::describe_counts() const {
 }
 
 void ImportReport::print_preview() const {
-    const char* separators = table_.separator == ','   ? "commas"
-                             : table_.separator == ';' ? "semicolons"
-                                                       : "tabs";
-    print(fmt::format("The file is in {} and uses {}. Its columns:", table_.encoding, separators));
-    for (std::size_t column = 0; const auto& path : job_.columns().paths())
-        print(fmt::format("  {:<20} {}", table_.header[column++],
-                          describe_column_field(job_.columns().fields().find(path))));
+    print_columns();
+    print_notes();
     print_rows(tables::RowStatus::corrected);
     print_rows(tables::RowStatus::faulty);
     print_warnings();
     print("Preview: " + describe_counts() + '.');
+}
+
+void ImportReport::print_columns() const {
+    print(describe_file_format(file_.format()) + " Its columns:");
+    const auto& columns = file_.columns();
+    for (std::size_t column = 0; column < columns.paths().size(); ++column) {
+        const auto& path = columns.paths()[column];
+        const auto joined = path.empty() ? std::vector{column} : columns.columns_of(path);
+        if (joined.front() != column) continue;
+        std::vector<std::string_view> names;
+        for (const auto part : joined) names.push_back(file_.header()[part]);
+        print(fmt::format("  {:<20} {}", fmt::to_string(fmt::join(names, " + ")),
+                          describe_column_field(columns.fields().find(path))));
+    }
+}
+
+void ImportReport::print_notes() const {
+    for (const auto& question : file_.questions()) print("Warning: " + describe_proposal(question));
+    int count = 0;
+    for (const auto& [row, remark] : file_.notes()) {
+        if (count == 0) print("Notes:");
+        if (++count <= kPrintedRowsMax) print(fmt::format("  row {}: {}", row, remark.message));
+    }
+    if (count > kPrintedRowsMax) print(fmt::format("  and {} more", count - kPrintedRowsMax));
 }
 
 void ImportReport::print_rows(tables::RowStatus status) const {
@@ -112,7 +188,8 @@ void ImportReport::print_warnings() const {
     for (const auto& row : job_.rows()) {
         if (!shows_warning(row)) continue;
         if (count == 0) print("Check these rows, which would be saved as they are:");
-        if (++count <= kPrintedRowsMax) print(fmt::format("  row {}: {}", row.number, row.warning));
+        if (++count <= kPrintedRowsMax)
+            print(fmt::format("  row {}: {}", row.number, join_warnings(row)));
     }
     if (count > kPrintedRowsMax) print(fmt::format("  and {} more", count - kPrintedRowsMax));
 }
@@ -120,11 +197,17 @@ void ImportReport::print_warnings() const {
 Json ImportReport::to_json() const {
     Json::Array faults;
     Json::Array warnings;
+    for (const auto& question : file_.questions())
+        warnings.push_back(
+            Json::object({{"message", describe_proposal(question)}, {"row", file_.header_row()}}));
+    for (const auto& [row, remark] : file_.notes())
+        warnings.push_back(Json::object({{"message", remark.message}, {"row", row}}));
     for (const auto& row : job_.rows()) {
         if (row.status == tables::RowStatus::faulty)
             faults.push_back(Json::object({{"message", row.note}, {"row", row.number}}));
         if (shows_warning(row))
-            warnings.push_back(Json::object({{"message", row.warning}, {"row", row.number}}));
+            warnings.push_back(
+                Json::object({{"message", join_warnings(row)}, {"row", row.number}}));
     }
     auto json = Json::object({{"faults", std::move(faults)}, {"warnings", std::move(warnings)}});
     for (const auto status : kRowStatuses) json.set(describe_row_status(status), count(status));
@@ -133,14 +216,15 @@ Json ImportReport::to_json() const {
 
 std::string ImportReport::write_result() const {
     std::string text{csv::kByteOrderMark};
+    const auto separator = file_.format().separator;
     const auto add_line = [&](std::vector<std::string> cells, const std::vector<std::string>& own) {
         cells.insert(cells.end(), own.begin(), own.end());
-        text += csv::write_row(cells, table_.separator);
+        text += csv::write_row(cells, separator);
     };
     add_line({"row", "result", "message", "record", "transaction", "action", "block"},
-             table_.header);
-    for (std::size_t i = 0; i < table_.rows.size(); ++i)
-        add_line(make_result_cells(job_.rows()[i]), table_.rows[i].cells);
+             file_.header());
+    for (std::size_t i = 0; i < file_.size(); ++i)
+        add_line(make_result_cells(job_.rows()[i]), file_.cells(i));
     return text;
 }
 

@@ -6,10 +6,14 @@
 
 namespace programs {
 
+/// Prints the open questions with their choices to stderr.  Throws UsageError if there are any.
+void require_answers(const tables::ImportFile& file);
+
 /// Describes the current state of an import.
 class ImportReport {
   public:
-    ImportReport(const csv::Table& table, const tables::Import& job) : table_{table}, job_{job} {}
+    ImportReport(const tables::ImportFile& file, const tables::Import& job)
+        : file_{file}, job_{job} {}
 
     [[nodiscard]] std::int64_t count(tables::RowStatus status) const;
     /// Returns, for example, "477 new, 0 corrected, 0 unchanged, 3 faulty".
@@ -22,9 +26,11 @@ class ImportReport {
     [[nodiscard]] std::string write_result() const;
 
   private:
+    void print_columns() const;
+    void print_notes() const;
     void print_warnings() const;
 
-    const csv::Table& table_;
+    const tables::ImportFile& file_;
     const tables::Import& job_;
 };
 

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/column_names.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "text/spellings.hpp"
+
+namespace tables {
+
+namespace {
+
+constexpr int kHintedRank = 1;
+constexpr int kTranslatedRank = 2;
+constexpr std::size_t kColumnNameBytesMax = 200;
+
+/// Returns the name of a step of a path, and then its translations, all folded.  They include the
+/// labels of the web application.
+std::vector<std::string> translate_field_step(const std::string& step) {
+    static const std::map<std::string, std::vector<std::string>> kTranslations{
+        {"born",
+         {"geburtsdatum", "geburtstag", "geboren", "geborenam", "gebdatum", "bornon", "birth",
+          "datedenaissance", "fechadenacimiento"}},
+        {"by", {"von"}},
+        {"capacity", {"platze", "plaetze", "kapazitat"}},
+        {"certificate", {"zeugnis"}},
+        {"course", {"kurs"}},
+        {"department", {"fachbereich", "dept"}},
+        {"description", {"beschreibung"}},
+        {"enrolled", {"belegteplatze"}},
+        {"grade", {"note", "mark"}},
+        {"name", {"vollstandigername"}},
+        {"new_id", {"neueid"}},
+        {"state", {"status"}},
+        {"student", {"person", "matrikel"}},
+        {"teacher", {"lehrkraft"}},
+    };
+    std::vector names{text::fold_name(step)};
+    if (const auto found = kTranslations.find(step); found != kTranslations.end())
+        names.insert(names.end(), found->second.begin(), found->second.end());
+    return names;
+}
+
+/// Makes `dateofbirth` of `Date of birth (optional)` and of `Date of birth DD.MM.YYYY`.
+std::string fold_without_hint(std::string_view name) {
+    const auto ascii = text::to_ascii_numerals(name.substr(0, name.find_first_of("\r\n")));
+    auto folded = text::fold_name(ascii.substr(0, ascii.find_first_of("([{")));
+    for (const std::string_view hint : {"yyyymmdd", "ddmmyyyy", "mmddyyyy", "ddmmyy", "mmddyy",
+                                        "ttmmjjjj", "jjjjmmtt", "optional", "required"})
+        if (folded.ends_with(hint)) folded.resize(folded.size() - hint.size());
+    return folded;
+}
+
+}  // namespace
+
+ColumnNames::ColumnNames(const client::ArgumentFields& fields) {
+    int names = 0;
+    for (const auto& field : fields.fields()) {
+        add_field(field);
+        if (field.steps.back() == "name" || field.steps.back() == "full_name")
+            name_path_ = ++names == 1 ? field.path : "";
+    }
+}
+
+void ColumnNames::add_field(const client::ArgumentField& field) {
+    const auto& path = field.path;
+    const auto& steps = field.steps;
+    add('=' + path, kPlainRank + 3, path);  // no folded name has this sign
+    add(text::fold_name(path), kPlainRank + 2, path);
+    std::string end;
+    for (auto step = steps.rbegin(); step != steps.rend(); ++step)
+        add(end.insert(0, text::fold_name(*step)), kPlainRank + 1, path);
+    if (steps.back() == "born")
+        for (const char* name : {"dateofbirth", "birthdate", "birthday", "dob"})
+            add(name, kPlainRank, path);
+    if (steps.back() == "name") add("fullname", kPlainRank, path);
+
+    const auto owners = translate_field_step(steps.size() > 1 ? steps[steps.size() - 2] : "");
+    for (const auto& name : translate_field_step(steps.back())) {
+        add(name, kTranslatedRank, path);
+        for (const auto& owner : owners) add(owner + name, kTranslatedRank, path);
+    }
+    // "Student no" means both `student` and `student.id`.
+    const bool is_id = steps.size() > 1 && steps.back() == "id";
+    if (is_id) end.resize(end.size() - 2);
+    for (const char* suffix : {"id", "no", "number"}) add(end + suffix, kPlainRank, path);
+    for (const auto& subject : is_id ? owners : translate_field_step(steps.back()))
+        for (const char* suffix : {"id", "nr", "nummer", "code"})
+            add(subject + suffix, kTranslatedRank, path);
+}
+
+void ColumnNames::add(const std::string& folded, int rank, const std::string& path) {
+    if (folded.empty()) return;
+    auto& meaning = meanings_[folded];
+    if (rank > meaning.rank) meaning = {rank};
+    if (rank == meaning.rank && std::ranges::count(meaning.paths, path) == 0)
+        meaning.paths.push_back(path);
+}
+
+ColumnNames::Meaning ColumnNames::find(std::string_view name) const {
+    if (name.size() > kColumnNameBytesMax) return {};
+    for (const auto& key : {'=' + std::string{name}, text::fold_name(name)})
+        if (const auto found = meanings_.find(key); found != meanings_.end()) return found->second;
+    // `Name (first)` is no name with a hint.
+    const auto found = meanings_.find(fold_without_hint(name));
+    if (found == meanings_.end() || find_name_part(name) != NamePart::none) return {};
+    return {kHintedRank, found->second.paths};
+}
+
+NamePart find_name_part(std::string_view name) {
+    constexpr std::array kGiven{"firstname",  "firstnames", "first",     "namefirst", "givenname",
+                                "givennames", "forename",   "forenames", "fname",     "vorname",
+                                "vornamen",   "prenom",     "nombre",    "imie",      "voornaam",
+                                "имя",        "імя",        "名"};
+    constexpr std::array kMiddle{"middlename", "middlenames", "namemiddle", "patronymic",
+                                 "отчество"};
+    constexpr std::array kFamily{
+        "lastname", "last",         "namelast", "surname",  "familyname", "lname",
+        "nachname", "familienname", "zuname",   "nom",      "apellido",   "apellidos",
+        "nazwisko", "achternaam",   "фамилия",  "прізвище", "姓"};
+    for (auto folded : {text::fold_name(name), fold_without_hint(name)}) {
+        if (folded.starts_with("student")) folded.erase(0, std::string_view{"student"}.size());
+        if (std::ranges::count(kGiven, folded) > 0) return NamePart::given;
+        if (std::ranges::count(kMiddle, folded) > 0) return NamePart::middle;
+        if (std::ranges::count(kFamily, folded) > 0) return NamePart::family;
+    }
+    return NamePart::none;
+}
+
+}  // namespace tables

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/field_reader.hpp"
+
+#include <algorithm>
+
+#include "text/damaged_text.hpp"
+#include "text/normal_form.hpp"
+#include "text/spellings.hpp"
+
+namespace tables {
+
+using base::Json;
+using sheets::CellType;
+
+namespace {
+
+constexpr int kAgeMax = 115;
+constexpr int kYearsAheadMax = 20;  // for a year of two digits that is no birth
+constexpr std::int64_t kIdCharactersMax = 64;
+constexpr std::int64_t kNameCharactersMax = 200;
+
+bool is_birth_field(const client::ArgumentField& field) {
+    const auto& name = field.steps.back();
+    return name == "born" || name == "dob" || name.contains("birth");
+}
+
+std::optional<DateOrder> find_hinted_order(const std::string& header) {
+    const auto folded = text::fold_name(header);
+    if (folded.contains("ddmmyy") || folded.contains("ttmmjj")) return DateOrder::dmy;
+    if (folded.contains("mmddyy")) return DateOrder::mdy;
+    return std::nullopt;
+}
+
+/// The text must begin with YYYY-MM-DD.
+std::string_view day_of_date(std::string_view iso) { return iso.substr(8, 2); }
+
+bool has_date_value(const sheets::Cell& cell) {
+    return cell.type == CellType::date && cell.value.size() >= 10;
+}
+
+}  // namespace
+
+FieldReader::FieldReader(const client::ArgumentField& field, const Settings& settings)
+    : field_{field},
+      column_{settings.column},
+      today_{settings.today},
+      this_year_{std::stoi(today_)},
+      is_birth_{is_birth_field(field)},
+      dates_{{this_year_ + (is_birth_ ? 0 : kYearsAheadMax), settings.date_order,
+              find_hinted_order(settings.header)}},
+      numbers_{settings.decimal_mark} {
+    const Json* found = field.schema.find("type");
+    const auto type = found != nullptr ? *found : Json{};
+    if (type == Json{"string"}) kind_ = field.is_date() ? Kind::date : Kind::text;
+    if (type == Json{"integer"}) kind_ = Kind::number;
+    if (type == Json{"boolean"}) kind_ = Kind::truth_value;
+
+    const auto& name = field.steps.back();
+    const Json* limit = field.schema.find("maxLength");
+    const auto length = limit != nullptr ? *limit->integer() : base::kJsonIntegerMax;
+    const auto has_word = [&name](std::initializer_list<const char*> words) {
+        return std::ranges::any_of(words, [&name](const std::string& word) {
+            return ('_' + name + '_').contains('_' + word + '_');
+        });
+    };
+    is_prose_ = (length > kNameCharactersMax && !name.contains("name")) ||
+                has_word({"description", "text", "question", "comment", "note", "notes"});
+    may_be_date_ = is_birth_ || has_word({"date", "day", "time", "due", "deadline", "at", "on"});
+    // A short public argument, such as `student`, names a record.
+    is_id_ = name == "id" || name.ends_with("_id") ||
+             (field.steps.size() == 1 && field.is_required && !field.is_private && !may_be_date_ &&
+              length <= kIdCharactersMax);
+}
+
+Remark FieldReader::make_remark(const char* code, const std::string& rest) const {
+    return {code, field_.path + ' ' + rest, Json::object({{"field", field_.path}}), column_};
+}
+
+void FieldReader::survey(const sheets::Cell& cell) {
+    const auto clean = text::clean(cell.shown);
+    if (clean.empty()) return;
+    if (has_date_value(cell) && day_of_date(cell.value) > "12") has_late_day_value_ = true;
+    if (kind_ == Kind::date && cell.type != CellType::date) dates_.add(clean);
+    if (kind_ == Kind::number && cell.type == CellType::text) numbers_.add(clean);
+    if (kind_ != Kind::text) return;
+    if (is_id_) ids_.add(clean);
+    values_.add(clean);
+}
+
+std::optional<Question> FieldReader::finish_survey() {
+    misspelt_ = values_.find();
+    if (auto choices = dates_.list_choices(); !choices.empty())
+        return Question{make_remark("date_order", "has dates that do not show the order of day, "
+                                                  "month and year. Choose it with --date-order."),
+                        "date-order", std::move(choices)};
+    if (auto choices = numbers_.list_choices(); !choices.empty())
+        return Question{make_remark("decimal_mark",
+                                    "has numbers whose mark can separate thousands or decimals. "
+                                    "Choose the mark of decimals with --decimal-mark."),
+                        "decimal-mark", std::move(choices)};
+    return std::nullopt;
+}
+
+std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
+                                                     std::vector<Remark>& warnings) const {
+    const auto clean = text::clean(cell.shown);
+    if (cell.type == CellType::formula)
+        return std::unexpected{make_remark("formula",
+                                           "is a formula without its result. Open the "
+                                           "file in a spreadsheet program, and save it.")};
+    if (cell.type == CellType::error ||
+        (cell.type == CellType::text && is_spreadsheet_error(clean)))
+        return std::unexpected{
+            make_remark("error_value", "is an error value of a spreadsheet. Correct the cell.")};
+    // A format can hide a value, but a date or a number still has it.
+    if (clean.empty() && (cell.type == CellType::text || kind_ == Kind::text)) return "";
+    switch (kind_) {
+        case Kind::date: return read_date(cell, clean, warnings);
+        case Kind::number: return read_number(cell, clean);
+        case Kind::list: return clean;
+        case Kind::truth_value: {
+            const auto value = read_truth_value(cell.type == CellType::text ? clean : cell.value);
+            return value ? (*value ? "true" : "false") : clean;
+        }
+        case Kind::text: break;
+    }
+    if (is_id_ && has_exponent(clean))
+        return std::unexpected{make_remark(
+            "shortened_id", "is a number with an exponent: the spreadsheet has shortened the id. "
+                            "Format the column as text, and enter the id again.")};
+    check_text(cell, clean, warnings);
+    return std::string{may_be_date_ && has_date_value(cell) ? cell.value : cell.shown};
+}
+
+std::expected<std::string, Remark> FieldReader::read_date(const sheets::Cell& cell,
+                                                          const std::string& clean,
+                                                          std::vector<Remark>& warnings) const {
+    const auto date = dates_.read(has_date_value(cell) ? cell.value.substr(0, 10) : clean);
+    if (!date)
+        return std::unexpected{make_remark(
+            "not_a_date",
+            has_only_digits(clean)
+                ? "is a number and not a date. Format the column as dates, or write YYYY-MM-DD."
+                : "must be a date with a day, a month and a year. Write it as YYYY-MM-DD.")};
+    if (date->iso.empty())
+        return std::unexpected{make_remark(
+            "no_such_day", "is a day that does not exist. Check the month and the day.")};
+    check_date(*date, warnings);
+    // A program that expects the other order converts 03/04/2004, and leaves 13/04/2004 as text.
+    if (has_date_value(cell) && !has_late_day_value_ && dates_.has_local_order() &&
+        day_of_date(date->iso) != date->iso.substr(5, 2))
+        warnings.push_back(make_remark(
+            "swapped_date", "may have its day and month swapped, because the spreadsheet "
+                            "has recognised only some dates of the column."));
+    return date->iso;
+}
+
+void FieldReader::check_date(const LocalDate& date, std::vector<Remark>& warnings) const {
+    const auto age = this_year_ - date.year;
+    // Spreadsheet programs add this year to a date without one, and show 0 as a day around 1900.
+    if (is_birth_ && (age <= 0 || age > kAgeMax))
+        warnings.push_back(make_remark("unlikely_birth", date.iso > today_
+                                                             ? "is in the future. Check the year."
+                                                             : "is unlikely. Check the year."));
+    else if (date.year < 1000 || age < -200 ||
+             (date.iso >= "1899-12-30" && date.iso <= "1900-01-01"))
+        warnings.push_back(make_remark("unlikely_date", "is unlikely. Check the year."));
+    else if (date.has_short_year && (is_birth_ ? age + 100 <= kAgeMax : age > 50))
+        warnings.push_back(
+            make_remark("guessed_century",
+                        "has a year of two digits, and its century is a guess. Write four."));
+    if (date.is_instant)
+        warnings.push_back(
+            make_remark("time_zone", "has a time zone, and may be another day in yours."));
+}
+
+std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& cell,
+                                                            const std::string& clean) const {
+    if (cell.type == CellType::date || cell.type == CellType::time)
+        return std::unexpected{make_remark(
+            "not_a_whole_number", "must be a whole number, but the spreadsheet has made a date or "
+                                  "a time of it. Format the column as numbers.")};
+    auto number = cell.type == CellType::number ? std::string{cell.value} : numbers_.read(clean);
+    if (!number || number->contains('.'))
+        return std::unexpected{
+            make_remark("not_a_whole_number", "must be " + field_.describe() + '.')};
+    return std::move(*number);
+}
+
+void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
+                             std::vector<Remark>& warnings) const {
+    const auto warn = [&](const char* code, const std::string& rest) {
+        warnings.push_back(make_remark(code, rest));
+    };
+    if (text::may_have_lost_letter(clean, is_prose_))
+        warn("lost_letter", "may have lost a letter. Import the original workbook, or save it as "
+                            "CSV UTF-8.");
+    else if (text::looks_garbled(clean))
+        warn("garbled", "looks garbled, as if a program had read it in a wrong encoding. Import "
+                        "the original file, or correct the letters.");
+    if (is_placeholder(clean)) warn("placeholder", "seems to stand for a missing value.");
+    // The number of a day since 1900 has five digits.
+    const bool is_grade = field_.steps.back() == "grade";
+    const bool is_day_number = is_grade && clean.size() == 5 && has_only_digits(clean);
+    if (!may_be_date_ && (cell.type == CellType::date || cell.type == CellType::time ||
+                          is_day_number || ((is_id_ || is_grade) && looks_like_date(clean))))
+        warn("became_date", "looks like a date, which a spreadsheet makes of values such as 1.3. "
+                            "Format the column as text, and enter the value again.");
+    if (is_id_) check_id(clean, warnings);
+    if (has_exponent(clean) || (is_id_ && ids_.may_be_rounded(clean)))
+        warn("rounded_id", "may have lost digits, because a spreadsheet has rounded it. Format the "
+                           "column as text, and enter the value again.");
+    if (const auto meant = misspelt_.find(clean); meant != misspelt_.end()) {
+        warn("misspelt", "has a value that no other row has. " +
+                             (field_.is_private ? "It resembles a frequent one."
+                                                : "Did you mean " + meant->second + '?'));
+        warnings.back().params.set("meant", meant->second);
+    }
+}
+
+void FieldReader::check_id(const std::string& clean, std::vector<Remark>& warnings) const {
+    if (is_formatted_number(clean))
+        warnings.push_back(make_remark("decimal_id",
+                                       "looks like an id that a spreadsheet has formatted as a "
+                                       "number, as in 1001.0. Format the column as text."));
+    if (ids_.may_have_lost_zeros(clean))
+        warnings.push_back(make_remark("lost_zeros",
+                                       "is shorter than other ids, and may have lost its leading "
+                                       "zeros. Format the column as text."));
+}
+
+}  // namespace tables

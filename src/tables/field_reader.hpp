@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <expected>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/argument_fields.hpp"
+#include "sheets/rows.hpp"
+#include "tables/cell_checks.hpp"
+#include "tables/local_dates.hpp"
+#include "tables/local_numbers.hpp"
+
+namespace tables {
+
+/// Turns the cells for one field into texts that `ArgumentField::parse` reads.  The whole column
+/// decides what a cell means: call `survey` for each cell, then `finish_survey`, and then `read`.
+class FieldReader {
+  public:
+    struct Settings {
+        std::size_t column = 0;
+        std::string header;
+        std::optional<DateOrder> date_order;
+        std::optional<DecimalMark> decimal_mark;
+        std::string today;  // YYYY-MM-DD
+    };
+    /// The field must outlive the reader.
+    FieldReader(const client::ArgumentField& field, const Settings& settings);
+
+    void survey(const sheets::Cell& cell);
+    /// Returns a question if the column does not decide how it is read.
+    std::optional<Question> finish_survey();
+    /// Returns an empty text for a blank cell, and the text of a text field without normalising it.
+    [[nodiscard]] std::expected<std::string, Remark> read(const sheets::Cell& cell,
+                                                          std::vector<Remark>& warnings) const;
+
+    [[nodiscard]] const client::ArgumentField& field() const { return field_; }
+    [[nodiscard]] bool is_text() const { return kind_ == Kind::text; }
+    /// The message is the path of the field, followed by `rest`.
+    [[nodiscard]] Remark make_remark(const char* code, const std::string& rest) const;
+
+  private:
+    enum class Kind : std::uint8_t { text, date, number, truth_value, list };
+
+    [[nodiscard]] std::expected<std::string, Remark> read_date(const sheets::Cell& cell,
+                                                               const std::string& clean,
+                                                               std::vector<Remark>& warnings) const;
+    void check_date(const LocalDate& date, std::vector<Remark>& warnings) const;
+    [[nodiscard]] std::expected<std::string, Remark> read_number(const sheets::Cell& cell,
+                                                                 const std::string& clean) const;
+    void check_text(const sheets::Cell& cell, const std::string& clean,
+                    std::vector<Remark>& warnings) const;
+    void check_id(const std::string& clean, std::vector<Remark>& warnings) const;
+
+    const client::ArgumentField& field_;
+    std::size_t column_;
+    std::string today_;
+    int this_year_;
+    Kind kind_ = Kind::list;
+    bool is_id_ = false;
+    bool is_birth_;
+    bool is_prose_ = false;
+    bool may_be_date_ = false;  // a text whose name says so, such as creation_date
+    DateColumn dates_;
+    bool has_late_day_value_ = false;  // a date of a workbook has a day above 12
+    NumberColumn numbers_;
+    NumericIds ids_;
+    Misspellings values_;
+    std::map<std::string, std::string> misspelt_;
+};
+
+}  // namespace tables

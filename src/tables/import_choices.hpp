@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tables {
+
+/// How the user wants a file to be read.  An empty value leaves the decision to the file.
+struct ImportChoices {
+    std::string sheet = {};
+    std::string encoding = {};
+    std::string date_order = {};    // dmy, mdy or ymd
+    std::string decimal_mark = {};  // point or comma
+    int header_row = 0;
+    /// A COLUMN is the name of a column, or `#N` for column N, from 1.
+    std::vector<std::string> maps = {};   // COLUMN=FIELD, or COLUMN= to ignore it
+    std::vector<std::string> joins = {};  // COLUMN+COLUMN=FIELD
+    /// Texts that replace cells, by the number of the row and the index of the column.
+    std::map<std::pair<int, std::size_t>, std::string> edits = {};
+    std::set<int> left_out = {};  // numbers of rows
+};
+
+}  // namespace tables

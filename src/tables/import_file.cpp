@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/import_file.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+
+#include "contract/disclosure.hpp"
+#include "tables/sheet_choice.hpp"
+#include "text/normal_form.hpp"
+
+namespace tables {
+
+using base::Json;
+using client::ArgumentField;
+
+namespace {
+
+Json make_private_fields_optional(Json schema) {
+    if (!schema.find("properties") || !schema.find("required")) return schema;
+    auto properties = Json::object();
+    auto required = *schema.find("required")->array();
+    for (const auto& [name, property] : *schema.find("properties")->members()) {
+        if (contract::plain_schema(property)) std::erase(required, Json{name});
+        properties.set(name, make_private_fields_optional(property));
+    }
+    schema.set("properties", std::move(properties));
+    schema.set("required", std::move(required));
+    return schema;
+}
+
+/// Returns the enumerator that has the position of the value in `names`.
+template <class Enum>
+std::optional<Enum> parse_import_choice(const char* option, const std::string& value,
+                                        const auto& names) {
+    if (value.empty()) return std::nullopt;
+    const auto found = std::ranges::find(names, value);
+    if (found == names.end())
+        throw ImportError{{"bad_choice",
+                           fmt::format("--{} must be {}.", option, fmt::join(names, " or ")),
+                           Json::object({{"option", option}, {"value", value}})}};
+    return static_cast<Enum>(found - names.begin());
+}
+
+std::string write_today() {
+    const std::chrono::year_month_day today{
+        std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now())};
+    return fmt::format("{:04}-{:02}-{:02}", int{today.year()}, unsigned{today.month()},
+                       unsigned{today.day()});
+}
+
+Remark describe_invalid_cell(const FieldReader& reader, bool is_blank, std::string message) {
+    auto remark = reader.make_remark(is_blank ? "missing" : "invalid", {});
+    remark.message = is_blank ? "A value is missing: " + message : std::move(message);
+    remark.params.set("expected", reader.field().describe());
+    return remark;
+}
+
+}  // namespace
+
+ImportFile::ImportFile(std::string_view bytes, const client::ArgumentFields& fields,
+                       const ImportChoices& choices)
+    : ImportFile{choose_sheet(bytes, fields, choices), fields, choices} {}
+
+ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
+                       ImportChoices choices)
+    : sheet_{std::move(chosen.sheet)},
+      choices_{std::move(choices)},
+      header_index_{find_header(sheet_.rows, fields, choices_).index},
+      columns_{fields, sheet_.rows, header_index_, choices_},
+      layout_{sheet_, header_index_, columns_},
+      erasable_fields_{fields.action(), make_private_fields_optional(fields.schema().document())},
+      questions_{std::move(chosen.questions)},
+      notes_{layout_.notes()} {
+    if (size() > sheets::kRowsMax)
+        throw ImportError{
+            {"too_many_rows",
+             fmt::format("The file has more than {} rows. Split it into several files.",
+                         sheets::kRowsMax),
+             Json::object({{"max", static_cast<std::int64_t>(sheets::kRowsMax)}})}};
+    questions_.insert(questions_.end(), columns_.questions().begin(), columns_.questions().end());
+    survey_columns();
+    for (const auto& source : sources_)
+        for (const auto column : source.columns)
+            if (std::ranges::count(sheet_.hidden_columns, column) > 0)
+                notes_.push_back(
+                    {header_row(),
+                     source.reader.make_remark("hidden_column", "comes from a hidden column.")});
+}
+
+void ImportFile::survey_columns() {
+    FieldReader::Settings settings{
+        0, "", parse_import_choice<DateOrder>("date-order", choices_.date_order, kDateOrderNames),
+        parse_import_choice<DecimalMark>("decimal-mark", choices_.decimal_mark, kDecimalMarkNames),
+        write_today()};
+    for (std::size_t column = 0; column < header().size(); ++column) {
+        const auto* field = columns_.fields().find(columns_.paths()[column]);
+        if (field == nullptr || columns_.columns_of(field->path)[0] != column) continue;
+        settings.column = column;
+        settings.header = header()[column];
+        Source source{{*field, settings}, columns_.columns_of(field->path)};
+        std::string joined;
+        for (const auto index : layout_.body())
+            if (const auto row = sheet_.rows[index]; !layout_.find_fault(row))
+                source.reader.survey(join_cells(row, source, joined));
+        if (auto question = source.reader.finish_survey())
+            questions_.push_back(std::move(*question));
+        sources_.push_back(std::move(source));
+    }
+}
+
+bool ImportFile::has_open_questions() const {
+    return std::ranges::any_of(questions_, &Question::is_open);
+}
+
+FileFormat ImportFile::format() const {
+    const char* kind = sheet_.format == sheets::Format::csv    ? "csv"
+                       : sheet_.format == sheets::Format::xlsx ? "xlsx"
+                                                               : "ods";
+    FileFormat format{kind, sheet_.encoding, sheet_.separator, sheet_.name};
+    for (const auto& sheet : sheet_.sheets) format.sheets.push_back(sheet.name);
+    return format;
+}
+
+std::vector<std::string> ImportFile::cells(std::size_t index) const {
+    const auto row = sheet_.rows[layout_.body().at(index)];
+    auto texts = row.to_texts();
+    for (std::size_t column = 0; column < std::max(header().size(), texts.size()); ++column) {
+        const auto edit = choices_.edits.find({row.number(), column});
+        if (edit == choices_.edits.end()) continue;
+        texts.resize(std::max(texts.size(), column + 1));
+        texts[column] = edit->second;
+    }
+    return texts;
+}
+
+sheets::Cell ImportFile::find_cell(sheets::Row row, std::size_t column) const {
+    const auto edit = choices_.edits.find({row.number(), column});
+    return edit == choices_.edits.end() ? row[column] : sheets::Cell{edit->second, edit->second};
+}
+
+sheets::Cell ImportFile::join_cells(sheets::Row row, const Source& source,
+                                    std::string& joined) const {
+    if (source.columns.size() == 1) return find_cell(row, source.columns[0]);
+    joined.clear();
+    for (const auto column : source.columns) {
+        const auto cell = find_cell(row, column);
+        const auto part = text::clean(cell.shown);
+        if (cell.type == sheets::CellType::error || cell.type == sheets::CellType::formula ||
+            is_spreadsheet_error(part))
+            return cell;
+        if (!part.empty()) joined += (joined.empty() ? "" : " ") + part;
+    }
+    return {joined, joined};
+}
+
+std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts) const {
+    if (const auto open = std::ranges::find_if(questions_, &Question::is_open);
+        open != questions_.end())
+        throw ImportError{open->remark};
+    std::string joined;
+    for (const auto& source : sources_)
+        if (source.reader.is_text())
+            for (const auto index : layout_.body())
+                if (const auto row = sheet_.rows[index]; !find_shape_fault(row))
+                    texts.note(source.reader.field(), join_cells(row, source, joined).shown);
+    std::vector<ImportRow> rows(size());
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const auto source_row = sheet_.rows[layout_.body()[i]];
+        rows[i].number = source_row.number();
+        auto fault = find_shape_fault(source_row);
+        if (!fault) fault = make_action(source_row, texts, rows[i]);
+        if (fault)
+            rows[i].refuse(std::move(*fault));
+        else
+            warn_of_shape(source_row, rows[i]);
+    }
+    return rows;
+}
+
+std::optional<Remark> ImportFile::find_shape_fault(sheets::Row row) const {
+    if (choices_.left_out.contains(row.number()))
+        return Remark{"left_out", "You have left this row out."};
+    if (auto fault = layout_.find_fault(row)) return fault;
+    if (std::ranges::none_of(columns_.fields().fields(), &ArgumentField::is_private))
+        return std::nullopt;
+    for (std::size_t column = 0; column < header().size(); ++column) {
+        const auto cell = find_cell(row, column).shown;
+        if (!has_line_break(cell) || !has_line_break(text::clean(cell))) continue;
+        if (!columns_.paths()[column].empty() || layout_.may_hide_rows(row, column))
+            return Remark{
+                "line_break",
+                "A cell has a line break, so it may contain private values of other rows. "
+                "Remove the line break, or the stray quotes that join the rows.",
+                Json::object(), column};
+    }
+    return std::nullopt;
+}
+
+std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::NormalTexts& texts,
+                                              ImportRow& row) const {
+    client::ArgumentFields::Texts values;
+    std::vector<const FieldReader*> readers;  // of `values`
+    std::vector<const ArgumentField*> erased;
+    std::string joined;
+    for (const auto& source : sources_) {
+        const auto& field = source.reader.field();
+        auto value = source.reader.read(join_cells(source_row, source, joined), row.warnings);
+        if (!value) return std::move(value.error());
+        if (value->empty() && !field.is_required) continue;
+        if (value->empty() && field.is_private && !field.parse("")) {
+            erased.push_back(&field);
+            continue;
+        }
+        values.emplace_back(field.path, source.reader.is_text() ? texts.normalise(field, *value)
+                                                                : std::move(*value));
+        readers.push_back(&source.reader);
+    }
+    auto action = erasable_fields_.make_action(values);
+    if (!action) {
+        for (std::size_t i = 0; i < values.size(); ++i)
+            if (const auto& value = values[i].second; !readers[i]->field().parse(value))
+                return describe_invalid_cell(*readers[i], value.empty(), std::move(action.error()));
+        return Remark{"invalid_row", std::move(action.error())};
+    }
+    row.action = std::move(*action);
+    for (const auto* field : erased) {
+        field->set_in(row.action, Json::Array{});
+        row.empty_field = field->path;
+    }
+    return std::nullopt;
+}
+
+void ImportFile::warn_of_shape(sheets::Row source_row, ImportRow& row) const {
+    if (source_row.is_hidden())
+        row.warnings.push_back({"hidden_row", "The row is hidden in the sheet."});
+    if (std::ranges::binary_search(sheet_.merged_rows, row.number))
+        row.warnings.push_back({"merged_cell", "A value comes from a merged cell above the row."});
+    const auto is_blank = [&](std::size_t column) {
+        return text::clean(find_cell(source_row, column).shown).empty();
+    };
+    for (const auto& [reader, columns] : sources_)
+        if (columns.size() > 1 && is_blank(columns.front()) != is_blank(columns.back()))
+            row.warnings.push_back(reader.make_remark(
+                "half_name", "lacks a part, because one of its cells is empty."));
+}
+
+}  // namespace tables

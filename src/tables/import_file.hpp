@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads a file for an import.  The command and the endpoint of the web application both use it.
+//
+// 1. The bytes become rows of cells (sheet_choice.hpp).
+// 2. The header is found, and the rows that are no data are left out (sheet_layout.hpp).
+// 3. The columns get their fields (ImportColumns).
+// 4. Each column is surveyed as a whole, and then its cells are read (FieldReader).
+// A step that cannot decide adds a question.  The user answers it in ImportChoices.
+#pragma once
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "client/normal_texts.hpp"
+#include "tables/field_reader.hpp"
+#include "tables/sheet_choice.hpp"
+#include "tables/sheet_layout.hpp"
+
+namespace tables {
+
+struct FileFormat {
+    std::string kind;      // csv, xlsx or ods
+    std::string encoding;  // of CSV
+    char separator = ',';
+    std::string sheet;  // of a workbook
+    std::vector<std::string> sheets = {};
+};
+
+/// Uses neither the network nor the disk.  Time and memory are linear in the size of the file.
+class ImportFile {
+  public:
+    /// Throws ImportError.
+    ImportFile(std::string_view bytes, const client::ArgumentFields& fields,
+               const ImportChoices& choices);
+    ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields, ImportChoices choices);
+    ImportFile(const ImportFile&) = delete;
+    ImportFile& operator=(const ImportFile&) = delete;
+
+    /// Returns the open questions, and those that have a proposal.
+    [[nodiscard]] const std::vector<Question>& questions() const { return questions_; }
+    [[nodiscard]] bool has_open_questions() const;
+    /// Returns an action or a fault for each row of data.  `texts` may ask the node for keys.
+    /// Throws ImportError if a question is open.
+    [[nodiscard]] std::vector<ImportRow> read_rows(client::NormalTexts& texts) const;
+
+    [[nodiscard]] FileFormat format() const;
+    [[nodiscard]] int header_row() const { return sheet_.rows[header_index_].number(); }
+    [[nodiscard]] const std::vector<std::string>& header() const { return columns_.header(); }
+    [[nodiscard]] const ImportColumns& columns() const { return columns_; }
+    /// Says which rows were left out because they are no data.
+    [[nodiscard]] const std::vector<RowNote>& notes() const { return notes_; }
+    /// Returns the number of rows of data.
+    [[nodiscard]] std::size_t size() const { return layout_.body().size(); }
+    /// Returns what the cells of a row of data show, with the user's edits.
+    [[nodiscard]] std::vector<std::string> cells(std::size_t index) const;
+
+  private:
+    struct Source {
+        FieldReader reader;
+        std::vector<std::size_t> columns;
+    };
+    void survey_columns();
+    [[nodiscard]] sheets::Cell find_cell(sheets::Row row, std::size_t column) const;
+    /// The result may refer to `joined`.
+    [[nodiscard]] sheets::Cell join_cells(sheets::Row row, const Source& source,
+                                          std::string& joined) const;
+    [[nodiscard]] std::optional<Remark> find_shape_fault(sheets::Row row) const;
+    [[nodiscard]] std::optional<Remark> make_action(sheets::Row source_row,
+                                                    client::NormalTexts& texts,
+                                                    ImportRow& row) const;
+    void warn_of_shape(sheets::Row source_row, ImportRow& row) const;
+
+    sheets::Sheet sheet_;
+    ImportChoices choices_;
+    std::size_t header_index_;
+    ImportColumns columns_;
+    SheetLayout layout_;
+    client::ArgumentFields erasable_fields_;  // no private field is required
+    std::vector<Source> sources_;             // of the fields that have a column
+    std::vector<Question> questions_;
+    std::vector<RowNote> notes_;
+};
+
+}  // namespace tables

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/local_numbers.hpp"
+
+#include <algorithm>
+
+#include "text/spellings.hpp"
+
+namespace tables {
+
+namespace {
+
+constexpr std::size_t kNumberExamplesMax = 3;
+constexpr std::string_view kNumberDigits = "0123456789";
+
+/// Returns the digits of 1,234,567, or of 12,34,567 as India writes it.
+std::optional<std::string> remove_group_separators(std::string_view whole, char mark) {
+    if (whole.empty()) return std::nullopt;
+    const auto first = whole.find_first_not_of(kNumberDigits);
+    if (first == std::string_view::npos) return std::string{whole};
+    const char separator = whole[first];
+    if (first == 0 || first > 3 || whole[0] == '0' || separator == mark ||
+        !std::string_view{".,' "}.contains(separator))
+        return std::nullopt;
+    std::string digits{whole.substr(0, first)};
+    for (auto at = first; at < whole.size();) {
+        const auto end = std::min(whole.find_first_not_of(kNumberDigits, at + 1), whole.size());
+        const auto group = whole.substr(at + 1, end - at - 1);
+        const bool is_indian = group.size() == 2 && separator == ',' && end < whole.size();
+        if (whole[at] != separator || (group.size() != 3 && !is_indian)) return std::nullopt;
+        digits += group;
+        at = end;
+    }
+    return digits;
+}
+
+std::optional<std::string> read_local_number(std::string_view cell, DecimalMark decimal_mark) {
+    const auto ascii = text::to_ascii_numerals(cell);
+    std::string_view rest = ascii;
+    const bool is_negative = rest.starts_with('-');
+    if (is_negative || rest.starts_with('+')) rest.remove_prefix(1);
+    const char mark = decimal_mark == DecimalMark::point ? '.' : ',';
+    const auto at = std::min(rest.find(mark), rest.size());
+    auto fraction = rest.substr(std::min(at + 1, rest.size()));
+    auto number = remove_group_separators(rest.substr(0, at), mark);
+    if (!number || fraction.find_first_not_of(kNumberDigits) != std::string_view::npos)
+        return std::nullopt;
+    number->erase(0, std::min(number->find_first_not_of('0'), number->size() - 1));
+    fraction = fraction.substr(0, fraction.find_last_not_of('0') + 1);
+    if (!fraction.empty()) (*number += '.') += fraction;
+    return is_negative && number != "0" ? '-' + *number : number;
+}
+
+}  // namespace
+
+void NumberColumn::add(std::string_view cell) {
+    const auto with_point = read_local_number(cell, DecimalMark::point);
+    const auto with_comma = read_local_number(cell, DecimalMark::comma);
+    if (with_point == with_comma) return;
+    if (!with_point || !with_comma)
+        is_needed_[with_point ? 0 : 1] = true;
+    else if (ambiguous_.size() < kNumberExamplesMax && std::ranges::count(ambiguous_, cell) == 0)
+        ambiguous_.emplace_back(cell);
+}
+
+std::optional<DecimalMark> NumberColumn::find_mark() const {
+    if (chosen_ || is_needed_[0] == is_needed_[1]) return chosen_;
+    return is_needed_[0] ? DecimalMark::point : DecimalMark::comma;
+}
+
+std::vector<Question::Choice> NumberColumn::list_choices() const {
+    if (ambiguous_.empty() || find_mark()) return {};
+    std::vector<Question::Choice> choices;
+    for (const auto mark : {DecimalMark::point, DecimalMark::comma}) {
+        choices.push_back({std::string{kDecimalMarkNames[static_cast<std::size_t>(mark)]}});
+        for (const auto& cell : ambiguous_)
+            choices.back().examples.push_back(cell + " = " + *read_local_number(cell, mark));
+    }
+    return choices;
+}
+
+std::optional<std::string> NumberColumn::read(std::string_view cell) const {
+    auto with_point = read_local_number(cell, DecimalMark::point);
+    auto with_comma = read_local_number(cell, DecimalMark::comma);
+    if (!with_point || (with_comma && find_mark() == DecimalMark::comma)) return with_comma;
+    return with_point;
+}
+
+std::optional<bool> read_truth_value(std::string_view cell) {
+    constexpr std::array kTrue{"true", "yes",    "y",  "t",   "ja",        "j",    "wahr",
+                               "oui",  "vrai",   "si", "sim", "verdadero", "vero", "waar",
+                               "tak",  "prawda", "да", "так", "истина",    "是",   "はい"};
+    constexpr std::array kFalse{"false", "no",    "n",    "f",      "nein",  "falsch", "non",
+                                "faux",  "falso", "nao",  "onwaar", "nee",   "nie",    "fałsz",
+                                "нет",   "ні",    "ложь", "否",     "いいえ"};
+    if (const auto number = read_local_number(cell, DecimalMark::point);
+        number == "0" || number == "1")
+        return number == "1";
+    if (cell == "✓" || cell == "✔") return true;
+    if (cell.contains('?')) return std::nullopt;
+    const auto word = text::fold_name(cell);
+    if (std::ranges::count(kTrue, word) > 0) return true;
+    if (std::ranges::count(kFalse, word) > 0) return false;
+    return std::nullopt;
+}
+
+}  // namespace tables

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/sheet_choice.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "tables/sheet_layout.hpp"
+
+namespace tables {
+
+using base::Json;
+
+namespace {
+
+constexpr std::ptrdiff_t kComparedSheetsMax = 5;  // the file is read once for each
+
+Question ask_for_encoding(const sheets::Sheet& sheet) {
+    const bool is_western = sheet.encoding_certainty == sheets::Certainty::western;
+    Question question{{"encoding",
+                       "The file does not say which encoding it has, and " + sheet.encoding +
+                           " is a guess. " +
+                           (is_western ? "If the letters are wrong, choose another with --encoding."
+                                       : "Choose the one with the right letters with --encoding."),
+                       Json::object({{"encoding", sheet.encoding}})},
+                      "encoding"};
+    for (const auto& encoding : sheet.encodings)
+        question.choices.push_back({encoding.name, encoding.examples});
+    if (is_western) question.proposal = sheet.encoding;
+    return question;
+}
+
+/// Replaces `sheet` by the only visible one that fits the action.  Returns false if there is none.
+bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fields,
+                        ImportChoices choices, sheets::Sheet& sheet) {
+    const auto all = sheet.sheets;
+    if (std::ranges::count(all, false, &sheets::SheetChoice::is_hidden) > kComparedSheetsMax)
+        return false;
+    choices.header_row = 0;
+    const auto fits = [&](const sheets::Sheet& one) {
+        return find_header(one.rows, fields, choices).is_complete;
+    };
+    bool is_found = fits(sheet);
+    const auto first = sheet.name;
+    for (const auto& other : all) {
+        if (other.is_hidden || other.name == first) continue;
+        auto read = sheets::read_sheet(bytes, {.sheet = other.name});
+        if (!read || (is_found && fits(*read))) return false;
+        if (is_found || !fits(*read)) continue;
+        sheet = std::move(*read);
+        is_found = true;
+    }
+    return is_found;
+}
+
+}  // namespace
+
+ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& fields,
+                         const ImportChoices& choices) {
+    auto read = sheets::read_sheet(bytes, {.encoding = choices.encoding, .sheet = choices.sheet});
+    if (!read)
+        throw ImportError{
+            {"unreadable", read.error().message, Json::object({{"reason", read.error().code}})}};
+    ChosenSheet chosen{std::move(*read)};
+    auto& sheet = chosen.sheet;
+    if (sheet.encoding_certainty != sheets::Certainty::certain)
+        chosen.questions.push_back(ask_for_encoding(sheet));
+    if (sheet.is_sheet_guess) {
+        Question question{{"sheet", "The workbook has several sheets. Choose one with --sheet."},
+                          "sheet"};
+        for (const auto& one : sheet.sheets) question.choices.push_back({one.name, one.first_row});
+        if (find_fitting_sheet(bytes, fields, choices, sheet)) {
+            question.proposal = sheet.name;
+            question.remark.message = "The workbook has several sheets, and only one has columns "
+                                      "for the action. To read another, pass --sheet.";
+        }
+        chosen.questions.push_back(std::move(question));
+    }
+    return chosen;
+}
+
+}  // namespace tables

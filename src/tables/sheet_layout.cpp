@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/sheet_layout.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "text/normal_form.hpp"
+#include "text/spellings.hpp"
+
+namespace tables {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kTitleRowsMax = 100;
+
+/// Returns the cells that are not blank.
+std::vector<std::string> list_filled_cells(sheets::Row row) {
+    std::vector<std::string> cells;
+    for (std::size_t column = 0; column < std::min(row.size(), sheets::kColumnsMax); ++column)
+        if (auto cell = text::clean(row[column].shown); !cell.empty())
+            cells.push_back(std::move(cell));
+    return cells;
+}
+
+/// Returns the fields for which the row has the name of a column.
+std::set<std::string> list_named_fields(sheets::Row row, const ColumnNames& names,
+                                        const ImportChoices& choices) {
+    std::set<std::string> paths;
+    for (const auto& cell : list_filled_cells(row)) {
+        for (auto& path : names.find(cell).paths) paths.insert(std::move(path));
+        if (!names.name_path().empty() && find_name_part(cell) == NamePart::family)
+            paths.insert(names.name_path());
+        for (const auto* values : {&choices.maps, &choices.joins})
+            for (const auto& value : *values) {
+                const auto equals = value.rfind('=');
+                const auto end = values == &choices.joins ? value.find('+') : equals;
+                if (!value.starts_with('#') &&
+                    text::fold_name(value.substr(0, std::min(end, equals))) ==
+                        text::fold_name(cell))
+                    for (auto& path : names.find(value.substr(equals + 1)).paths)
+                        paths.insert(std::move(path));
+            }
+    }
+    return paths;
+}
+
+bool is_total_label(std::string_view cell) {
+    constexpr std::array kWords{"total",  "totals",  "subtotal", "grandtotal",    "sum",
+                                "count",  "average", "summe",    "gesamt",        "insgesamt",
+                                "anzahl", "totale",  "totaal",   "razem",         "итого",
+                                "всего",  "合計",    "合计",     "gesamtergebnis"};
+    return std::ranges::count(kWords, text::fold_name(cell)) > 0;
+}
+
+/// Returns true for `* Part time` and `Source: registry`.
+bool begins_like_remark(const std::string& cell) {
+    return cell.starts_with('*') || cell.starts_with("# ") || cell.contains(": ") ||
+           cell.ends_with(':');
+}
+
+bool is_column_hint(const std::string& cell) {
+    constexpr std::array kHints{"required", "optional", "text",     "number",  "date",
+                                "yyyymmdd", "ddmmyyyy", "mmddyyyy", "ttmmjjjj"};
+    return (cell.starts_with('(') && cell.ends_with(')')) ||
+           std::ranges::count(kHints, text::fold_name(cell)) > 0;
+}
+
+bool is_ruler_cell(const std::string& cell) {
+    return cell.size() > 2 && cell.find_first_not_of("-=_") == std::string::npos;
+}
+
+}  // namespace
+
+HeaderPosition find_header(const sheets::Rows& rows, const client::ArgumentFields& fields,
+                           const ImportChoices& choices) {
+    const ColumnNames names{fields};
+    const auto is_complete = [&fields](const std::set<std::string>& paths) {
+        return !paths.empty() && std::ranges::all_of(fields.fields(), [&paths](const auto& field) {
+            return !field.is_required || paths.contains(field.path);
+        });
+    };
+    if (const auto number = choices.header_row; number != 0) {
+        for (std::size_t index = 0; index < rows.size(); ++index)
+            if (rows[index].number() == number)
+                return {index, is_complete(list_named_fields(rows[index], names, choices))};
+        throw ImportError{
+            {"bad_choice", fmt::format("Row {} is empty. Correct --header-row.", number),
+             Json::object({{"option", "header-row"}, {"value", std::to_string(number)}})}};
+    }
+    HeaderPosition best;
+    std::pair<std::size_t, std::size_t> best_score;
+    for (std::size_t index = 0; index < std::min(rows.size(), kTitleRowsMax); ++index) {
+        const auto paths = list_named_fields(rows[index], names, choices);
+        if (is_complete(paths)) return {index, true};
+        // A title has one cell.  One name can be chance, as in a row of data with `Mark`.
+        const std::pair<std::size_t, std::size_t> score{
+            paths.size() > 1 ? paths.size() : 0,
+            std::min<std::size_t>(list_filled_cells(rows[index]).size(), 2)};
+        if (score <= best_score) continue;
+        best.index = index;
+        best_score = score;
+    }
+    return best;
+}
+
+SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
+                         const ImportColumns& columns)
+    : sheet_{sheet},
+      header_index_{header_index},
+      columns_{columns},
+      cells_max_{sheet.rows[header_index].size()} {
+    for (std::size_t column = 0; column < columns.paths().size(); ++column)
+        if (!columns.paths()[column].empty()) used_columns_.push_back(column);
+    for (const auto& field : columns.fields().fields())
+        if (const auto own = columns.columns_of(field.path); field.is_required && !own.empty())
+            required_columns_.push_back(own[0]);
+    for (std::size_t index = 0; index < sheet.rows.size(); ++index)
+        if (index != header_index) classify(index);
+    remove_footnotes();
+    find_footnotes_with_separators();
+    allow_trailing_separators();
+    if (body_.empty())
+        notes_.push_back({sheet.rows[header_index].number(),
+                          {"no_rows", "The file has no rows below the names of the columns, so "
+                                      "there is nothing to save."}});
+    std::ranges::stable_sort(notes_, {}, &RowNote::row);
+}
+
+void SheetLayout::classify(std::size_t index) {
+    const auto row = sheet_.rows[index];
+    const auto cells = list_filled_cells(row);
+    if (cells.empty()) return;
+    if (index < header_index_) return skip(row, "title_row", "is above the names of the columns");
+    if (repeats_header(row))
+        return skip(row, "repeated_header", "repeats the names of the columns");
+    const bool repeats_title =
+        header_index_ > 0 && lacks_required_cell(row) && cells == list_filled_cells(sheet_.rows[0]);
+    const bool has_hints =
+        body_.empty() && cells.size() > 1 && std::ranges::all_of(cells, is_column_hint);
+    if (repeats_title || has_hints || std::ranges::all_of(cells, is_ruler_cell))
+        return skip(row, "title_row", "belongs to a heading");
+    const auto is_figure = [](const std::string& cell) {
+        return std::string_view{"0123456789-"}.contains(cell[0]);
+    };
+    if (std::all_of(cells.begin() + 1, cells.end(), is_figure)) {
+        const bool is_total = is_total_label(cells[0]);
+        if (lacks_required_cell(row) &&
+            (is_total || is_total_label(cells[0].substr(0, cells[0].find_first_of(" :")))))
+            return skip(row, "footer_row", "is a total");
+        if (is_total) summary_rows_.insert(row.number());
+    }
+    if (other_header_row_ == 0 && is_other_header(cells)) other_header_row_ = row.number();
+    body_.push_back(index);
+}
+
+bool SheetLayout::repeats_header(sheets::Row row) const {
+    return !used_columns_.empty() && std::ranges::all_of(used_columns_, [&](std::size_t column) {
+        const auto cell = text::clean(row[column].shown);
+        return cell == columns_.header()[column] ||
+               (used_columns_.size() > 1 &&
+                columns_.names().find(cell).paths == std::vector{columns_.paths()[column]});
+    });
+}
+
+bool SheetLayout::is_other_header(std::vector<std::string> cells) const {
+    const auto needed = std::max<std::size_t>(required_columns_.size(), 2);
+    // This spares most rows of data the search.
+    std::erase_if(cells,
+                  [](const auto& cell) { return cell.find_first_of("0123456789") != cell.npos; });
+    if (cells.size() < needed) return false;
+    std::set<std::string> paths;
+    for (const auto& cell : cells) {
+        for (auto& path : columns_.names().find(cell).paths) paths.insert(std::move(path));
+        for (const auto column : used_columns_)
+            if (cell == columns_.header()[column]) paths.insert(columns_.paths()[column]);
+    }
+    return paths.size() >= needed;
+}
+
+bool SheetLayout::lacks_required_cell(sheets::Row row) const {
+    return std::ranges::any_of(required_columns_, [row](std::size_t column) {
+        return text::clean(row[column].shown).empty();
+    });
+}
+
+void SheetLayout::remove_footnotes() {
+    auto first = body_.size();  // of the rows at the end that have one cell
+    while (first > 0 && lacks_required_cell(sheet_.rows[body_[first - 1]]) &&
+           list_filled_cells(sheet_.rows[body_[first - 1]]).size() == 1)
+        --first;
+    if (first == 0) return;
+    auto kept = first;
+    for (auto at = first; at < body_.size(); ++at) {
+        const auto row = sheet_.rows[body_[at]];
+        const auto cell = text::clean(row[0].shown);
+        // An id alone, or a row with another separator, is a faulty row.
+        const bool is_sentence =
+            std::ranges::count(cell, ' ') > 1 && cell.find_first_of(",;\t") == std::string::npos;
+        if (is_sentence || begins_like_remark(cell))
+            skip(row, "footer_row", "is a footnote");
+        else
+            body_[kept++] = body_[at];
+    }
+    body_.resize(kept);
+}
+
+/// `Source: registry, March, draft` fills three columns.  No id of the table looks like its first.
+void SheetLayout::find_footnotes_with_separators() {
+    const auto* first =
+        columns_.paths().empty() ? nullptr : columns_.fields().find(columns_.paths()[0]);
+    if (first == nullptr || first->steps.back() != "id") return;
+    const auto is_remark = [this](std::size_t index) {
+        return begins_like_remark(std::string{sheet_.rows[index][0].shown});
+    };
+    const auto begin = std::ranges::find_if(body_, is_remark);
+    if (begin == body_.begin() || !std::all_of(begin, body_.end(), is_remark)) return;
+    for (auto index = begin; index != body_.end(); ++index)
+        summary_rows_.insert(sheet_.rows[*index].number());
+}
+
+/// Some programs end each row with a separator, except the header.  A stray separator inside each
+/// row looks the same, but only if the last column is empty in each row.  So this column must be
+/// one in which the moved cell of its neighbour would be noticed, or which is never empty.
+void SheetLayout::allow_trailing_separators() {
+    if (body_.size() < 2 || columns_.paths().empty()) return;
+    const auto* last = columns_.fields().find(columns_.paths().back());
+    if (last == nullptr) return;
+    const Json* type = last->schema.find("type");
+    if (!last->is_required && !last->is_date() && type != nullptr && *type == Json{"string"})
+        return;
+    const auto size = sheet_.rows[body_[0]].size();
+    if (std::ranges::all_of(body_, [&](auto index) { return sheet_.rows[index].size() == size; }))
+        cells_max_ = std::max(cells_max_, size);
+}
+
+void SheetLayout::skip(sheets::Row row, const char* code, const char* what) {
+    notes_.push_back({row.number(), {code, fmt::format("The row {}, and is left out.", what)}});
+}
+
+std::optional<Remark> SheetLayout::find_fault(sheets::Row row) const {
+    if (other_header_row_ != 0 && row.number() >= other_header_row_)
+        return Remark{"other_header",
+                      fmt::format("Row {} names the columns in another order. Import the rows from "
+                                  "there on as a file of their own.",
+                                  other_header_row_),
+                      Json::object({{"row", other_header_row_}})};
+    const auto named = columns_.header().size();
+    const bool is_csv = sheet_.format == sheets::Format::csv;
+    bool has_surplus = is_csv && row.size() > cells_max_;
+    for (auto column = named; column < row.size() && !has_surplus; ++column)
+        has_surplus = !text::clean(row[column].shown).empty();
+    if (has_surplus)
+        return Remark{
+            "too_many_cells",
+            fmt::format("The row has more cells than the header: {} cells under {} names. {}",
+                        row.size(), named,
+                        is_csv ? "Put quotes around text that contains the separator, and end the "
+                                 "row as the header ends."
+                               : "Give each column a name, or remove the other cells."),
+            Json::object({{"cells", static_cast<std::int64_t>(row.size())},
+                          {"columns", static_cast<std::int64_t>(named)}})};
+    if (summary_rows_.contains(row.number()))
+        return Remark{"summary_row", "The row looks like a total or a footnote. Remove it. If it "
+                                     "is a record, save it with `jotchain submit`."};
+    return std::nullopt;
+}
+
+/// If a stray quote opens in this column, the first line of the cell has the rest of its row, and
+/// a later line has the beginning of another row.
+bool SheetLayout::may_hide_rows(sheets::Row row, std::size_t column) const {
+    if (sheet_.format != sheets::Format::csv || required_columns_.empty()) return false;
+    const auto last = std::ranges::max(required_columns_);
+    const auto cell = row[column].shown;
+    std::size_t first_line = 0;
+    std::size_t later_line = 0;  // the most separators in one
+    for (std::size_t at = 0, end = 0; at <= cell.size(); at = end + 1) {
+        end = std::min(cell.find_first_of("\r\n", at), cell.size());
+        const std::size_t count = std::ranges::count(cell.substr(at, end - at), sheet_.separator);
+        if (at == 0)
+            first_line = count;
+        else
+            later_line = std::max(later_line, count);
+    }
+    const bool is_short =
+        row.size() < columns_.header().size();  // the quote ends in a later column
+    return (is_short || first_line + column >= last) && later_line >= std::min(column, last);
+}
+
+}  // namespace tables

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tells the header and the rows of data from titles, totals and footnotes.
+//
+// A row is skipped only if it cannot be a row of data, and each skipped row gets a note.  A row
+// that may be data, but cannot be trusted, becomes faulty.
+#pragma once
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sheets/sheet.hpp"
+#include "tables/columns.hpp"
+
+namespace tables {
+
+struct RowNote {
+    int row = 0;
+    Remark remark;
+};
+
+struct HeaderPosition {
+    std::size_t index = 0;     // in the rows
+    bool is_complete = false;  // it names all required fields
+};
+/// Returns the first row that names all required fields, or else the one that names most.  Throws
+/// ImportError if the user has chosen a row that is empty.
+HeaderPosition find_header(const sheets::Rows& rows, const client::ArgumentFields& fields,
+                           const ImportChoices& choices);
+
+class SheetLayout {
+  public:
+    /// The arguments must outlive the object.
+    SheetLayout(const sheets::Sheet& sheet, std::size_t header_index, const ImportColumns& columns);
+
+    /// Returns the indexes of the rows of data.
+    [[nodiscard]] const std::vector<std::size_t>& body() const { return body_; }
+    [[nodiscard]] const std::vector<RowNote>& notes() const { return notes_; }
+    /// Says why the cells of a row of data may not belong to their columns.
+    [[nodiscard]] std::optional<Remark> find_fault(sheets::Row row) const;
+    /// Returns true if a cell of an ignored column, which has a line break, may contain other rows.
+    [[nodiscard]] bool may_hide_rows(sheets::Row row, std::size_t column) const;
+
+  private:
+    void classify(std::size_t index);
+    [[nodiscard]] bool repeats_header(sheets::Row row) const;
+    [[nodiscard]] bool is_other_header(std::vector<std::string> cells) const;
+    [[nodiscard]] bool lacks_required_cell(sheets::Row row) const;
+    void remove_footnotes();
+    void find_footnotes_with_separators();
+    void allow_trailing_separators();
+    void skip(sheets::Row row, const char* code, const char* what);
+
+    const sheets::Sheet& sheet_;
+    std::size_t header_index_;
+    const ImportColumns& columns_;
+    std::vector<std::size_t> used_columns_;
+    std::vector<std::size_t> required_columns_;  // the first one of each required field
+    std::size_t cells_max_;                      // in a row, with the empty ones at its end
+    std::vector<std::size_t> body_;
+    std::vector<RowNote> notes_;
+    std::set<int> summary_rows_;  // they fill all required columns
+    int other_header_row_ = 0;    // the first that names the columns in another order
+};
+
+}  // namespace tables

@@ -1,0 +1,32 @@
+"""An ambiguous file saves nothing until an option decides, and keys that look alike are noticed."""
+import json
+
+from harness import create_network
+from sheets import Sheet
+
+node, = create_network("choices", 1, "--interval", 1)
+node.start("--alone")
+students = Sheet(node.home, "students", "register_student")
+
+students.write("Students, first term", "", "ID;Last name;First name;Date of birth;Department",
+               "007;Wałęsa;Michał;03/04/2004;Art", "Total: 1", encoding="cp1250")
+error = students.run("--yes", code=2).stderr
+assert "Wałęsa" in error and "--date-order mdy: 03/04/2004 = 2004-03-04" in error, error
+assert "--date-order" in students.run("--yes", "--encoding", "Windows-1250", code=2).stderr
+assert not students.result.exists()
+options = "--encoding", "Windows-1250", "--date-order", "dmy"
+preview = students.run("--dry-run", *options).stdout
+assert "First name + Last name" in preview and "row 5: The row is a total" in preview, preview
+students.expect(*options, "--join", "Last name+First name=name", "--header-row", "3", new=1)
+assert json.loads(node.cli("export", "students", "--columns", "id,name,born", "--json"))["rows"] == [
+    {"id": "007", "name": "Wałęsa Michał", "born": "2004-04-03"}]
+
+students.write("id,name,department", "7,Ann,Art", "AB1,Bo,Art", "АВ1,Cy,Art").expect("--dry-run", new=3)
+assert students.warnings.keys() == {2, 4}, students.warnings
+assert "students/007" in students.warnings[2] and "students/AB1" in students.warnings[4], students.warnings
+
+courses = Sheet(node.home, "courses", "add_course").write("id;name;department;capacity", "C1;Drawing;Art;1.000")
+assert "--decimal-mark comma: 1.000 = 1000" in courses.run("--yes", code=2).stderr
+courses.expect("--decimal-mark", "comma", new=1)
+assert node.cli("export", "courses", "--columns", "capacity").split() == ["capacity", "1000"]
+assert "no rows" in courses.write("id,name,department").run("--yes").stdout
