@@ -18,7 +18,8 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kWordsBytesMax = 4'096;
+constexpr std::size_t kSearchedBytesMax = 4'096;
+constexpr std::size_t kWordsBytesMax = 2 * kSearchedBytesMax;  // with the other spellings
 
 bool is_digest_or_id(const std::string& text) {
     return text.size() == contract::kDigestLength && base::base64url_decode(text).has_value();
@@ -37,7 +38,7 @@ bool is_long_token(const std::string& text) {
 
 void append_text(const std::string& text, std::string& words) {
     if (is_digest_or_id(text) || is_long_token(text)) return;
-    text::append_search_words(std::string_view{text}.substr(0, kWordsBytesMax), words);
+    text::append_search_words(std::string_view{text}.substr(0, kSearchedBytesMax), words);
 }
 
 /// Has a limited length, and is not the beginning of the result for another text.

@@ -13,7 +13,7 @@ namespace read_model {
 std::string terms_version();
 
 /// Appends the folded words of all texts and numbers in a value, each after a space.  Leaves out
-/// digests and ids of wallets, and stops at 4 KiB.
+/// digests and ids of wallets, takes 4 KiB of each text, and stops at 8 KiB of words.
 void append_words(const base::Json& value, std::string& words);
 
 /// The bytes of the keys have this order: numbers, texts in the order of the collation, other

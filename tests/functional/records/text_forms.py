@@ -38,7 +38,7 @@ node.cli("submit", "--verbatim", json.dumps([
 # Both ways give the same record, and check the same dates.
 by_fields, warnings = dry_run("add_course", "course.id=\u200b" + 32 * "N" + "\u00a0", "course.name= A\u0308 ",
                               "course.department=a\u200c  b")
-by_json, _ = dry_run(json.dumps(course("\u202a" + 32 * "N" + "\n", "A\u0308", "a\u200c  b ")))
+by_json, _ = dry_run("\ufeff " + json.dumps(course("\u202a" + 32 * "N" + "\n", "A\u0308", "a\u200c  b ")))
 assert by_fields == by_json and not warnings, (by_fields, by_json, warnings)
 assert [by_json[32 * "N"][name] for name in ("name", "department")] == ["Ä", "a\u200c  b"], by_json
 for born, reason in ("31.01.2004", "written as YYYY-MM-DD"), ("2003-02-29", "a day that does not exist"):

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
-#include <filesystem>
 
 #include "client/argument_fields.hpp"
 #include "client/attempt_log.hpp"
@@ -18,6 +17,7 @@
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
 #include "programs/jotchain/commands/records/typed_actions.hpp"
+#include "text/saved_text.hpp"
 
 namespace programs {
 
@@ -68,8 +68,10 @@ Json read_actions(const SubmitOptions& options) {
     if (!options.fields.empty())
         throw UsageError{"FIELD=VALUE can only follow the name of an action, as `jotchain actions` "
                          "lists it. JSON must be one argument, in single quotes."};
-    if (text.starts_with('{') || text.starts_with('[')) return parse_user_json(text, "actions");
-    if (text != "-" && !std::filesystem::exists(text))
+    if (const auto pasted = text::trim_blanks(text);
+        pasted.starts_with('{') || pasted.starts_with('['))
+        return parse_user_json(text, "actions");
+    if (!names_input(text))
         throw UsageError{
             text + " is not an action, a file or JSON. `jotchain actions` lists all actions."};
     return read_json(text, text::kActionsLimit);
