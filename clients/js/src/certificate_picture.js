@@ -2,6 +2,7 @@
 // Pictures that contain a credential, as section 5.3 of Open Badges 3.0 defines them.
 /** @import {CertificateFacts} from "./types.js" */
 import {toBytes} from "./encoding.js";
+import {PICTURE_FONT, fitText} from "./fitted_text.js";
 import {decodeSavedText, unwrapToken} from "./saved_text.js";
 
 // The type and keyword of the chunk are followed by: not compressed, no language, no translation.
@@ -13,9 +14,18 @@ const PNG_HEADER_BYTES = 33;  // the signature and the chunk IHDR
 const escapeXml = (text) => text.replace(/[\p{Cc}\ufffe\uffff]/gu, " ")
   .replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
-/** A long line gets smaller letters. @param {string} text @param {number} y @param {number} size */
-const writeLine = (text, y, size) => `<text x="300" y="${y}" ` +
-  `font-size="${Math.min(size, Math.floor(840 / text.length))}">${escapeXml(text)}</text>`;
+/**
+ * A long text gets more lines and smaller letters, so that it stays within this height around `y`.
+ * @param {string} text @param {number} y @param {number} height @param {number} sizeMax
+ */
+function writeText(text, y, height, sizeMax) {
+  const {size, isRightToLeft, lines} = fitText(text, {y, width: 500, height}, sizeMax);
+  const elements = lines.map((line) => `<text x="300" y="${line.y.toFixed(1)}"` +
+    (line.length ? ` textLength="${line.length.toFixed(1)}" lengthAdjust="spacingAndGlyphs"` : "") +
+    `>${escapeXml(line.text)}</text>`);
+  return `<g font-size="${size.toFixed(2)}" direction="${isRightToLeft ? "rtl" : "ltr"}">` +
+    `${elements.join("\n")}</g>`;
+}
 
 /**
  * Returns an SVG file that contains the credential.  The caller translates the title and the date.
@@ -29,10 +39,10 @@ export const certificatePicture = ({facts, credential}, {title, date}) => `\
 <rect width="600" height="600" fill="#fffdf8"/>
 <g fill="none" stroke="#1f3a5f"><rect x="20" y="20" width="560" height="560" stroke-width="3"/>
 <rect x="28" y="28" width="544" height="544"/><path d="M250 170h100M250 430h100"/></g>
-<g fill="#1f3a5f" font-family="Georgia, serif" text-anchor="middle">
-${writeLine(facts.site.name, 130, 26)}${writeLine(title, 265, 30)}
-${writeLine(facts.student.name, 340, 46)}${writeLine(date, 480, 20)}
-${writeLine(facts.site.url, 520, 16)}</g>
+<g fill="#1f3a5f" font-family="${PICTURE_FONT}" text-anchor="middle" text-rendering="geometricPrecision">
+${writeText(facts.site.name, 110, 100, 26)}${writeText(title, 235, 60, 30)}
+${writeText(facts.student.name, 342, 150, 46)}${writeText(date, 472, 30, 20)}
+${writeText(facts.site.url, 522, 60, 16)}</g>
 </svg>
 `;
 
