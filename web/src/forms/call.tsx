@@ -12,6 +12,7 @@ import {Sheet} from "../ui/sheet";
 import {Draft} from "./draft";
 import {Fields} from "./fields";
 import {createsRecord, findSubject, findWrapper, memberOf} from "./schema";
+import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
 
 /** The arguments that the user enters for one version of a function. */
 export class Call {
@@ -29,12 +30,14 @@ export class Call {
 
   /** Passes valid arguments to `send`.  Returns false if a field shows a fault instead. */
   async submit<T>(send: (action: Action) => Promise<T>) {
+    const matches = await compareWithStoredKeys(this.draft);
     // A new version could publish a value that the form has marked as private.
     const current = findFunction(this.called.name);
     if (current?.version !== this.called.version)
       throw new Error(current ? t.forms.replaced : t.errors.unknown_action);
     try {
-      return this.draft.validate() && await send(this.action);
+      return this.draft.validate() &&
+        !warnOfLookAlikes(this.draft, matches, this.called.collections) && await send(this.action);
     } catch (error) {
       if (!(error instanceof ArgumentError)) throw error;
       const field = this.draft.find(error.path);

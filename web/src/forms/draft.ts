@@ -5,6 +5,7 @@ import {isSealed} from "jotchain";
 import type {Json, Schema} from "jotchain/types";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
+import {cleanText} from "../texts/unicode";
 import {
   findCollection, isDate, isEmptyList, isPrivate, memberOf, orderMembers, plainSchema,
 } from "./schema";
@@ -25,6 +26,10 @@ export class Draft {
   readonly choices?: Json[];
   /** The collection whose keys the field suggests. */
   collection?: string;
+  /** A text that keeps its form, because it is the key of a record. */
+  storedKey?: string;
+  /** The ID of which the user knows that it looks like another one. */
+  warnedOf?: string;
 
   /** The text of a field, or the JSON of a choice. */
   readonly text = signal("");
@@ -89,11 +94,11 @@ export class Draft {
     const text = this.text.value;
     switch (this.kind) {
       case "choice": return text ? JSON.parse(text) : undefined;
-      case "integer": return /^\s*-?\d+\s*$/.test(text) ? Number(text) : undefined;
+      case "integer": return /^-?\d+$/.test(cleanText(text)) ? Number(cleanText(text)) : undefined;
       case "array": return this.parts.value.map((item) => item.value);
       case "object": return Object.fromEntries(this.parts.value
         .map(({name, value}) => [name, value]).filter(([, value]) => value !== undefined));
-      default: return text === this.initial ? text : text.trim();
+      default: return text === this.initial || text === this.storedKey ? text : cleanText(text);
     }
   }
 
@@ -160,7 +165,7 @@ export class Draft {
 
   get #isEmpty() {
     if (this.kind === "object") return !this.isIncluded.value;
-    return this.kind === "array" ? !this.parts.value.length : !this.text.value.trim();
+    return this.kind === "array" ? !this.parts.value.length : !cleanText(this.text.value);
   }
 
   get #isLeftOut() {

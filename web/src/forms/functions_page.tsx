@@ -8,6 +8,7 @@ import {findFunction, functions, mayCall, me} from "../state/network";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
+import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
 import {SearchField, Table} from "../ui/record_table";
 import {Badge, listAdmins} from "../ui/values";
@@ -21,10 +22,10 @@ const describe = ({description, collections}: LedgerFunction) => description ??
 
 function FunctionList() {
   const [search, setSearch] = useState("");
-  const matches = (one: LedgerFunction) => `${labelOf(one.name)} ${one.name} ${describe(one)}`
-    .toLowerCase().includes(search.trim().toLowerCase());
+  const matches = (one: LedgerFunction) =>
+    fold(`${labelOf(one.name)} ${one.name} ${describe(one)}`).includes(fold(search.trim()));
   const rows = functions.value.filter(matches).map((value) => ({key: value.name, value, height: 0}))
-    .sort((a, b) => labelOf(a.key).localeCompare(labelOf(b.key)));
+    .sort((a, b) => compareTexts(labelOf(a.key), labelOf(b.key)));
   const lock = <><Icon name="lock"/><span class="visually-hidden">{t.forms.notAllowed}</span></>;
   return <>
     <Heading title={t.navigation.functions} under={t.forms.introduction}/>

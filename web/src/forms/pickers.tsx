@@ -3,11 +3,13 @@
 // a reference, so both also accept any other text.
 import {sleep} from "jotchain/time";
 import {useState} from "preact/hooks";
+import {resolveKey} from "../state/keys";
 import {members} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords, readRecord} from "../state/records";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
+import {cleanText, compareTexts} from "../texts/unicode";
 import type {Control} from "./field";
 import {titleOf} from "./schema";
 
@@ -17,17 +19,20 @@ const TYPING_PAUSE_SECONDS = 0.12;
 
 function useSuggestions(collection: string, text: string) {
   return useQuery([collection], async (signal) => {
-    if (!text) return {rows: []};
+    if (!text.trim()) return {rows: []};
     await sleep(TYPING_PAUSE_SECONDS, signal);
-    const [exact, {records}] = await Promise.all([readRecord(collection, text, {signal}),
-      listRecords(collection, {q: text, limit: 6, signal})]);
-    return {exact, rows: exact ? [] : records};
+    const [key, {records}] = await Promise.all([resolveKey(collection, text, signal),
+      listRecords(collection, {q: text, sort: "key", limit: 6, signal})]);
+    const stored = await readRecord(collection, key, {signal});
+    // The form would not send any other form of the key, so the user must choose that record.
+    if (stored && key !== text && key !== cleanText(text)) return {exact: null, rows: [stored]};
+    return {exact: stored, rows: stored ? [] : records};
   }, [text]);
 }
 
 export function RecordPicker(props: PickerProps & {collection: string}) {
   const {control, value, onChange, collection} = props;
-  const {data, isLoading} = useSuggestions(collection, value.trim());
+  const {data, isLoading} = useSuggestions(collection, value);
   const [isOpen, setOpen] = useState(false);
   const [position, setPosition] = useState(0);
   const rows = isOpen ? data?.rows ?? [] : [];
@@ -71,7 +76,7 @@ export function RecordPicker(props: PickerProps & {collection: string}) {
 export function WalletPicker({control, value, onChange}: PickerProps) {
   const OTHER = "other";
   const people = [...members.value.values()].filter(({id, revoked}) => !revoked || id === value)
-    .sort((a, b) => a.name.localeCompare(b.name));
+    .sort((a, b) => compareTexts(a.name, b.name));
   const [isOther, setOther] = useState(!!value && !members.value.has(value));
   function choose(id: string) {
     setOther(id === OTHER);

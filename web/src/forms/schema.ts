@@ -31,7 +31,7 @@ export const isWallet = (schema: Schema) => hasLength(schema, 43);
 
 /** docs/IMPORT.md defines this rule. */
 export const isDate = (name: string, schema: Schema) => schema.type === "string" &&
-  (`${schema.title} ${schema.description}`.includes("YYYY-MM-DD") ||
+  (/YYYY-MM-DD(?!.*:(MM|mm))/.test(`${schema.title} ${schema.description}`) ||
     (hasLength(schema, 10) && /^(born|day|date|.*_date)$/.test(name)));
 
 /** Whether a member says who has written its record. */

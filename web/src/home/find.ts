@@ -32,7 +32,8 @@ function describeRecord(collection: string, {key, value}: Row<unknown>): Result 
 }
 
 async function findRecords(collection: string, link: string, q: string, signal: AbortSignal) {
-  const {records, total = 0} = await listRecords(collection, {q, limit: RESULTS_PER_GROUP, signal});
+  const {records, total = 0} =
+    await listRecords(collection, {q, sort: "key", limit: RESULTS_PER_GROUP, signal});
   const results = records.map((row) => describeRecord(collection, row));
   if (total > records.length)
     results.push({title: t.home.showAll(total), link, onOpen: () => presetSearch(collection, q)});

@@ -3,6 +3,7 @@ import {computed} from "@preact/signals";
 import {admins, hasRole, members} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import {compareTexts} from "../texts/unicode";
 import {Copyable, Note} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
 import {Sheet, showDialog} from "../ui/sheet";
@@ -10,7 +11,8 @@ import {mixesScripts, showInvisible, simplifyName} from "./names";
 
 export const neededApprovals = computed(() => Math.floor(admins.value.length / 2) + 1);
 export const sortedMembers = computed(() => [...members.value.values()]
-  .sort((a, b) => Number(!!a.revoked) - Number(!!b.revoked) || a.name.localeCompare(b.name)));
+  .sort((a, b) => Number(!!a.revoked) - Number(!!b.revoked) ||
+    compareTexts(a.name, b.name)));
 
 /** `jotchain login --browser` does not sign actions of the protocol. */
 export const mayAdminister = () => hasRole("admin") && !!client.signer?.hasKey;

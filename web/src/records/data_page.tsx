@@ -6,7 +6,7 @@ import {useState} from "preact/hooks";
 import {compareNames, isAuthor, isEmptyList, titleOf} from "../forms/schema";
 import {collections as usedCollections, mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
-import {type PageProps, linkToRecord} from "../state/router";
+import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatDay, formatList, formatNumber, labelOf} from "../texts/format";
@@ -17,6 +17,7 @@ import {HiddenNote, RecordBadge, Value} from "../ui/values";
 import {membersOf} from "./differences";
 import {EraseSheet, listAllowedErasures} from "./erase";
 import {History, deletionDay, readVersions} from "./history";
+import {MissingRecord} from "./missing_record";
 import {type Related, findRelated} from "./related";
 
 /** The data of nearly every person fits on one page, so that it can be printed at once. */
@@ -158,7 +159,9 @@ function Search({person}: {person: RecordName}) {
     return newest ? findRelated(person, signal) : null;
   });
   return <Loaded query={query}>
-    {(found) => found ? <PersonData person={person} {...found}/> : <NotFound/>}
+    {(found) => found ? <PersonData person={person} {...found}/>
+      : <MissingRecord collection={person.collection} id={person.key}
+        link={(key) => linkTo("data", person.collection, key)}/>}
   </Loaded>;
 }
 

@@ -20,6 +20,7 @@ import {HiddenNote, RecordBadge, Value} from "../ui/values";
 import {corrects, findKeyArgument, functionsUsing, isCorrection} from "./actions";
 import {membersOf} from "./differences";
 import {History, usePrivateMembers} from "./history";
+import {MissingRecord} from "./missing_record";
 import type {SeenRecord} from "./overwrites";
 
 const COLUMNS_MAX = 5;
@@ -89,7 +90,7 @@ function RecordPage({collection, id}: {collection: string; id: string}) {
   });
   const privateNames = usePrivateMembers(collection);
   return <Loaded query={query}>{(newest) => {
-    if (!newest) return <NotFound/>;
+    if (!newest) return <MissingRecord collection={collection} id={id}/>;
     const {value, height, stored} = newest;
     const members = [...membersOf(value)].sort(([a], [b]) => compareNames(a, b));
     return <>

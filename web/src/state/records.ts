@@ -4,7 +4,7 @@ import {iterateRecords} from "jotchain/paging";
 import {apiPath, fitsInPath} from "jotchain/transport";
 import type {ListOptions, Page, PageOptions, PrivateItem, Row, Version} from "jotchain/types";
 import {t} from "../texts";
-import {fold} from "../texts/format";
+import {cleanText} from "../texts/unicode";
 import {mayRead} from "./network";
 import {client} from "./session";
 
@@ -71,18 +71,20 @@ export const readRecord = async <V>(collection: string, key: string, options?: L
 export async function listDistinct(collection: string, member: string, signal: AbortSignal) {
   const PAGES_MAX = 40, PAGE_SIZE = 100;
   const texts = new Set<string>();
+  let skipped: unknown;
   for (let pages = 0, offset = 0; pages < PAGES_MAX; ++pages) {
     const {records, total = 0} =
       await client.list(collection, {sort: member, offset, limit: PAGE_SIZE, signal});
     const values: unknown[] = records.map(({value}) => Object(value)[member]);
-    const last = String(values.at(-1));
-    // Texts that differ only in case can be mixed, so a second skip could go too far.
-    const wasSkipped = [...texts].some((text) => fold(text) === fold(last));
+    const forms = values.map((value) => typeof value === "string" ? cleanText(value) : value);
     for (const value of values) if (typeof value === "string") texts.add(value);
     if (offset + records.length >= total) return {texts, isComplete: true};
-    const {total: count = 0} = wasSkipped ? {}
-      : await client.list(collection, {where: {[member]: last}, limit: 0, signal});
-    offset += Math.max(records.length, values.indexOf(last) + count);
+    // The forms of a text follow each other, and a filter counts them together.
+    const last = forms.at(-1);
+    const {total: count = 0} = last === skipped ? {}
+      : await client.list(collection, {where: {[member]: String(last)}, limit: 0, signal});
+    offset += Math.max(records.length, forms.indexOf(last) + count);
+    skipped = last;
   }
   return {texts, isComplete: false};
 }

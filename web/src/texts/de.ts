@@ -289,6 +289,8 @@ const texts: Texts = {
     otherId: "Andere ID",
     search: "Geben Sie einen Namen oder eine ID ein.",
     unknownKey: "Kein Eintrag hat diese ID.",
+    looksLike: (other) => `Das sieht aus wie die vorhandene ID „${other}“, ist aber eine andere. ` +
+      "Korrigieren Sie sie, oder senden Sie das Formular noch einmal, um sie trotzdem zu verwenden.",
     add: (list) => `Zu ${list} hinzufügen`,
     remove: (item) => `${item} entfernen`,
     include: (group) => `${group} angeben`,

@@ -270,6 +270,8 @@ const texts = {
     otherId: "Another ID",
     search: "Type a name or an ID.",
     unknownKey: "No record has this ID.",
+    looksLike: (other: string) => `This looks like the existing ID “${other}”, but differs from ` +
+      "it. Correct it, or send the form again to use it anyway.",
     add: (list: string) => `Add to ${list}`,
     remove: (item: string) => `Remove ${item}`,
     include: (group: string) => `Enter ${group}`,

@@ -2,6 +2,8 @@
 // Numbers, times and names in the chosen language.  Times are seconds since 1970.
 import {t} from ".";
 
+export {fold} from "./unicode";
+
 export const formatNumber = (number: number) => number.toLocaleString(t.locale);
 export const formatDay = (time: number) =>
   new Date(time * 1000).toLocaleDateString(t.locale, {dateStyle: "long"});
@@ -12,9 +14,6 @@ export const formatTime = (time: number) => formatDay(time) === formatDay(Date.n
   ? formatClock(time) : `${formatDay(time)}, ${formatClock(time)}`;
 export const formatList = (items: string[], type: "conjunction" | "disjunction" = "conjunction") =>
   new Intl.ListFormat(t.locale, {type}).format(items);
-
-/** Removes case and accents, so that "zoe" finds "Zoë". */
-export const fold = (text: string) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
 export const escapeCharacter = (one: string) => `\\u{${one.codePointAt(0)!.toString(16)}}`;
 /** Writes out the characters that change the order of the others. */

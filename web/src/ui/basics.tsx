@@ -29,7 +29,7 @@ type HeadingProps = {
 
 /** The top of a page.  The children are its buttons. */
 export const Heading = ({title, back, under, children}: HeadingProps) => <header class="head">
-  <div>{back && <a class="back" href={back[0]}>{back[1]}</a>}<h1>{title}</h1></div>
+  <div>{back && <a class="back" href={back[0]}>{back[1]}</a>}<h1 dir="auto">{title}</h1></div>
   {children && <div class="buttons">{children}</div>}
   {under && <p>{under}</p>}
 </header>;

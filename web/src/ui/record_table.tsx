@@ -10,6 +10,7 @@ import {useQuery} from "../state/query";
 import {listDistinct, listRecords} from "../state/records";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
+import {cleanText, compareTexts} from "../texts/unicode";
 import {Button, Empty, Icon, Loaded, Note} from "./basics";
 import {Sheet, showDialog} from "./sheet";
 import {NotSearched} from "./values";
@@ -124,7 +125,8 @@ function Filter({collection, member, rows, value, onChange}: FilterProps) {
   return <select aria-label={labelOf(member)} value={value}
     onChange={(event) => onChange(event.currentTarget.value)}>
     <option value="">{t.table.all(labelOf(member))}</option>
-    {[...seen].sort().map((choice) => <option key={choice} value={choice}>{choice}</option>)}
+    {[...new Set([...seen].map((text) => text === value ? text : cleanText(text) || text))]
+      .sort(compareTexts).map((choice) => <option key={choice} value={choice}>{choice}</option>)}
     {found?.isComplete === false && <option disabled>{t.table.searchForOthers}</option>}
   </select>;
 }
@@ -153,11 +155,12 @@ export type RecordTableProps<V> = {
 function useList<V>({collection, where, sort = "", filter, extend, topics}: RecordTableProps<V>) {
   const view = views.value.get(collection) ?? {...FIRST_VIEW, sort};
   const change = (part: Partial<View>) => setView(collection, {...view, offset: 0, ...part});
-  const options = {q: view.q.trim() || undefined, sort: view.sort || undefined,
+  const options = {q: view.q.trim() || undefined,
+    sort: view.sort === "-" ? "-key" : view.sort || undefined,
     where: filter && view.filter ? {...where, [filter]: view.filter} : where};
   const page = useQuery([collection, ...topics ?? []], async (signal) => {
-    const {records, total = 0} =
-      await listRecords<V>(collection, {...options, offset: view.offset, limit: PAGE_SIZE, signal});
+    const {records, total = 0} = await listRecords<V>(collection,
+      {...options, sort: options.sort ?? "key", offset: view.offset, limit: PAGE_SIZE, signal});
     const isFiltered = options.q || view.filter;
     return {rows: await extend?.(records, signal) ?? records, total, isFiltered};
   }, [options, view.offset]);

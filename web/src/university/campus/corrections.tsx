@@ -7,9 +7,11 @@ import {isEmptyList} from "../../forms/schema";
 import {splitIntoParts} from "../../records/related";
 import {save} from "../../state/changes";
 import {describeError} from "../../state/errors";
+import {findKeys, findLookAlike} from "../../state/keys";
 import {listAllRecords} from "../../state/records";
 import {linkTo, navigate} from "../../state/router";
 import {t} from "../../texts";
+import {cleanText} from "../../texts/unicode";
 import {Note} from "../../ui/basics";
 import {Sheet, showDialog} from "../../ui/sheet";
 import {type Enrolment, type Entry, type Seat, titleOf} from "./data";
@@ -52,10 +54,14 @@ async function changeId(student: string, newId: string) {
 
 export function ChangeIdSheet({row: {key, value}}: {row: Row<Entry>}) {
   const [error, setError] = useState("");
-  function submit(form: HTMLFormElement) {
-    const newId = String(new FormData(form).get("id")).trim();
-    setError(newId ? "" : t.forms.missing(t.campus.newId));
-    return !!newId && changeId(key, newId);
+  const [warnedOf, setWarnedOf] = useState("");
+  async function submit(form: HTMLFormElement) {
+    const newId = cleanText(String(new FormData(form).get("id")));
+    const others = newId === warnedOf ? [] : await findKeys([newId]);
+    const similar = findLookAlike(others.filter((one) => one.key !== key), ["students"], newId);
+    setWarnedOf(newId);
+    setError(similar ? t.forms.looksLike(similar) : newId ? "" : t.forms.missing(t.campus.newId));
+    return !!newId && !similar && changeId(key, newId);
   }
   return <Sheet title={t.campus.correctId} action={t.common.save} onSubmit={submit}>
     <p>{t.campus.changeIdEffect(titleOf("students", key, value.name), key)}</p>

@@ -5,6 +5,7 @@ import {useQuery} from "../../state/query";
 import {listAllRecords, readRecord, readRecords} from "../../state/records";
 import {client, walletId} from "../../state/session";
 import {t} from "../../texts";
+import {compareTexts} from "../../texts/unicode";
 
 /** A private text is revealed, sealed, or erased. */
 export type PrivateText = string | Sealed | [];
@@ -46,8 +47,8 @@ export function useSeats(owner: keyof Enrolment, id: string) {
     const gradesByKey = new Map(grades.map((row) => [row.key, row]));
     const seats = enrolments.map((row) => ({...row, value: {...row.value,
       name: entries.get(row.value[other])?.value.name, grade: gradesByKey.get(row.key)}}));
-    const {compare} = new Intl.Collator(t.locale);
-    return seats.sort((a, b) => compare(readText(a.value.name), readText(b.value.name)));
+    return seats.sort(({value: a}, {value: b}) =>
+      compareTexts(readText(a.name), readText(b.name)) || compareTexts(a[other], b[other]));
   }, [id]);
 }
 

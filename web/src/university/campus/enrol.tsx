@@ -35,7 +35,7 @@ const listKeys = (pair: Enrolment) => keysOfEnrolment(pair)
 
 async function findChoices(props: EnrolProps, q: string, signal: AbortSignal) {
   const {records, total = 0} = await listRecords<Entry>(props.collection,
-    {q: q.trim() || undefined, limit: CHOICES_MAX, signal});
+    {q: q.trim() || undefined, sort: "key", limit: CHOICES_MAX, signal});
   const existing = await readRecords<Enrolment>("enrolments",
     listPairs(props, records.map(({key}) => key)).flatMap(listKeys), {signal});
   const exists = (pair: Enrolment) =>

@@ -15,6 +15,7 @@ import {readRecords} from "../../state/records";
 import {walletId} from "../../state/session";
 import {type Grade, type Seat, readText} from "./data";
 import {type Outcome, saveEach} from "./save_each";
+import {cleanText} from "../../texts/unicode";
 
 type Draft = Outcome & {text: string; seen?: Row<Grade>};
 
@@ -26,7 +27,7 @@ const conflictsWith = (draft: Draft, grade?: Row<Grade>) =>
 /** Says why a text does not fit the schema of a grade, if that is so. */
 function findFault(text: string) {
   const schema = findFunction("issue_grade")?.params.properties?.grade;
-  const field = new FieldDraft(schema ?? {}, text.trim(), {name: "grade"});
+  const field = new FieldDraft(schema ?? {}, cleanText(text), {name: "grade"});
   field.validate();
   return field.error.value;
 }
@@ -97,7 +98,7 @@ export class GradeDrafts {
       const stored = newest?.get(key);  // Version 1 of the contract mixes up some students.
       if (refusal) finish(key, {refusal});
       else if (!conflictsWith(draft, stored?.value.student === student ? stored : grade))
-        actions.set(key, {action: "issue_grade", course, student, grade: draft.text.trim()});
+        actions.set(key, {action: "issue_grade", course, student, grade: cleanText(draft.text)});
     }
     if (actions.size < seats.length) notify(["grades"]);
     const outcomes = await saveEach("grades", actions, describe);

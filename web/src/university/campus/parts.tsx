@@ -3,13 +3,14 @@
 import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useRef} from "preact/hooks";
+import {MissingRecord} from "../../records/missing_record";
 import {findChange} from "../../state/changes";
 import {mayCall} from "../../state/network";
 import type {Query} from "../../state/query";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
 import {labelOf} from "../../texts/format";
-import {Button, Heading, Loaded, NotFound} from "../../ui/basics";
+import {Button, Heading, Loaded} from "../../ui/basics";
 import type {Column} from "../../ui/record_table";
 import {Badge, RecordBadge, Value} from "../../ui/values";
 import {type Entry, type PrivateText, type Registry, titleOf, useRecord} from "./data";
@@ -31,9 +32,9 @@ export const entryColumns = (collection: Registry, canSortNames = true): Column<
   {title: labelOf("name"), sort: canSortNames ? "name" : undefined, cell: (row) => <>
     <EntryLink collection={collection} id={row.key} name={row.value.name}/>
     {" "}<RecordBadge collection={collection} id={row.key} height={row.height}/>
-    <small class="narrow">{row.key} · <Value value={row.value.department}/></small>
+    <small class="narrow"><bdi>{row.key}</bdi> · <Value value={row.value.department}/></small>
   </>},
-  {title: labelOf("id"), sort: "", class: "wide", cell: ({key}) => key},
+  {title: labelOf("id"), sort: "", class: "wide", cell: ({key}) => <bdi class="brief">{key}</bdi>},
   {title: labelOf("department"), sort: "department", class: "wide",
     cell: ({value}) => <Value value={value.department}/>},
 ];
@@ -55,9 +56,9 @@ type WithEntryProps<V> = {collection: Registry; id: string; children: (row: Row<
 /** Loads the record of a page.  For a new record, it shows the change until a block has it. */
 export function WithEntry<V>({collection, id, children}: WithEntryProps<V>) {
   const change = findChange(collection, id);
-  const missing = !change ? <NotFound/> : <Heading title={change.description.title}
-    back={[linkTo(collection), labelOf(collection)]}
-    under={<><Badge state={change.state.value}/> {change.note.value}</>}/>;
+  const missing = !change ? <MissingRecord collection={collection} id={id}/>
+    : <Heading title={change.description.title} back={[linkTo(collection), labelOf(collection)]}
+      under={<><Badge state={change.state.value}/> {change.note.value}</>}/>;
   return <KeptLoaded query={useRecord<V>(collection, id)}>
     {(row) => row ? children(row) : missing}
   </KeptLoaded>;

@@ -6,6 +6,7 @@ import {findChange} from "../../state/changes";
 import {mayCall, mayRead} from "../../state/network";
 import {t} from "../../texts";
 import {labelOf} from "../../texts/format";
+import {compareTexts} from "../../texts/unicode";
 import {Button} from "../../ui/basics";
 import {type Column, type Sorting, Pager, Table} from "../../ui/record_table";
 import {HiddenNote, RecordBadge, Value} from "../../ui/values";
@@ -32,7 +33,7 @@ export const nameColumn = (member: "student" | "course"): Column<Seat> => ({
 });
 
 export const idColumn = (): Column<Seat> =>
-  ({title: labelOf("id"), cell: ({value}) => value.student});
+  ({title: labelOf("id"), cell: ({value}) => <bdi class="brief">{value.student}</bdi>});
 
 export const gradeColumn = (): Column<Seat> => ({
   title: labelOf("grade"),
@@ -72,7 +73,7 @@ export function GradeCounts({seats}: {seats: Row<Seat>[]}) {
   }
   if (counts.size === 0) return null;
   const most = Math.max(...counts.values());
-  const grades = [...counts.keys()].sort(new Intl.Collator(t.locale, {numeric: true}).compare);
+  const grades = [...counts.keys()].sort(compareTexts);
   return <section>
     <h2>{t.campus.gradesSoFar}</h2>
     <ul class="spread">{grades.map((grade) => <li>

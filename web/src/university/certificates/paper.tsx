@@ -16,7 +16,9 @@ const ONE_COLUMN_MAX = 12;
 const GradeTable = ({grades}: Pick<Content, "grades">) => <table>
   <thead><tr><th>{t.certificates.course}</th><th>{t.certificates.grade}</th></tr></thead>
   <tbody>{grades.map(({course, name, grade}) =>
-    <tr key={course}><th scope="row">{name}</th><td>{grade}</td></tr>)}
+    <tr key={course}>
+      <th scope="row"><bdi>{name}</bdi></th><td><bdi class="brief">{grade}</bdi></td>
+    </tr>)}
   </tbody>
 </table>;
 
@@ -39,10 +41,10 @@ export function Paper({content, issued}: {content: Content; issued?: Verified}) 
   return <div class="preview">
     <article class="paper" data-long={isLong || undefined}>
       <Rosette id={student.id}/>
-      <header><i class="mark" aria-hidden="true"/><p>{site.name}</p></header>
+      <header><i class="mark" aria-hidden="true"/><p dir="auto">{site.name}</p></header>
       <h2>{titleOf(grades.length === gradesRecorded)}</h2>
-      <p class="big">{student.name}</p>
-      <p><bdi>{t.certificates.student(student.id)}</bdi> · {student.department}</p>
+      <p class="big"><bdi>{student.name}</bdi></p>
+      <p><bdi>{t.certificates.student(student.id)}</bdi> · <bdi>{student.department}</bdi></p>
       <div class="results">{columns.map((some) => <GradeTable grades={some}/>)}</div>
       {issued ? <Code {...issued}/>
         : <footer><i class="qr soon"/><p>{t.certificates.codeLater}</p></footer>}

@@ -10,6 +10,7 @@ import {useQuery} from "../../state/query";
 import {readRecord} from "../../state/records";
 import {t} from "../../texts";
 import {formatTime} from "../../texts/format";
+import {cleanText} from "../../texts/unicode";
 import {Button, Copyable, Note} from "../../ui/basics";
 import {Sheet, showDialog} from "../../ui/sheet";
 import {RecordBadge, listAdmins} from "../../ui/values";
@@ -21,7 +22,8 @@ function SiteSheet({site}: {site?: CertificateSite}) {
   const texts = t.certificates;
   const [errors, setErrors] = useState({url: "", name: ""});
   function submit(form: HTMLFormElement) {
-    const [url, name] = ["url", "name"].map((field) => `${new FormData(form).get(field)}`.trim());
+    const [url, name] =
+      ["url", "name"].map((field) => cleanText(`${new FormData(form).get(field)}`));
     setErrors({url: isSiteUrl(url) ? "" : texts.badAddress, name: name ? "" : texts.noIssuer});
     if (!isSiteUrl(url) || !name) return false;
     return save({action: "set_certificate_site", url, name},
