@@ -1,5 +1,6 @@
 """A node leaves a final chain three times, once by way of a wrong pin.  Its log of blocks keeps all these branches.  It
 returns to none of them, and each transaction is submitted again only once."""
+import json
 import os
 import shutil
 
@@ -27,7 +28,8 @@ def restart(*commands):
 
 
 def roll_back(number):
-    """The peer keeps the chain with one course, and the witness makes another one with two more."""
+    """The peer keeps the chain with one course, and the witness makes another one with two more.  Returns the id
+    of the transaction that has the same number as that of the peer."""
     image = FOLDER / f"image{number}"
     witness.kill()
     shutil.copytree(witness.home, image)
@@ -40,13 +42,14 @@ def roll_back(number):
     shutil.rmtree(witness.home)
     shutil.copytree(image, witness.home)
     restart()
-    witness.cli("submit", course(number + 1))
+    rival = json.loads(witness.cli("submit", "--json", course(number + 1)))["id"]
     witness.cli("submit", "--final", course(number + 2))
     peer.start("--member", port=peer.port, mine=False)
+    return rival
 
 
 for first in 1, 4, 7:
-    roll_back(first)
+    rival = roll_back(first)
     if first == 7:
         wrong = final_of(witness)["height"]
         offset = restart(("chain", "pin", f"{wrong}.{'a' * 64}"))
@@ -55,7 +58,10 @@ for first in 1, 4, 7:
         assert not [event for event in witness.events(offset) if event["event"] == "mined"]
     chosen = final_of(peer)
     restart(("chain", "pin", f"{chosen['height']}.{chosen['id']}"))
-    wait_for_status(witness, "the list", lambda status: status["lost"]["count"] and not status["pending"])
+    # Until the pinned block arrives, the node still has the lower blocks of the chain that it leaves.
+    wait_for_status(witness, "the pinned chain", lambda status, chosen=chosen: status["height"] >= chosen["height"])
+    wait_for_status(witness, "the list",
+                    lambda status, rival=rival: rival in str(status["lost"]) and not status["pending"])
     wait_for("the valid transaction", lambda first=first: f"C{first + 2:03}" in witness.records("courses"))
     assert witness.cli("resubmit").count("which replaces") == 1
     wait_for("the end of the list", lambda: not (witness.home / "abandoned.txt").exists())
