@@ -67,7 +67,7 @@ TEST(CsvReader, reads_every_short_cell_as_it_was_written) {
 }
 
 TEST(CsvReader, reads_utf_16_and_utf_32_with_and_without_a_mark) {
-    const auto write = [](auto text, bool is_big_endian) {
+    const auto write = [](const auto& text, bool is_big_endian) {
         std::string bytes;
         for (const auto unit : text)
             for (std::size_t i = 0; i < sizeof unit; ++i)
@@ -110,7 +110,7 @@ TEST(CsvReader, names_the_format_of_other_files) {
         {"<?xml version='1.0'?><Workbook/>", "XML"},
         {"%PDF-1.7", "PDF"},
         {"\x89PNG\r\n\x1A\n\0\0\0\rIHDR"s, "not a text"},
-        {"id,name\n1,a\n\0\0\0\0"s, "not a text"},
+        {"id,name\n1,a\n\0\0\0\0"s, "line 3 has a zero byte"},
         {"PK\3\4\x14\0\6\0"s, "damaged: "},
         {write_zip({{"Index/Document.iwa", "x"}}), "Numbers"},
         {write_zip({{"students.csv", "id"}}), "Unpack it"},

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sheets/csv_text.hpp"
 
+#include <algorithm>
 #include <array>
-#include <optional>
 
 #include "base/json.hpp"
 #include "csv/table.hpp"
@@ -17,6 +17,14 @@ namespace {
     throw Refusal{"encoding", "This is not a text in " + encoding +
                                   ". Save it in your spreadsheet program as .xlsx or as "
                                   "\"CSV UTF-8\"."};
+}
+
+void refuse_zero_bytes(std::string_view text) {
+    const auto zero = text.find('\0');
+    if (zero == std::string_view::npos) return;
+    const auto line = std::ranges::count(text.substr(0, zero), '\n') + 1;
+    refuse_format("not a workbook, and not a text: line " + std::to_string(line) +
+                  " has a zero byte (NUL)");
 }
 
 /// Returns the form of UTF-16 or UTF-32 that the bytes have, or an empty name.
@@ -60,7 +68,7 @@ std::string decode_with_mark(std::string_view bytes, const std::string& chosen, 
         sheet.encoding = wide.substr(0, wide.size() - 2);  // without the order of the bytes
         return utf8;
     }
-    if (bytes.contains('\0')) refuse_format("not a text, and not a workbook of a known format");
+    refuse_zero_bytes(bytes);
     const bool has_mark = bytes.starts_with(csv::kByteOrderMark);
     if (has_mark) bytes.remove_prefix(csv::kByteOrderMark.size());
     if (bytes.ends_with('\x1a')) bytes.remove_suffix(1);  // DOS ends a file with it
@@ -79,7 +87,7 @@ std::string decode_csv(std::string_view bytes, const std::string& chosen, Sheet&
         throw Refusal{"encoding", "The chosen encoding is unknown. Use a name such as UTF-8, "
                                   "Windows-1250, CP850 or Shift_JIS."};
     auto utf8 = decode_with_mark(bytes, chosen, sheet);
-    if (utf8.contains('\0')) refuse_format("not a text, and not a workbook of a known format");
+    refuse_zero_bytes(utf8);
     if (utf8.starts_with(csv::kByteOrderMark)) utf8.erase(0, csv::kByteOrderMark.size());
     return utf8;
 }

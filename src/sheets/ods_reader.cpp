@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "sheets/cell_values.hpp"
 #include "sheets/refusals.hpp"

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "sheets/refusals.hpp"
 #include "text/normal_form.hpp"

@@ -2,6 +2,7 @@
 #include "sheets/xlsx_reader.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sheets/refusals.hpp"
 #include "sheets/sheet_builder.hpp"

@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sstream>
 
 #include "text/strings_icu.hpp"
 
@@ -22,8 +23,8 @@ std::string encode(std::string_view utf8, const char* encoding) {
 
 std::vector<std::string> split_names(std::string_view names) {
     std::vector<std::string> each;
-    for (const auto name : std::views::split(names, ','))
-        each.emplace_back(name.begin(), name.end());
+    std::istringstream stream{std::string{names}};
+    for (std::string name; std::getline(stream, name, ',');) each.push_back(name);
     return each;
 }
 
