@@ -4,7 +4,7 @@ jot_module(jose      PURE HOT USES base                              LINKS OpenS
 jot_module(oisc      PURE HOT USES base)
 jot_module(wire      PURE     USES base)
 jot_module(text      PURE     USES base                              LINKS PkgConfig::icu)
-jot_module(csv       PURE     USES base)
+jot_module(csv       PURE                                            TESTS_USE base)
 jot_module(sheets    PURE     USES base text csv                     LINKS PkgConfig::libzip PkgConfig::expat)
 jot_module(disk      PURE     USES base)
 jot_module(contract  PURE HOT USES base oisc)

@@ -7,6 +7,7 @@
 #include "client/errors.hpp"
 #include "csv/table.hpp"
 #include "read_model/terms.hpp"
+#include "sheets/xlsx_writer.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
@@ -94,6 +95,32 @@ std::string ExportTable::write_csv(const std::vector<std::string>& columns, char
         text += csv::write_row(cells, separator);
     }
     return text;
+}
+
+std::string ExportTable::write_xlsx(const std::vector<std::string>& columns) const {
+    Json::Array rows;
+    rows.emplace_back(Json::Array(columns.begin(), columns.end()));
+    for (const Json& row : rows_) {
+        Json::Array cells;
+        for (const auto& column : columns) {
+            const Json* value = row.find(column);
+            cells.push_back(value ? *value : Json{});
+        }
+        rows.emplace_back(std::move(cells));
+    }
+    auto bytes = sheets::write_xlsx(collection_.name, rows);
+    if (!bytes) throw RefusedError{bytes.error()};
+    return std::move(*bytes);
+}
+
+std::vector<std::string> ExportTable::find_fragile_columns(std::vector<std::string> columns) const {
+    std::erase_if(columns, [this](const std::string& column) {
+        return std::ranges::none_of(rows_, [&column](const Json& row) {
+            const Json* value = row.find(column);
+            return value && csv::is_changed_by_spreadsheets(write_cell(*value));
+        });
+    });
+    return columns;
 }
 
 Json ExportTable::to_json(const std::vector<std::string>& columns) const {

@@ -23,6 +23,11 @@ class ExportTable {
     [[nodiscard]] std::vector<std::string> choose_columns(std::vector<std::string> wanted) const;
     [[nodiscard]] std::string write_csv(const std::vector<std::string>& columns,
                                         char separator) const;
+    /// Returns the bytes of an .xlsx file.  Throws RefusedError at a limit of Excel.
+    [[nodiscard]] std::string write_xlsx(const std::vector<std::string>& columns) const;
+    /// Returns the columns with a text that a spreadsheet program changes when it opens a CSV file.
+    [[nodiscard]] std::vector<std::string> find_fragile_columns(
+        std::vector<std::string> columns) const;
     [[nodiscard]] base::Json to_json(const std::vector<std::string>& columns) const;
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <fmt/core.h>
+#include <fmt/format.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cstdio>
+#include <filesystem>
 
 #include "base/invisible.hpp"
 #include "client/client.hpp"
@@ -34,7 +36,28 @@ struct TableExportOptions {
     std::string out;
     char separator = ',';
     bool csv = false;
+    bool xlsx = false;
 };
+
+enum class ExportFormat { csv, xlsx, json };
+
+ExportFormat choose_export_format(const TableExportOptions& options) {
+    if (options.csv && options.common.json)
+        throw UsageError{"Use either --csv or --json, not both."};
+    if (options.xlsx && (options.csv || options.common.json))
+        throw UsageError{"Use only one of --xlsx, --csv and --json."};
+    if (options.xlsx && options.out.empty() && ::isatty(STDOUT_FILENO) == 1)
+        throw UsageError{"A terminal cannot show a workbook. Name a file with --out."};
+    if (options.common.json) return ExportFormat::json;
+    const auto extension = std::filesystem::path{options.out}.extension();
+    const auto is_named = [&](const char* name) {
+        return !options.csv && ::strcasecmp(extension.c_str(), name) == 0;
+    };
+    if (options.xlsx || is_named(".xlsx")) return ExportFormat::xlsx;
+    if (is_named(".xls") || is_named(".ods"))
+        print_error("warning: The file is CSV despite its name. For a workbook, name it .xlsx.");
+    return ExportFormat::csv;
+}
 
 /// Returns the keys that the records of the collection of `--in` name.  Takes the filters out of
 /// `selection` whose members that collection has.
@@ -91,9 +114,25 @@ void print_export(std::string text, bool is_private) {
         if (errno != EPIPE) store::throw_errno("stdout");
 }
 
+std::string write_export(const TableExportOptions& options, ExportFormat format,
+                         const tables::ExportTable& table, std::int64_t height) {
+    const auto columns = table.choose_columns(split_list(options.columns));
+    if (format == ExportFormat::xlsx) return table.write_xlsx(columns);
+    if (format == ExportFormat::json)
+        return base::write_json(
+                   Json::object({{"height", height}, {"rows", table.to_json(columns)}})) +
+               '\n';
+    if (const auto fragile = table.find_fragile_columns(columns); !fragile.empty())
+        print_error(fmt::format("warning: CSV cannot mark a cell as text, so a spreadsheet program "
+                                "may change values of {}, as it changes 007 to 7 and 1.3 to a "
+                                "date. To keep them, export with -o FILE.xlsx.",
+                                fmt::join(fragile, ", ")));
+    return std::string{options.out.empty() ? "" : csv::kByteOrderMark} +
+           table.write_csv(columns, options.separator);
+}
+
 void export_records(const TableExportOptions& options) {
-    const bool is_json = options.common.json;
-    if (options.csv && is_json) throw UsageError{"Use either --csv or --json, not both."};
+    const auto format = choose_export_format(options);
     const auto url = node_url(options.common);
     const auto last = number_of(get(url, "/v1/collections"), "height");
     const auto height = options.at.value_or(last);
@@ -109,13 +148,9 @@ void export_records(const TableExportOptions& options) {
                         ? "note: The export has no rows, because no records were found."
                         : "note: The export has no rows. Check the spelling and the "
                           "capitalisation in --where.");
-    const auto columns = table.choose_columns(split_list(options.columns));
-    const auto text = is_json ? base::write_json(Json::object(
-                                    {{"height", height}, {"rows", table.to_json(columns)}})) +
-                                    '\n'
-                              : table.write_csv(columns, options.separator);
-    if (options.out.empty()) return print_export(text, table.has_private_values());
-    tables::write_private_file(options.out, std::string{is_json ? "" : csv::kByteOrderMark} + text);
+    const auto bytes = write_export(options, format, table, height);
+    if (options.out.empty()) return print_export(bytes, table.has_private_values());
+    tables::write_private_file(options.out, bytes);
     print_error(fmt::format("{} has {} {} as of block {}.", options.out, table.size(),
                             table.size() == 1 ? "record" : "records", height));
 }
@@ -125,10 +160,10 @@ void export_records(const TableExportOptions& options) {
 void add_export(CommandLine& line) {
     auto& command = line.add(
         {.name = "export",
-         .summary = "Write the records of a collection as CSV.",
+         .summary = "Write the records of a collection as CSV or .xlsx.",
          .details = "All rows are from the same block. Private values are included if you may read "
                     "them, and then only you can read the file.",
-         .example = "jotchain export students --in enrolments --where course=C001 -o class.csv"});
+         .example = "jotchain export students --in enrolments --where course=C001 -o class.xlsx"});
     auto& options = command.make_options<TableExportOptions>();
     command.add_text("collection", options.collection, "for example students").required();
     command.add_text("--in COLLECTION[.MEMBER]", options.in,
@@ -147,6 +182,9 @@ void add_export(CommandLine& line) {
                              "comma, semicolon or tab");
     command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
     command.add_flag("--csv", options.csv, "write CSV, which is the default");
+    command.add_flag("--xlsx", options.xlsx,
+                     "write a workbook, which keeps ids such as 007 as text. This is the default "
+                     "if FILE ends with .xlsx.");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { export_records(options); });
 }
