@@ -32,6 +32,13 @@ std::vector<std::string> list_spelling_variants(const std::string& value) {
 
 bool has_line_break(std::string_view cell) { return cell.contains('\n') || cell.contains('\r'); }
 
+bool has_hidden_character(std::string_view cell, bool is_id) {
+    constexpr std::array kInvisible{"\u00ad", "\u200b", "\u200e", "\u200f", "\u2060", "\ufeff"};
+    const auto is_control = [](unsigned char c) { return c < ' ' && c != '\n' && c != '\r'; };
+    return std::ranges::any_of(cell, is_control) ||
+           (is_id && std::ranges::any_of(kInvisible, [cell](auto c) { return cell.contains(c); }));
+}
+
 bool is_spreadsheet_error(std::string_view cell) {
     constexpr std::array kErrors{"#N/A",   "#REF!",  "#VALUE!", "#DIV/0!", "#NAME?",
                                  "#NULL!", "#NUM!",  "#SPILL!", "#CALC!",  "#ERROR!",

@@ -10,6 +10,8 @@
 namespace tables {
 
 bool has_line_break(std::string_view cell);
+/// Finds control characters other than line breaks, and in an id also spaces without a width.
+bool has_hidden_character(std::string_view cell, bool is_id);
 /// Returns true for `#N/A` and the like.
 bool is_spreadsheet_error(std::string_view cell);
 /// Returns true for `NULL` and the like, which programs write for a missing value.

@@ -77,7 +77,10 @@ void ColumnNames::add_field(const client::ArgumentField& field) {
 
     const auto owners = translate_field_step(steps.size() > 1 ? steps[steps.size() - 2] : "");
     for (const auto& name : translate_field_step(steps.back())) {
-        add(name, kTranslatedRank, path);
+        // A column `Note` may have notes, which an optional field must not publish.
+        const bool is_english_word =
+            name == "note" || name == "mark" || name == "status" || name == "person";
+        if (field.is_required || !is_english_word) add(name, kTranslatedRank, path);
         for (const auto& owner : owners) add(owner + name, kTranslatedRank, path);
     }
     // "Student no" means both `student` and `student.id`.
@@ -108,16 +111,16 @@ ColumnNames::Meaning ColumnNames::find(std::string_view name) const {
 }
 
 NamePart find_name_part(std::string_view name) {
-    constexpr std::array kGiven{"firstname",  "firstnames", "first",     "namefirst", "givenname",
-                                "givennames", "forename",   "forenames", "fname",     "vorname",
-                                "vornamen",   "prenom",     "nombre",    "imie",      "voornaam",
-                                "имя",        "імя",        "名"};
+    constexpr std::array kGiven{"firstname", "firstnames", "first",    "namefirst", "namegiven",
+                                "givenname", "givennames", "forename", "forenames", "fname",
+                                "vorname",   "vornamen",   "prenom",   "nombre",    "imie",
+                                "voornaam",  "имя",        "імя",      "名"};
     constexpr std::array kMiddle{"middlename", "middlenames", "namemiddle", "patronymic",
                                  "отчество"};
     constexpr std::array kFamily{
-        "lastname", "last",         "namelast", "surname",  "familyname", "lname",
-        "nachname", "familienname", "zuname",   "nom",      "apellido",   "apellidos",
-        "nazwisko", "achternaam",   "фамилия",  "прізвище", "姓"};
+        "lastname",  "last",     "namelast",     "namefamily", "surname",  "familyname",
+        "lname",     "nachname", "familienname", "zuname",     "nom",      "apellido",
+        "apellidos", "nazwisko", "achternaam",   "фамилия",    "прізвище", "姓"};
     for (auto folded : {text::fold_name(name), fold_without_hint(name)}) {
         if (folded.starts_with("student")) folded.erase(0, std::string_view{"student"}.size());
         if (std::ranges::count(kGiven, folded) > 0) return NamePart::given;

@@ -165,14 +165,17 @@ void ImportColumns::propose_join(const std::string& path) {
     const bool has_family = parts.contains(NamePart::family);
     // Beside `Surname` or `Vorname`, the column `Name` may have only the other half.
     const bool may_be_half = matched.size() == 1 && has_given != has_family &&
-                             text::fold_name(header_[matched[0]]) == "name";
-    if (!may_be_half && !(matched.empty() && has_given && has_family)) return;
-    std::size_t halves = 1;
-    std::size_t wholes = 0;
+                             !text::fold_name(header_[matched[0]]).contains("full");
+    // Both parts together are a better match than `Name (father)`.
+    const bool has_plain_match = std::ranges::any_of(matched, [this](std::size_t column) {
+        return names_.find(header_[column]).rank >= ColumnNames::kPlainRank;
+    });
+    if (!may_be_half && (has_plain_match || !has_given || !has_family)) return;
+    std::optional is_split{true};
     if (may_be_half) {
-        std::tie(halves, wholes) =
-            count_half_names(matched[0], parts[has_given ? NamePart::given : NamePart::family]);
-        if (halves == 0) return;
+        is_split =
+            are_half_names(matched[0], parts[has_given ? NamePart::given : NamePart::family]);
+        if (is_split == false) return;
         parts[has_given ? NamePart::family : NamePart::given] = matched[0];
     }
     parts.erase(NamePart::none);
@@ -186,28 +189,31 @@ void ImportColumns::propose_join(const std::string& path) {
                        Json::object({{"field", path}})},
                       "join",
                       {make_choice(columns, path), make_choice(reversed, path)}};
-    if (may_be_half) question.choices.push_back(make_choice(matched, path));
+    if (matched.size() == 1) question.choices.push_back(make_choice(matched, path));
     // A public name is that of a thing, such as a course beside the surname of its teacher.
-    if (may_be_half && !fields_.find(path)->is_private) {
+    if (matched.size() == 1 && !fields_.find(path)->is_private) {
         question.proposal = question.choices.back().value;
-    } else if (wholes == 0) {
+    } else if (is_split == true) {
         question.proposal = question.choices.front().value;
         assign(columns, path, true);
     }
     questions_.push_back(std::move(question));
 }
 
-std::pair<std::size_t, std::size_t> ImportColumns::count_half_names(std::size_t name_column,
-                                                                    std::size_t part_column) const {
-    std::size_t halves = 0;
-    std::size_t wholes = 0;
+std::optional<bool> ImportColumns::are_half_names(std::size_t name_column,
+                                                  std::size_t part_column) const {
+    bool has_half = false;
+    bool has_whole = false;
+    bool has_single_word = false;
     for (auto index = header_index_ + 1; index < rows_.size(); ++index) {
         const auto name = text::clean(rows_[index][name_column].shown);
         const auto part = text::clean(rows_[index][part_column].shown);
-        if (!name.empty() && !part.empty() && name != header_[name_column])
-            ++(includes_name_part(name, part) ? wholes : halves);
+        if (name.empty() || part.empty() || name == header_[name_column]) continue;
+        (includes_name_part(name, part) ? has_whole : has_half) = true;
+        has_single_word = has_single_word || !name.contains(' ');
     }
-    return {halves, wholes};
+    if (has_half && (has_whole || !has_single_word)) return std::nullopt;
+    return has_half;
 }
 
 Question::Choice ImportColumns::make_choice(const std::vector<std::size_t>& columns,

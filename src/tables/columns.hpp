@@ -43,9 +43,9 @@ class ImportColumns {
     void assign(const std::vector<std::size_t>& columns, const std::string& path, bool is_join);
     void match_names();
     void propose_join(const std::string& path);
-    /// Counts the rows whose name lacks the part, and those whose name has it already.
-    [[nodiscard]] std::pair<std::size_t, std::size_t> count_half_names(
-        std::size_t name_column, std::size_t part_column) const;
+    /// Says whether the names lack the part, or nothing if the rows do not show it.
+    [[nodiscard]] std::optional<bool> are_half_names(std::size_t name_column,
+                                                     std::size_t part_column) const;
     [[nodiscard]] Question::Choice make_choice(const std::vector<std::size_t>& columns,
                                                const std::string& path) const;
     void check_matches();

@@ -142,7 +142,7 @@ std::expected<std::string, Remark> FieldReader::read_date(const sheets::Cell& ce
             has_only_digits(clean)
                 ? "is a number and not a date. Format the column as dates, or write YYYY-MM-DD."
                 : "must be a date with a day, a month and a year. Write it as YYYY-MM-DD.")};
-    if (date->iso.empty())
+    if (!date->exists)
         return std::unexpected{make_remark(
             "no_such_day", "is a day that does not exist. Check the month and the day.")};
     check_date(*date, warnings);
@@ -181,6 +181,9 @@ std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& 
             "not_a_whole_number", "must be a whole number, but the spreadsheet has made a date or "
                                   "a time of it. Format the column as numbers.")};
     auto number = cell.type == CellType::number ? std::string{cell.value} : numbers_.read(clean);
+    if (!number && has_exponent(clean))
+        return std::unexpected{make_remark(
+            "not_a_whole_number", "has an exponent, and may be rounded. Write all its digits.")};
     if (!number || number->contains('.'))
         return std::unexpected{
             make_remark("not_a_whole_number", "must be " + field_.describe() + '.')};
@@ -198,6 +201,8 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
     else if (text::looks_garbled(clean))
         warn("garbled", "looks garbled, as if a program had read it in a wrong encoding. Import "
                         "the original file, or correct the letters.");
+    if (has_hidden_character(clean, is_id_) && !is_prose_)
+        warn("hidden_character", "has a tab or another invisible character inside. Type it again.");
     if (is_placeholder(clean)) warn("placeholder", "seems to stand for a missing value.");
     // The number of a day since 1900 has five digits.
     const bool is_grade = field_.steps.back() == "grade";

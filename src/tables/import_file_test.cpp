@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "contract/disclosure.hpp"
+#include "sheets/sheet_fixture.hpp"
 
 namespace tables {
 
@@ -111,10 +112,13 @@ TEST(ImportColumns, ask_for_a_missing_or_doubled_column) {
 TEST(ImportColumns, join_the_parts_of_a_name) {
     for (const char* text : {"id,Last name,First name,department\nP1,Berg,Ann,Art",
                              "id,Name,Surname,department\nP1,Ann,Berg,Art",
+                             "id,Name (required),Surname,department\nP1,Ann,Berg,Art",
+                             "id,Name (father),First name,Last name,department\nP1,Bo,Ann,Berg,Art",
                              "id,Name,Vorname,department\nP1,Berg,Ann,Art",
                              "id,Name,Surname,department\nP1,Ann Berg,Berg,Art"})
         EXPECT_THAT(read(text), ElementsAre("P1|Ann Berg|Art")) << text;
     const std::string mixed = "id,Name,Surname,department\nP1,Ann Berg,Berg,Art\nP2,Bo,Lee,Art";
+    EXPECT_THAT(read("id,Name,Surname,department\nP1,Ann Berg,Lee,Art"), ElementsAre("?join"));
     EXPECT_THAT(read(mixed), ElementsAre("?join"));
     EXPECT_THAT(read(mixed, {.joins = {"#2=name"}}), ElementsAre("P1|Ann Berg|Art", "P2|Bo|Art"));
     EXPECT_THAT(read("id,a,b,department\nP1,Ann,Berg,Art\nP2,Bo,,Art", {.joins = {"b+a=name"}}),
@@ -187,6 +191,24 @@ TEST(ImportFile, asks_for_an_encoding_unless_the_letters_are_western) {
     EXPECT_EQ(western.questions().at(0).proposal, "Windows-1252");
 }
 
+TEST(ImportFile, proposes_the_only_sheet_that_fits_and_otherwise_asks) {
+    const auto sheet = [](const std::vector<Lines>& rows) {
+        std::string xml;
+        for (const auto& row : rows) {
+            xml += "<row>";
+            for (const auto& cell : row) xml += "<c t='inlineStr'><is><t>" + cell + "</t></is></c>";
+            xml += "</row>";
+        }
+        return "<sheetData>" + xml + "</sheetData>";
+    };
+    const auto notes = sheet({{"Read this first"}});
+    const auto pupils = sheet({{"Pupils"}, {"id", "name", "department"}, {"P1", "Ann", "Art"}});
+    EXPECT_THAT(read(sheets::make_xlsx({{notes, pupils}})), ElementsAre(kAnn));
+    const auto two = sheets::make_xlsx({{notes, pupils, pupils}});
+    EXPECT_THAT(read(two), ElementsAre("?sheet"));
+    EXPECT_THAT(read(two, {.sheet = "C"}), ElementsAre(kAnn));
+}
+
 TEST(DateColumn, reads_local_spellings) {
     for (const char* cell : {"2004-02-29 ",
                              "29.02.2004",
@@ -238,7 +260,9 @@ TEST(DateColumn, lets_the_whole_column_decide_or_asks) {
     for (const auto& cells : std::vector<Lines>{{"03/04/2004", "2004-04-13"},
                                                 {"03/04/2004", "13.04.2004"},
                                                 {"03/04/2004", "13/04/2004", "04/13/2004"},
-                                                {"13/04/05"}})
+                                                {"13/04/05"},
+                                                {"31/04/05"},
+                                                {"13/04/05", "32/04/05"}})
         EXPECT_THAT(read_column("born", cells), ElementsAre("?date_order")) << cells.back();
     EXPECT_THAT(read_column("born", {"03/04/2004", "13/04/2004"}, {.date_order = "mdy"}),
                 ElementsAre("2004-03-04", "!no_such_day"));
@@ -249,7 +273,7 @@ TEST(DateColumn, lets_the_whole_column_decide_or_asks) {
 
 TEST(NumberColumn, reads_local_spellings_and_asks_about_ambiguous_ones) {
     for (const char* cell : {"1200 ", "1200.0", "1200,00", "1.200,00", "1,200.00", "1\u202f200",
-                             "1’200", "+01200", "١٢٠٠", "１２００"})
+                             "1’200", "+01200", "1.200E+03", "١٢٠٠", "１２００"})
         EXPECT_THAT(read_column("seats", {cell}), ElementsAre("1200")) << cell;
     for (const char* cell : {"12.5", "0,500", "1 20", "1.2E+03", "10²", "12 seats", "1,2,3"})
         EXPECT_THAT(read_column("seats", {cell}), ElementsAre("!not_a_whole_number")) << cell;
@@ -273,6 +297,7 @@ TEST(FieldReader, notices_what_a_spreadsheet_has_done_to_ids_and_grades) {
                         {"1001.0", "1001.0 ~decimal_id"},
                         {"20,241,001", "20,241,001 ~decimal_id"},
                         {"2024001234567890000", "2024001234567890000 ~rounded_id"},
+                        {"P\u200b1", "P\u200b1 ~hidden_character"},
                         {"Mar-01", "Mar-01 ~became_date"}});
     for (const char* id :
          {"1E5", "007", "2024001234567890123", "MAR-10", "6.001", "18.01", "CS 101"})
@@ -295,7 +320,9 @@ TEST(FieldReader, warns_of_damaged_and_rare_texts) {
     for (const char* name : {"JOÃO", "Þórður", "VÍŠEK", "Ілля", "Nguyễn", "l’école d’été", "山田",
                              "Åsa Öberg", "Määttä", "What is Life?"})
         EXPECT_THAT(read_column("name", {name}), ElementsAre(name));
-    expect_cells("name", {{"NULL", "NULL ~placeholder"}, {"#N/A", "!error_value"}});
+    expect_cells("name", {{"A\tB", "A\tB ~hidden_character"},
+                          {"NULL", "NULL ~placeholder"},
+                          {"#N/A", "!error_value"}});
     Lines departments(10, "History");
     departments.insert(departments.end(), {"Histroy", "Physics"});
     const auto lines = read_column("department", departments);

@@ -142,7 +142,10 @@ std::optional<LocalDate> make_local_date(const DateParts& parts, DateOrder order
         return std::nullopt;
     LocalDate date{{}, std::stoi(year), year.size() == 2, parts.is_instant};
     if (date.has_short_year) date.year = last_year - (last_year - date.year) % 100;
-    if ((std::chrono::year{date.year} / std::stoi(month) / std::stoi(day)).ok())
+    const auto calendar_date = std::chrono::year{date.year} / std::stoi(month) / std::stoi(day);
+    date.exists = calendar_date.ok();
+    // 31/04/05 is more likely a mistake than a proof that the year comes first.
+    if (calendar_date.month().ok() && calendar_date.day().ok())
         date.iso = fmt::format("{:04}-{:0>2}-{:0>2}", date.year, month, day);
     return date;
 }
@@ -165,6 +168,7 @@ void DateColumn::add(std::string_view cell) {
         dates[i] = write_iso_date(*parts, kDateOrders[i], settings_.last_year);
     if (std::ranges::all_of(dates, &std::string::empty)) return;
     auto& style = styles_[parts->separator];
+    if (parts->numbers.back().size() == 2) style.has_short_year = true;
     for (std::size_t i = 0; i < 3; ++i) {
         style.fits_all[i] = style.fits_all[i] && !dates[i].empty();
         style.fits_any[i] = style.fits_any[i] || !dates[i].empty();
@@ -180,7 +184,9 @@ std::vector<DateOrder> DateColumn::list_orders(const Style& style) const {
     if (settings_.chosen) return {*settings_.chosen};
     if (settings_.hinted && style.fits_all[static_cast<std::size_t>(*settings_.hinted)])
         return {*settings_.hinted};
-    const bool is_contradictory = std::ranges::count(style.fits_all, true) == 0;
+    // One mistyped day, as in 32/04/05, must not turn all other days into years.
+    const auto [dmy, mdy, ymd] = style.fits_all;
+    const bool is_contradictory = !dmy && !mdy && (!ymd || style.has_short_year);
     std::vector<DateOrder> orders;
     for (std::size_t i = 0; i < 3; ++i)
         if (is_contradictory ? style.fits_any[i] : style.fits_all[i])

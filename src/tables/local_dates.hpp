@@ -17,11 +17,12 @@ enum class DateOrder : std::uint8_t { dmy, mdy, ymd };
 inline constexpr std::array<std::string_view, 3> kDateOrderNames{"dmy", "mdy", "ymd"};
 
 struct LocalDate {
-    std::string iso;  // YYYY-MM-DD; empty if the day does not exist
+    std::string iso;  // YYYY-MM-DD; empty if no month has such a day, or no year such a month
     int year = 0;
     bool has_short_year = false;
     /// It has a time of day and a time zone, so it may be the day before or after in another zone.
     bool is_instant = false;
+    bool exists = false;  // false also for 31 April
 };
 
 /// The dates of one column.  `add` must see all its texts before the other functions are called.
@@ -49,6 +50,7 @@ class DateColumn {
     struct Style {
         std::array<bool, 3> fits_all{true, true, true};  // by order
         std::array<bool, 3> fits_any{};
+        bool has_short_year = false;
         /// For each order, cells that it and the next order read as different dates.
         std::array<std::vector<std::string>, 3> ambiguous;
     };

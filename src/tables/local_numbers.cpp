@@ -33,8 +33,23 @@ std::optional<std::string> remove_group_separators(std::string_view whole, char 
     return digits;
 }
 
+/// Makes 120 of 1.20E+02.  Leaves 1.2E+02 as it is, because that may be 123.
+std::string apply_exponent(std::string number) {
+    const auto e = number.find_first_of("eE");
+    const auto mark = number.find_first_of(".,");
+    if (e == std::string::npos || mark > e || mark != (number.starts_with('-') ? 2 : 1))
+        return number;
+    const auto exponent = number.substr(e + (number[e + 1] == '+' ? 2 : 1));
+    if (exponent.empty() || exponent.size() > 3 ||
+        exponent.find_first_not_of(kNumberDigits) != std::string::npos)
+        return number;
+    const auto end = mark + 1 + std::stoul(exponent);  // of the whole part
+    if (end > e || number.find_first_not_of('0', end) != e) return number;
+    return number.erase(end).erase(mark, 1);
+}
+
 std::optional<std::string> read_local_number(std::string_view cell, DecimalMark decimal_mark) {
-    const auto ascii = text::to_ascii_numerals(cell);
+    const auto ascii = apply_exponent(text::to_ascii_numerals(cell));
     std::string_view rest = ascii;
     const bool is_negative = rest.starts_with('-');
     if (is_negative || rest.starts_with('+')) rest.remove_prefix(1);

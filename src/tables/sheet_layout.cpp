@@ -71,7 +71,7 @@ bool is_column_hint(const std::string& cell) {
 }
 
 bool is_ruler_cell(const std::string& cell) {
-    return cell.size() > 2 && cell.find_first_not_of("-=_") == std::string::npos;
+    return cell.size() > 2 && cell.find_first_not_of("-=_`") == std::string::npos;
 }
 
 }  // namespace
@@ -140,8 +140,8 @@ void SheetLayout::classify(std::size_t index) {
         return skip(row, "repeated_header", "repeats the names of the columns");
     const bool repeats_title =
         header_index_ > 0 && lacks_required_cell(row) && cells == list_filled_cells(sheet_.rows[0]);
-    const bool has_hints =
-        body_.empty() && cells.size() > 1 && std::ranges::all_of(cells, is_column_hint);
+    const bool has_hints = body_.empty() && (cells.size() > 1 || lacks_required_cell(row)) &&
+                           std::ranges::all_of(cells, is_column_hint);
     if (repeats_title || has_hints || std::ranges::all_of(cells, is_ruler_cell))
         return skip(row, "title_row", "belongs to a heading");
     const auto is_figure = [](const std::string& cell) {
