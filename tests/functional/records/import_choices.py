@@ -30,3 +30,9 @@ assert "--decimal-mark comma: 1.000 = 1000" in courses.run("--yes", code=2).stde
 courses.expect("--decimal-mark", "comma", new=1)
 assert node.cli("export", "courses", "--columns", "capacity").split() == ["capacity", "1000"]
 assert "no rows" in courses.write("id,name,department").run("--yes").stdout
+
+# A key that is stored with a space stays reachable, and a new one loses its space.
+stored = {"action": "add_course", "course": {"id": "C2 ", "name": "Clay", "department": "Art"}}
+node.cli("submit", "--verbatim", json.dumps(stored))
+courses.write("id,name,department", '"C2 ",Clay,Art', '"C3 ",Wood,Art').expect(new=1, unchanged=1)
+assert list(node.records("courses")) == ["C1", "C2 ", "C3"]
