@@ -36,7 +36,7 @@ jot_module(node               USES base jose ledger chain wire private_data engi
                               contract disk chain_store log http
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(client             USES base jose oisc wire text contract ledger chain lang workbench api store wallet log http node)
-jot_module(tables             USES base jose text csv sheets contract ledger store read_model wallet log http node client)
+jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client)
 jot_module(backup             USES base chain chain_store store wallet log node client)
 jot_module(certificates       USES base jose text api store wallet client LINKS jot_built_in)
 jot_module(setup              USES base jose ledger chain api store miner wallet http node client)

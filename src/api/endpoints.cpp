@@ -136,6 +136,9 @@ Outcome ask_worker(const NodeRequest&) {
     return request;
 }
 
+Outcome check_import(const NodeRequest& request) { return TableRequest{request.path.at("action")}; }
+Outcome write_workbook(const NodeRequest&) { return TableRequest{}; }
+
 Outcome get_health(const NodeRequest& request) { return health_response(request.info); }
 
 Outcome get_readiness(const NodeRequest& request) {
@@ -303,6 +306,11 @@ constexpr std::array kEndpoints{
              "Returns a transaction and its status."},
     Endpoint{"POST", "/v1/dry-run", ask_worker<WorkerRequest::dry_run>, anyone,
              "Says what a transaction would change.", "application/json"},
+    Endpoint{"POST", "/v1/import/{action}", check_import, signed_in,
+             "Reads a spreadsheet, and says what its rows would change.",
+             "application/octet-stream"},
+    Endpoint{"POST", "/v1/workbook", write_workbook, signed_in, "Returns rows as an .xlsx file.",
+             "application/json"},
     Endpoint{"GET", "/v1/attention", ask_worker<WorkerRequest::attention>, anyone,
              "Lists waiting and refused transactions, open changes and requests to join."},
     Endpoint{"GET", "/v1/join-requests", ask_worker<WorkerRequest::list_join_requests>, anyone,

@@ -26,8 +26,7 @@ std::expected<SealedAction, std::string> SealedAction::seal(const contract::Sche
         contract::seal(schema.document(), plain, wallet::random_bytes, sealed.disclosures);
     if (!action) return std::unexpected{std::string{RefusedError{action.error()}.what()}};
     sealed.action = std::move(*action);
-    if (!ActionBatch{}.add(sealed))
-        return std::unexpected{"The row is too long for a transaction. Shorten its values."};
+    if (!ActionBatch{}.add(sealed)) return std::unexpected{kRowTooLong};
     return sealed;
 }
 

@@ -12,6 +12,9 @@
 
 namespace tables {
 
+inline constexpr const char* kRowTooLong =
+    "The row is too long for a transaction. Shorten its values.";
+
 /// An action whose private values are replaced by digests.
 struct SealedAction {
     base::Json action;

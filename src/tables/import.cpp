@@ -123,18 +123,26 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     }
     recognise_sent_rows(valid);
     refuse_duplicates(&ImportRow::record);
-    refuse_outdated_rows(runner);
+    refuse_outdated_rows(runner, signer == nullptr);
     for (const auto& name : collections) warn_of_similar_keys(url_, name, valid);
 }
 
-void Import::refuse_outdated_rows(DryRunner& runner) {
+void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
     for (auto* row : select_rows(&ImportRow::is_unsaved)) {
         if (row->restores_erased && !settings_.restores_erased)
             row->refuse({"restores_erased",
                          "The row would bring back a value that was erased. Remove the row, or "
                          "pass --restore-erased if the erasure was a mistake."});
-        if (!row->restores_erased && !settings_.allows_revert && !row->record.empty())
+        if (row->restores_erased || settings_.allows_revert || row->record.empty()) continue;
+        try {
             refuse_reverting_row(runner, columns_.fields(), *row);
+        } catch (const RefusedError& no_history) {
+            // The user of the page cannot choose another node, but can allow such rows.
+            if (!is_preview) throw;
+            if (row->is_unsaved())
+                row->refuse(
+                    {"may_revert", no_history.what(), Json::object({{"record", row->record}})});
+        }
     }
 }
 

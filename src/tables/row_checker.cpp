@@ -53,6 +53,7 @@ RowList RowChecker::try_action(const RowList& rows, const std::string& name) {
         if (const auto& why = effects[i].refusal) {
             row.set_status(RowStatus::faulty,
                            row.note.empty() ? *why : row.note + " (" + name + ": " + *why + ')');
+            if (*why == kRowTooLong) row.refuse({"too_long", *why});
             refused.push_back(&row);
         } else {
             classify(row, effects[i]);

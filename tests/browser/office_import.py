@@ -14,32 +14,11 @@ page = ImportPage(Browser(), node)
 
 
 def test_shared_cases():
-    modules = "".join(f"export * from './src/{name}';"
-                      for name in ("import/csv", "import/columns", "forms/schema", "records/export"))
+    modules = "".join(f"export * from './src/{name}';" for name in ("forms/schema", "records/export"))
     page.run(subprocess.check_output(["esbuild", "--bundle", "--global-name=tested"], input=modules, text=True,
                                      cwd=TESTS.parent / "web"))
-    for case in CASES["read"] + CASES["refuse"]:
-        content = list(bytes.fromhex(case["hex"]) if "hex" in case else case["text"].encode())
-        table = page.run(f"tested.readTable(new Blob([new Uint8Array({content})])).catch((error) => error.message)")
-        if "error" in case:
-            assert case["error"].replace("a text", "a CSV file") in table, (case, table)
-        else:
-            assert table | {"rows": {str(row["number"]): row["cells"] for row in table["rows"]}} == case["table"], table
     for case in CASES["write"]:
         assert page.run(f"tested.writeCell({json.dumps(case['cell'])})") == case["text"], case
-    target = {"name": "register_student", "params": node.get("/v1/functions/register_student")["params"]}
-
-    def match(header):
-        return f"tested.Columns.match(...{json.dumps([target, {'header': header, 'rows': []}])})"
-    for case in CASES["cells"]:
-        cells = {"id": "S1", "name": "Ann", "department": "Law", case["field"]: case["cell"]}
-        row = page.run(f"{match(list(cells))}.read({json.dumps(list(cells.values()))})")
-        for kind in "fault", "warning":
-            text = row.get(kind, {}).get("text", "").replace("year-month-day", "YYYY-MM-DD")
-            assert case[kind] in text if kind in case else not text, (case, row)
-        assert "fault" in case or row["action"]["student"][case["field"]] == case["value"], (case, row)
-    for case in CASES["columns"]:
-        assert page.run(f"{match([case['column']])}.matches[0]?.steps.at(-1) ?? ''") == case["field"], case
     for case in CASES["date_fields"]:
         assert page.run(f"tested.isDate(...{json.dumps([case['field'], case['schema']])})") == case["is_date"], case
 
@@ -132,10 +111,10 @@ def test_columns():
     page.fill("What should each row do?", "add_course")
     assert "course.id,course.name" in page.download("Save an example").read_text()
     page.drop("workbook", "PK\3\4\0")
-    page.see("This is not a CSV file.")
-    page.drop("courses", "Code;Name;Department;Capacity", "C1;Art;Art;3", "C2;Law;Law;many")
+    page.see("damaged", "[role=alert]")
+    page.drop("courses", "Shelf;Name;Department;Capacity", "C1;Art;Art;3", "C2;Law;Law;many")
     page.see("No column is assigned to ID yet.")
-    page.fill("Code becomes", "ID")
+    page.fill("Shelf becomes", "ID")
     page.click("Check the rows")
     page.see("Capacity must be a whole number")
     page.save(1)

@@ -62,7 +62,7 @@ class ApiDescription:
         content = self.find_response(key, status, what).get("content")
         media_type = (content_type or "").partition(";")[0]
         assert media_type in content if content else not body, f"{what} has the wrong content: {media_type}"
-        if content and media_type.endswith("json") and method != "HEAD":
+        if content and media_type.endswith(("/json", "+json")) and method != "HEAD":
             value = json.loads(body)
             self.check_value(content[media_type]["schema"], value, what)
             if status >= 400:

@@ -5,6 +5,7 @@ import json
 import re
 
 from harness import TESTS, api_description, course, fetch, fetch_torrent, student, wait_for
+from previews import request_preview
 from signin import Wallet, call, create_network_with
 
 alice = Wallet("alice")
@@ -48,13 +49,16 @@ join_code = post("/v1/join-requests", Wallet("bob").wallet_token(aud=node.networ
 node.get(f"/v1/attention?wallet={alice.id}")
 post("/v1/join-requests/decline", {"codes": [join_code]}, node.api_key())
 post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
+assert request_preview(node, alice.log_in(node), "add_course", "id,name,department\nC9,Art,Art", check=True).rows
+assert fetch(node.api + "/v1/workbook", b'{"name":"a","rows":[["id"]]}',
+             {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[0] == 200
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")
 assert post("/v1/keys", {"texts": ["s001"]})["keys"][0]["key"] == "S001"
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
-            "script": "main.js", "document": "OPERATIONS.md",
+            "script": "main.js", "action": "add_course", "document": "OPERATIONS.md",
             "key": "S001", "transaction": transaction, "wallet": alice.id}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")

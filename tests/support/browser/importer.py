@@ -24,12 +24,15 @@ class ImportPage(Page):
             self.call("Input.dispatchDragEvent", type=kind, x=point["x"], y=point["y"],
                       data={"items": [], "files": [str(file)], "dragOperationsMask": 1})
 
-    def check(self, action, *lines):
-        file = FOLDER / f"{action}.csv"
-        file.write_text("\n".join(lines))
+    def read(self, action, file):
         self.go("#changes")
         self.go(f"#import/{action}")
         self.choose_file(file)
+
+    def check(self, action, *lines):
+        file = FOLDER / f"{action}.csv"
+        file.write_text("\n".join(lines))
+        self.read(action, file)
         self.click("Check the rows")
 
     def save(self, count):

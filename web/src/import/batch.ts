@@ -1,30 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 // The limits of one transaction and of one request (docs/SPEC.md, sections 4 and 11).
+import {Sealer} from "jotchain";
 import {toBytes} from "jotchain/encoding";
-import type {Action} from "jotchain/types";
+import type {Action, Schema} from "jotchain/types";
 
 export const ACTIONS_MAX = 64;
 const TOKEN_BYTES_MAX = 65_536;
 const BODY_BYTES_MAX = 131_072;
-const EMPTY_TOKEN_BYTES = {min: 600, max: 1280};
+const EMPTY_TOKEN_BYTES_MAX = 1280;
 const GAS_PER_BYTE = 8;
 
 /** What an action adds to a transaction. */
 export type Cost = {tokenBytes: number; disclosureBytes: number; gas: number};
 
-export const measure = (sealed: Action, disclosures: string[]): Cost => ({
-  tokenBytes: (toBytes(JSON.stringify(sealed)).length + 1) * 4 / 3,
-  disclosureBytes: disclosures.join("~").length + 1,
-  gas: 0,
-});
-
-/** A dry run charges each action for a token of its own. */
-export const withGas = (cost: Cost, dryRunGas: number): Cost =>
-  ({...cost, gas: dryRunGas - GAS_PER_BYTE * EMPTY_TOKEN_BYTES.min});
+/** `gas` is that of the dry run, without the gas for the bytes of the token. */
+export async function measure(schema: Schema, {action, ...plain}: Action, gas = 0): Promise<Cost> {
+  const sealer = new Sealer();
+  const sealed = {action, ...await sealer.seal(schema, plain)};
+  const tokenBytes = (toBytes(JSON.stringify(sealed)).length + 1) * 4 / 3;
+  const disclosureBytes = sealer.disclosures.join("~").length + 1;
+  return {tokenBytes, disclosureBytes, gas: gas + GAS_PER_BYTE * tokenBytes};
+}
 
 /** Returns how many of the first actions fit into a transaction. */
 export function countFitting(costs: Cost[], gasMax = Infinity) {
-  let tokenBytes = EMPTY_TOKEN_BYTES.max;
+  let tokenBytes = EMPTY_TOKEN_BYTES_MAX;
   let disclosureBytes = 0;
   let gas = GAS_PER_BYTE * tokenBytes;
   for (const [index, cost] of costs.entries()) {

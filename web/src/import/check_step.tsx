@@ -6,9 +6,12 @@ import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {downloadResult} from "./downloads";
 import type {Job} from "./job";
+import {isOpen} from "./preview";
 import {Progress, Stopped} from "./progress";
+import {FileNotes, OpenQuestions, Questions} from "./questions";
 import {type Row, isChange} from "./row";
 import {RowTable} from "./row_table";
+import type {Asked} from "./source";
 
 type Props = {job: Job; onBack: () => void};
 
@@ -22,7 +25,7 @@ function CorrectionsNote({job}: {job: Job}) {
   const overwrites = included.length > 0;
   const rows = overwrites ? included : job.rows.value.filter(isOmittedCorrection);
   if (rows.length === 0) return null;
-  const button = <Button onClick={() => rows.forEach((row) => job.setLeftOut(row, overwrites))}>
+  const button = <Button onClick={() => job.setLeftOut(rows, overwrites)}>
     {overwrites ? t.import.keepExisting : t.import.overwriteExisting}
   </Button>;
   if (!overwrites) return <Note kind="lock" title={t.import.keepsExisting} buttons={button}/>;
@@ -57,7 +60,8 @@ function Lists({job}: {job: Job}) {
   const lists = LISTS.map(({name, counts, keeps}) =>
     ({name, counts, rows: job.rows.value.filter((row) => counts(row) || keeps?.(row))}))
     .filter(({rows}) => rows.length > 0);
-  const [chosen, setChosen] = useState(lists[0].name);
+  const [chosen, setChosen] = useState(lists.at(0)?.name);
+  if (lists.length === 0) return null;
   const shown = lists.find(({name}) => name === chosen) ?? lists[0];
   return <>
     <div class="segments">{lists.map(({name, rows, counts}) =>
@@ -72,8 +76,8 @@ function Lists({job}: {job: Job}) {
 }
 
 function Permissions({job}: {job: Job}) {
-  const risks = new Set(job.rows.value.map(({finding}) => finding.risk?.kind));
-  return <div class="after">{[...risks].map((risk) => risk && <label key={risk} class="tickbox">
+  const risks = new Set([...job.rows.value.flatMap(({risk}) => risk ?? []), ...job.allowed].sort());
+  return <div class="after">{[...risks].map((risk) => <label key={risk} class="tickbox">
     <input type="checkbox" checked={job.allowed.has(risk)}
       onChange={({currentTarget}) => job.setAllowed(risk, currentTarget.checked)}/>
     {t.import.allow[risk]}
@@ -85,11 +89,12 @@ function Buttons({job, onBack}: Props) {
   const corrections = job.rows.value.filter(isCorrection).length;
   return <div class="buttons after">
     {ready === 0 ? <Button onClick={() => downloadResult(job)}>{t.import.receipt}</Button>
-      : <button class="main" aria-disabled={job.openEdits.value > 0} onClick={() => job.send()}>
+      : <button class="main" aria-disabled={!job.canSend} onClick={() => job.send()}>
         {t.import.save(formatNumber(ready))}
         {corrections > 0 && ` ${t.import.andOverwrite(formatNumber(corrections))}`}
       </button>}
     <Button onClick={onBack}>{t.common.back}</Button>
+    {job.openEdits.value > 0 && <span class="under">{t.import.checksAgain}</span>}
   </div>;
 }
 
@@ -97,15 +102,23 @@ export function CheckStep({job, onBack}: Props) {
   const rows = job.rows.value;
   const phase = job.phase.value;
   useLeaveWarning(rows.some((row) => row.isEdited && isChange(row)) && t.import.leaveEdited);
+  // The user has seen these in the step before.
+  const [seen] = useState(() => new Set(job.source.questions.value.map(({option}) => option)));
   if (job.error.value) return <Stopped job={job}/>;
+  const isNew = (question: Asked) =>
+    !seen.has(question.option) || (isOpen(question) && question.answer === undefined);
   return <section>
+    <Questions source={job.source} shows={isNew} onAnswer={() => job.checkAgain()}/>
     <div role="status">
+      <OpenQuestions source={job.source}/>
       {phase === "waiting" && <Note kind="lock" title={t.import.waitsForPending}/>}
-      {phase === "checked" && <><CorrectionsNote job={job}/><Summary rows={rows}/></>}
+      {phase === "checked" && <>
+        <FileNotes source={job.source}/><CorrectionsNote job={job}/><Summary rows={rows}/>
+      </>}
     </div>
     {phase === "checked"
       ? <><Lists job={job}/><Permissions job={job}/><Buttons job={job} onBack={onBack}/></>
-      : <Progress done={job.checkedRows.value} all={job.source.rows.length}
+      : <Progress done={job.checkedRows.value} all={job.source.layout.value!.rows}
           describe={t.import.checked}>
           <p class="after"><Button onClick={onBack}>{t.common.cancel}</Button></p>
         </Progress>}

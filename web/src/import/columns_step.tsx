@@ -1,23 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
-import type {Columns} from "./columns";
-import type {Source} from "./job";
+import {isOpen} from "./preview";
+import {FileNotes, OpenQuestions, Questions, nameColumn} from "./questions";
+import {describeFailure} from "./remarks";
+import type {Source} from "./source";
 
-type ColumnProps = {source: Source; columns: Columns; onChange: (columns: Columns) => void};
+const JOIN = "+";
 
-function Column({source, columns, onChange, index}: ColumnProps & {index: number}) {
-  const name = source.header[index] || t.import.column(index + 1);
-  const field = columns.matches[index];
-  const choose = (option: number) => onChange(columns.assign(index, columns.fields[option]));
+function Column({source, index}: {source: Source; index: number}) {
+  const {example, field: path = ""} = source.layout.value!.columns[index];
+  const name = nameColumn(source, index);
+  const field = source.findField(path);
+  const nameAll = (columns: number[]) => columns.map((one) => nameColumn(source, one)).join(" + ");
+  const joins = source.fields.filter(({isText}) => isText).flatMap((one) => {
+    const columns = source.findColumns(one.path);
+    const joined = columns.includes(index) ? columns : [...columns, index];
+    if (joined.length < 2) return [];
+    return <option value={JOIN + one.path}>{one.label}: {nameAll(joined)}</option>;
+  });
+  function choose(value: string) {
+    const isJoin = value.startsWith(JOIN);
+    source.assign(index, value.slice(isJoin ? 1 : 0), isJoin);
+    source.read();
+  }
   return <tr>
-    <th scope="row"><b>{name}</b></th>
-    <td class="wide"><bdi>{source.rows[0].cells[index]?.slice(0, 80)}</bdi></td>
+    <th scope="row"><b><bdi>{name}</bdi></b></th>
+    <td class="wide"><bdi>{example.slice(0, 80)}</bdi></td>
     <td>
       <select aria-label={t.import.columnBecomes(name)}
-        onChange={({currentTarget}) => choose(currentTarget.selectedIndex)}>
-        {[...columns.fields, undefined].map((one) =>
-          <option selected={one === field}>{one?.label ?? t.import.leaveOut}</option>)}
+        value={(source.findColumns(path).length > 1 ? JOIN : "") + path}
+        onChange={({currentTarget}) => choose(currentTarget.value)}>
+        {source.fields.map((one) => <option value={one.path}>{one.label}</option>)}
+        <option value="">{t.import.leaveOut}</option>
+        {joins.length > 0 && <optgroup label={t.import.join}>{joins}</optgroup>}
       </select>
     </td>
     <td>{field && <span class="pill" data-kind={field.isPrivate ? "good" : "warn"}>
@@ -26,24 +42,69 @@ function Column({source, columns, onChange, index}: ColumnProps & {index: number
   </tr>;
 }
 
-export function ColumnsStep(props: ColumnProps & {onCheck: () => void; onBack: () => void}) {
-  const {source, columns: {fields, matches}, onCheck, onBack} = props;
-  const missing = fields.find((field) => field.isRequired && !matches.includes(field));
-  return <section>
+/** Lets the user overrule what the node has found without asking. */
+function Place({source}: {source: Source}) {
+  const {sheet, sheets, header_row} = source.layout.value!;
+  const isAsked = source.questions.value.some(({option}) => option === "sheet");
+  return <div class="row">
+    {sheets.length > 1 && !isAsked && <div class="field short">
+      <label for="import-sheet">{t.import.sheet}</label>
+      <select id="import-sheet" value={sheet}
+        onChange={({currentTarget}) => (source.chooseSheet(currentTarget.value), source.read())}>
+        {sheets.map((name) => <option value={name}>{name}</option>)}
+      </select>
+    </div>}
+    <div class="field short">
+      <label for="import-header">{t.import.headerRow}</label>
+      <input id="import-header" type="number" min={1} max={1_048_576} value={header_row || ""}
+        onChange={({currentTarget: {valueAsNumber, validity}}) =>
+          (source.chooseHeaderRow(validity.valid && valueAsNumber || 0), source.read())}/>
+    </div>
+  </div>;
+}
+
+function Columns({source}: {source: Source}) {
+  const {columns, format, encoding} = source.layout.value!;
+  if (columns.length === 0) return null;
+  return <>
     <h2>{t.import.whichColumn}</h2>
+    <Place source={source}/>
     <table class="grid">
       <thead><tr>
         <th>{t.import.inFile}</th><th class="wide">{t.import.firstRow}</th>
         <th>{t.import.becomes}</th><th>{t.import.visibility}</th>
       </tr></thead>
-      <tbody>{source.header.map((_, index) => <Column {...props} index={index}/>)}</tbody>
+      <tbody>{columns.map((_, index) => <Column source={source} index={index}/>)}</tbody>
     </table>
-    <p class="under after">{t.import.publicAdvice} {t.import.encoding(source.encoding)}</p>
+    <p class="under after">
+      {t.import.publicAdvice} {format === "csv" && t.import.encoding(encoding)}
+    </p>
+  </>;
+}
+
+/** It alone follows `isReading`, so the controls keep the user's choice until the node answers. */
+function CheckButton({source, onCheck}: {source: Source; onCheck: () => void}) {
+  const isBlocked = !!source.error.value || source.layout.value!.questions.some(isOpen);
+  return <Button class="main" disabled={isBlocked || source.isReading.value} onClick={onCheck}>
+    {t.import.check}
+  </Button>;
+}
+
+type Props = {source: Source; onCheck: () => void; onBack: () => void};
+
+export function ColumnsStep({source, onCheck, onBack}: Props) {
+  const retry = <Button onClick={() => source.read()}>{t.common.retry}</Button>;
+  return <section>
+    <FileNotes source={source}/>
+    <Questions source={source} onAnswer={() => source.read()}/>
+    <Columns source={source}/>
     <div role="status" class="after">
-      {missing && <Note kind="warn" title={t.import.noColumn(missing.label)}/>}
+      {source.error.value
+        ? <Note kind="bad" title={describeFailure(source.error.value)} buttons={retry}/>
+        : <OpenQuestions source={source}/>}
     </div>
     <div class="buttons after">
-      <Button class="main" disabled={!!missing} onClick={onCheck}>{t.import.check}</Button>
+      <CheckButton source={source} onCheck={onCheck}/>
       <Button onClick={onBack}>{t.common.back}</Button>
     </div>
   </section>;

@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction} from "jotchain/types";
 import {downloadCsv} from "../records/export";
-import {asText} from "./comparison";
 import {listFields} from "./field";
 import type {Job} from "./job";
-import {type Row, isUnsaved, recordOf} from "./row";
+import {type Row, asText, isUnsaved} from "./row";
 
 const RESULT_COLUMNS = ["row", "result", "message", "record", "transaction", "action", "block"];
 
 function describeResult(row: Row) {
   const {number, status, remark, finding, receipt} = row;
-  const changed = status === "corrected" && finding.differences?.map(({member}) => member);
+  const changed = status === "corrected" && finding.changes?.map(({member}) => member || "value");
   const message = [changed && `changes ${changed.join(", ")}`, remark?.text].filter(Boolean);
-  return [number, isUnsaved(row) ? "unconfirmed" : status, message.join("; "), recordOf(finding),
+  return [number, isUnsaved(row) ? "unconfirmed" : status, message.join("; "), finding.record,
     receipt?.transaction, receipt?.action, receipt?.height].map(asText);
 }
 
 /** The file has the same columns as that of `jotchain import`. */
-export function downloadResult({source: {name, header, separator}, rows}: Job) {
+export function downloadResult({source: {name, layout}, rows}: Job) {
+  const {columns, separator} = layout.value!;
+  const header = columns.map((column) => column.name);
   const lines = rows.value.map((row) => [...describeResult(row), ...row.cells]);
   const stem = name.replace(/\.[^.]*$/, "");
   downloadCsv(`${stem}.result.csv`, [[...RESULT_COLUMNS, ...header], ...lines], separator);
@@ -25,6 +26,6 @@ export function downloadResult({source: {name, header, separator}, rows}: Job) {
 
 export function downloadExample({name, params, examples}: LedgerFunction) {
   const fields = listFields(params);
-  downloadCsv(`${name}.csv`, [fields.map(({steps}) => steps.join(".")),
+  downloadCsv(`${name}.csv`, [fields.map(({path}) => path),
     fields.map((field) => asText(field.getFrom(examples[0])))]);
 }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction} from "jotchain/types";
-import {useRef, useState} from "preact/hooks";
-import {describeError} from "../state/errors";
+import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {findFunction, functions, mayCall} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button, Icon, Note} from "../ui/basics";
-import {readTable} from "./csv";
 import {downloadExample} from "./downloads";
-import type {Source} from "./job";
+import {FILE_MIB_MAX} from "./preview";
+import {describeFailure} from "./remarks";
+import {Source} from "./source";
 
 type Props = {
   target: LedgerFunction;
@@ -20,16 +20,23 @@ export function FileStep({target, onTarget, onRead}: Props) {
   const input = useRef<HTMLInputElement>(null);
   const [refusal, setRefusal] = useState("");
   const [isReading, setReading] = useState(false);
+  const reading = useRef<Source | undefined>(undefined);
+  useLayoutEffect(() => () => reading.current?.stop(), []);
   async function read(file?: File) {
     if (!file || isReading) return;
     input.current!.value = "";  // The user may choose the same file again after correcting it.
     setReading(true);
     try {
-      const table = await readTable(file);
-      if (table.rows.length === 0) throw new Error(t.import.onlyHeader);
-      onRead({...table, name: file.name});
+      if (file.size > FILE_MIB_MAX << 20) throw new Error(t.import.tooLarge(FILE_MIB_MAX));
+      // The node gets the file several times, and the user may save it again meanwhile.
+      const source = new Source(target, file.name, new Blob([await file.arrayBuffer()]));
+      reading.current = source;
+      await source.read();
+      reading.current = undefined;
+      if (source.error.value) throw source.error.value;
+      onRead(source);
     } catch (error) {
-      setRefusal(describeError(error));
+      setRefusal(describeFailure(error));
       setReading(false);
     }
   }
@@ -51,12 +58,13 @@ export function FileStep({target, onTarget, onRead}: Props) {
       <Icon name="import"/>
       <h2>{isReading ? t.common.loading : t.import.drop}</h2>
       <p>{t.import.dropAdvice}</p>
-      <input ref={input} type="file" accept=".csv,.tsv,.txt" hidden
+      <input ref={input} type="file" accept=".csv,.tsv,.txt,.xlsx,.xlsm,.ods" hidden
         onChange={({currentTarget}) => read(currentTarget.files?.[0])}/>
       <div class="row">
         <Button class="main" onClick={() => input.current!.click()}>{t.import.choose}</Button>
         <Button onClick={() => downloadExample(target)}>{t.import.example}</Button>
       </div>
     </div>
+    <p class="under after">{t.import.sentToNode}</p>
   </>;
 }

@@ -8,18 +8,22 @@ import {functions} from "../state/network";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
-import type {Columns} from "./columns";
-import type {Table} from "./csv";
-import {FileCheck} from "./file_check";
 import {Journal} from "./journal";
-import {type Risk, type Row, isUnsaved} from "./row";
+import {type Options, isOpen, requestPreview} from "./preview";
+import {describeRow} from "./remarks";
+import {type Finding, type Risk, type Row, isChange, isUnsaved} from "./row";
 import {Sender, poll} from "./sender";
+import type {Source} from "./source";
 
 const TYPING_PAUSE_MS = 500;
+const RISKS = new Map<string | undefined, Risk>(
+  [["restores_erased", "restore"], ["reverts", "revert"], ["may_revert", "revert"]]);
 
-export type Source = Table & {name: string};
 /** In the phase "waiting", the wallet has pending transactions, which dry runs would not see. */
 type Phase = "checking" | "waiting" | "checked" | "sending" | "saved" | "final";
+
+const isDuplicate = ({fault}: Finding) =>
+  ["same_values", "same_record"].includes(fault?.code ?? "");
 
 /** The import of one file, from its check until its rows are final. */
 export class Job {
@@ -29,21 +33,30 @@ export class Job {
   /** It gets a new list whenever rows have changed. */
   readonly rows = signal<Row[]>([]);
   readonly checkedRows = signal(0);
-  /** The number of the user's edits and choices that the rows do not show yet. */
+  /** The number of the user's edits and choices that the node has not checked yet. */
   readonly openEdits = signal(0);
   readonly lastChange = signal<Change | undefined>(undefined);
   readonly allowed = new Set<Risk>();
 
   #controller = new AbortController();
   #tasks = new TaskQueue();
-  #check!: FileCheck;
+  #journal!: Journal;
   #seq = 0;
   #functions: LedgerFunction[];
-  #outdated = new Set<Row>();
+  #edits = new Map<string, NonNullable<Options["edits"]>[number]>();
   #timer?: number;
 
-  constructor(readonly source: Source, readonly columns: Columns) {
-    this.#functions = [columns.target, ...functions.value];
+  constructor(readonly source: Source) {
+    this.#functions = [source.target, ...functions.value];
+  }
+
+  /** An edit can open a question, for example by removing the date that showed the order. */
+  get hasOpenQuestion() {
+    return this.source.layout.value!.questions.some(isOpen);
+  }
+
+  get canSend() {
+    return this.phase.value === "checked" && this.openEdits.value === 0 && !this.hasOpenQuestion;
   }
 
   /** Gives each row its status, and changes nothing in the ledger. */
@@ -53,16 +66,11 @@ export class Job {
     this.checkedRows.value = 0;
     this.allowed.delete("repeat");  // It would now include the rows that this job has saved.
     this.#run(async () => {
-      const {name, rows} = this.source;
+      const {target, name} = this.source;
       const {signal} = this.#controller;
       this.#seq = await poll(signal, () => this.#readSeqUnlessPending());
-      const journal = await poll(signal, () => Journal.open(this.columns.target.name, name));
-      this.#check = new FileCheck(this.columns, journal, signal);
-      const findings = await this.#check.examine(rows.map(({cells}) => cells),
-        (done) => this.checkedRows.value = done);
-      this.rows.value = findings.map((finding, index) =>
-        ({...this.rows.value[index] ?? rows[index], finding, status: finding.status}));
-      await this.#applyEdits();
+      this.#journal = await poll(signal, () => Journal.open(target.name, name));
+      await this.#askNode();
       this.phase.value = "checked";
     });
   }
@@ -71,27 +79,41 @@ export class Job {
     while (row.cells.length < column) row.cells.push("");
     row.cells[column] = text;
     row.isEdited = true;
-    this.#noteEdit(TYPING_PAUSE_MS, row);
+    this.#edits.set(`${row.number} ${column}`, {row: row.number, column, text});
+    this.checkAgain(TYPING_PAUSE_MS);
   }
 
-  setLeftOut(row: Row, isLeftOut: boolean) {
-    if (isLeftOut && row.remark) row.isEdited = true;
-    row.isLeftOut = isLeftOut;
-    this.#noteEdit(0, row);
+  setLeftOut(rows: Row[], isLeftOut: boolean) {
+    for (const row of rows) {
+      if (isLeftOut && row.remark) row.isEdited = true;
+      row.isLeftOut = isLeftOut;
+    }
+    this.checkAgain();
+    this.#decide(this.rows.value);
   }
 
   setAllowed(risk: Risk, isAllowed: boolean) {
     if (isAllowed) this.allowed.add(risk);
     else this.allowed.delete(risk);
-    this.#noteEdit(0);
+    if (risk !== "repeat") this.checkAgain();
+    this.#decide(this.rows.value);
+  }
+
+  /** A row can make another one a duplicate, so the node checks all of them again. */
+  checkAgain(delayMs = 0) {
+    ++this.openEdits.value;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#run(async () => {
+      if (this.openEdits.value > 0) await this.#askNode();
+    }), delayMs);
   }
 
   /** Saves the new and corrected rows, unless the preview is out of date. */
   send() {
-    if (this.phase.value !== "checked" || this.openEdits.value > 0) return;
+    if (!this.canSend) return;
     this.phase.value = "sending";
     this.#run(async () => {
-      const {journal} = this.#check;
+      const journal = this.#journal;
       await journal.prepare(this.rows.value);
       const sender = new Sender(this.rows.value.filter(isUnsaved), {
         seq: this.#seq, journal, signal: this.#controller.signal, functions: this.#functions,
@@ -122,24 +144,52 @@ export class Job {
     return isPending ? undefined : used + 1;
   }
 
-  #noteEdit(delayMs: number, row?: Row) {
-    if (row) this.#outdated.add(row);
-    ++this.openEdits.value;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#run(() => this.#applyEdits()), delayMs);
+  async #askNode() {
+    const edits = this.openEdits.value;
+    const {target, file} = this.source;
+    const {signal} = this.#controller;
+    const options: Options = {
+      ...this.source.options, check: true, edits: [...this.#edits.values()],
+      left_out: this.rows.value.filter((row) => row.isLeftOut).map((row) => row.number),
+      allow_revert: this.allowed.has("revert"), restore_erased: this.allowed.has("restore"),
+    };
+    const onProgress = (done: number) => this.checkedRows.value = done;
+    const {layout, rows} = await poll(signal,
+      () => requestPreview({action: target.name, file, options, signal, onProgress}));
+    await this.#journal.recognise(rows);
+    this.source.show(layout);
+    if (!this.hasOpenQuestion) this.#decide(this.#merge(rows));
+    this.openEdits.value -= edits;
   }
 
-  async #applyEdits() {
-    const edits = this.openEdits.value;
-    // The dry run of a duplicate may have seen the changes of the first row.
-    const rows = this.rows.value.filter((row) =>
-      !row.isLeftOut && (this.#outdated.has(row) || this.#outdated.has(row.duplicateOf ?? row)));
-    this.#outdated.clear();
-    const findings = rows.length ? await this.#check.examine(rows.map(({cells}) => cells)) : [];
-    rows.forEach((row, index) => row.finding = findings[index]);
-    await this.#check.decide(this.rows.value, this.allowed);
-    this.#showRows();
-    this.openEdits.value -= edits;
+  /** The user may have gone on editing meanwhile. */
+  #merge(findings: Finding[]) {
+    const known = new Map(this.rows.value.map((row) => [row.number, row]));
+    return findings.map((finding) => {
+      const {number, cells, status} = finding;
+      const row = known.get(number) ?? {number, cells, status, finding};
+      if (finding.fault?.code !== "left_out") row.finding = finding;
+      return row;
+    });
+  }
+
+  /** Adds what only the page knows: its journal, and the choices that the node has not seen. */
+  #decide(rows: Row[]) {
+    for (const row of rows) {
+      const {status, fault, warnings, earlierReceipt} = row.finding;
+      const remarks = fault ? [fault] : isChange(row.finding) && warnings;
+      const isSaved = !!earlierReceipt && !isDuplicate(row.finding);
+      row.status = status;
+      row.remark = remarks ? describeRow(remarks, row.finding, this.source) : undefined;
+      row.risk = !isSaved ? RISKS.get(fault?.code) : status === "new" ? "repeat" : undefined;
+      if (isSaved && !(row.risk && this.allowed.has("repeat"))) {
+        row.status = "unchanged";
+        row.remark = row.risk && {text: t.import.savedEarlier};
+      }
+      if (row.isLeftOut) [row.status, row.remark] = ["faulty", {text: t.import.leftOut}];
+      row.receipt = row.status === "unchanged" ? earlierReceipt : undefined;
+    }
+    this.rows.value = [...rows];
   }
 
   #showRows() {
@@ -147,7 +197,7 @@ export class Job {
   }
 
   #showChange(accepted: Accepted) {
-    const title = `${t.navigation.import}: ${labelOf(this.columns.target.name)}`;
+    const title = `${t.navigation.import}: ${labelOf(this.source.target.name)}`;
     this.lastChange.value = track(accepted, {title});
   }
 }

@@ -12,9 +12,10 @@ import {canonicalJson, toBase64url, toBytes} from "jotchain/encoding";
 import {hasStatus} from "jotchain/errors";
 import type {Transaction} from "jotchain/types";
 import {client} from "../state/session";
-import {type Receipt, type Row, isUnsaved} from "./row";
+import {type Finding, type Receipt, type Row, isUnsaved} from "./row";
 
 const STORE = "transactions";
+const ROWS_AT_ONCE = 1000;
 
 /** `rows` has the fingerprint for each action, or "" if the row is forgotten. */
 type Entry = {transaction: string; file: string; rows: string[]};
@@ -81,12 +82,21 @@ export class Journal {
     return toBase64url(new Uint8Array(mac, 0, 16));
   }
 
-  /** Returns the receipt if an earlier import has saved the row. */
-  find(fingerprint: string) {
-    return this.#receipts.get(fingerprint);
+  async #identify(row: Finding) {
+    return row.fingerprint ??= await this.fingerprint(row.given ?? row.action);
   }
 
-  async add(transaction: string, rows: string[]) {
+  /** Gives a receipt to each row that an earlier import has saved. */
+  async recognise(findings: Finding[]) {
+    const rows = this.#applied.length > 0 ? findings.filter(({action}) => action) : [];
+    for (let at = 0; at < rows.length; at += ROWS_AT_ONCE)
+      await Promise.all(rows.slice(at, at + ROWS_AT_ONCE).map((row) => this.#identify(row)));
+    for (const row of rows)
+      if (!row.only_assigns) row.earlierReceipt = this.#receipts.get(row.fingerprint!);
+  }
+
+  async add(transaction: string, findings: Finding[]) {
+    const rows = await Promise.all(findings.map((row) => this.#identify(row)));
     await useStore((store) => store.put({transaction, file: this.#file, rows}));
   }
 

@@ -11,11 +11,11 @@ import {formatNumber, labelOf} from "../texts/format";
 import {Button, Copyable, Empty, Heading, Note, NotFound} from "../ui/basics";
 import {listAdmins} from "../ui/values";
 import {CheckStep} from "./check_step";
-import {Columns} from "./columns";
 import {ColumnsStep} from "./columns_step";
 import {FileStep} from "./file_step";
-import {Job, type Source} from "./job";
+import {Job} from "./job";
 import {SaveStep} from "./save_step";
+import type {Source} from "./source";
 
 const STEP_OF_PHASE = {checking: 2, waiting: 2, checked: 2, sending: 3, saved: 4, final: 4};
 
@@ -35,27 +35,32 @@ function Steps({current}: {current: number}) {
 
 function Import({first}: {first: LedgerFunction}) {
   const [target, setTarget] = useState(first);
-  const [file, setFile] = useState<{source: Source; columns: Columns}>();
+  const [file, setFile] = useState<Source>();
   const [job, setJob] = useState<Job>();
   useLayoutEffect(() => {
     job?.check();
     return () => job?.stop();
   }, [job]);
+  useLayoutEffect(() => () => file?.stop(), [file]);
   const step = job ? STEP_OF_PHASE[job.phase.value] : file ? 1 : 0;
   function restart() {
     setJob(undefined);
     setFile(undefined);
   }
-  const summary = file && [labelOf(target.name), file.source.name,
-    t.import.rows(formatNumber(file.source.rows.length))].join(" · ");
+  function leaveCheck() {
+    setJob(undefined);
+    file!.read();  // The edits of the job no longer count.
+  }
+  const rows = file?.layout.value!.rows ?? 0;
+  const summary = file && [labelOf(target.name), file.name,
+    ...rows > 0 ? [t.import.rows(formatNumber(rows))] : []].join(" · ");
   return <div class="import">
     <Heading title={t.navigation.import} under={summary}/>
     <Steps current={step}/>
-    {!file && <FileStep target={target} onTarget={setTarget}
-      onRead={(source) => setFile({source, columns: Columns.match(target, source)})}/>}
-    {file && !job && <ColumnsStep {...file} onChange={(columns) => setFile({...file, columns})}
-      onBack={restart} onCheck={() => setJob(new Job(file.source, file.columns))}/>}
-    {job && step === 2 && <CheckStep job={job} onBack={() => setJob(undefined)}/>}
+    {!file && <FileStep target={target} onTarget={setTarget} onRead={setFile}/>}
+    {file && !job &&
+      <ColumnsStep source={file} onBack={restart} onCheck={() => setJob(new Job(file))}/>}
+    {job && step === 2 && <CheckStep job={job} onBack={leaveCheck}/>}
     {job && step > 2 && <SaveStep job={job} onRestart={restart}/>}
   </div>;
 }

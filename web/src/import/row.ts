@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Action, RecordName} from "jotchain/types";
 import type {Cost} from "./batch";
-import type {Difference} from "./comparison";
-import type {TableRow} from "./csv";
+import type {CheckedRow, Status} from "./preview";
 
-export type Status = "new" | "corrected" | "unchanged" | "faulty";
 /** A sentence about a row, or about one of its cells. */
 export type Remark = {text: string; column?: number};
 /** `action` is the position of the row in the transaction. */
@@ -12,32 +9,24 @@ export type Receipt = {transaction: string; action: number; height?: number};
 /** What a row does only if the user allows it. */
 export type Risk = "restore" | "revert" | "repeat";
 
-/** What the check has found out about one row, without regard to the other rows. */
-export type Finding = {
-  /** It has private values in plain. */
-  action: Action;
-  status: Status;
-  fault?: Remark;
-  warning?: Remark;
-  risk?: Remark & {kind: Risk};
-  /** An export shows an erased value as an empty cell.  That is a fault only in a changed row. */
-  faultIfChanged?: Remark;
-  /** It is the same for rows with the same values. */
+/** What the node and the journal say about a row. */
+export type Finding = CheckedRow & {
+  /** Only rows that the journal may know or gets have one. */
   fingerprint?: string;
-  record?: RecordName;
-  differences?: Difference[];
-  /** The row only writes its values to a record that has others.  Repeating it is safe. */
-  onlyAssigns?: boolean;
-  cost?: Cost;
   earlierReceipt?: Receipt;
+  /** It is measured when the row is sent. */
+  cost?: Cost;
 };
 
 /** A row of the file, and what becomes of it. */
-export type Row = TableRow & {
+export type Row = {
+  number: number;
+  cells: string[];
+  /** A row that is left out keeps the finding that it had before. */
   finding: Finding;
   status: Status;
   remark?: Remark;
-  duplicateOf?: Row;
+  risk?: Risk;
   isEdited?: boolean;
   isLeftOut?: boolean;
   receipt?: Receipt;
@@ -45,14 +34,5 @@ export type Row = TableRow & {
 
 export const isChange = ({status}: {status: Status}) => status === "new" || status === "corrected";
 export const isUnsaved = (row: Row) => isChange(row) && !row.receipt?.height;
-export const recordOf = ({record}: Finding) => record ? `${record.collection}/${record.key}` : "";
-
-export function groupBy<T>(items: T[], keyOf: (item: T) => string) {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(item);
-  }
-  return groups;
-}
+export const asText = (value: unknown) =>
+  typeof value === "string" ? value : JSON.stringify(value) ?? "";

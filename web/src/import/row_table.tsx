@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+import {findDigests} from "jotchain/disclosures";
 import {useState} from "preact/hooks";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Value} from "../ui/values";
-import {hasLineBreak} from "./cells";
-import {type Difference, isUnreadable} from "./comparison";
 import type {Job} from "./job";
+import type {Difference} from "./preview";
 import {type Row, isChange} from "./row";
 
 const PAGE_ROWS = 10;
@@ -17,20 +17,21 @@ type EditorProps = RowProps &
   {column: number; label: string; isInvalid: boolean; isLeftOut?: boolean};
 
 const MemberChange = ({member, before, after}: Difference) => <p class="hint">
-  {labelOf(member)}:{" "}
-  {isUnreadable(before) ? `(${t.import.notComparable})` : <del><Value value={before}/></del>}{" "}
+  {labelOf(member || "value")}:{" "}
+  {findDigests(before).length > 0 ? `(${t.import.notComparable})`
+    : <del><Value value={before}/></del>}{" "}
   <ins>{after === undefined ? t.import.removed : <Value value={after}/>}</ins>
 </p>;
 
-function Result({row: {number, status, remark, finding, isLeftOut}}: {row: Row}) {
+function Result({row: {number, status, remark, risk, finding, isLeftOut}}: {row: Row}) {
   const isFaulty = status === "faulty";
   const isWarning = isChange({status});
   const kind = isWarning ? "hint warning" : isFaulty && !isLeftOut ? "error" : "hint";
   return <td id={`result-${number}`} class="result">
     {remark ? <p class={kind}>{isWarning && t.import.warning} {remark.text}</p>
       : status !== "corrected" && <span class="pill" data-kind="good">{t.import.is[status]}</span>}
-    {(status === "corrected" || (isFaulty && remark === finding.risk)) &&
-      finding.differences?.map((difference) => <MemberChange {...difference}/>)}
+    {(status === "corrected" || (isFaulty && risk && !isLeftOut)) &&
+      finding.changes?.map((difference) => <MemberChange {...difference}/>)}
   </td>;
 }
 
@@ -49,20 +50,24 @@ function CellEditor({job, row, column, label, isInvalid, isLeftOut}: EditorProps
     onInput: (event: {currentTarget: {value: string}}) =>
       job.edit(row, column, event.currentTarget.value),
   };
-  return hasLineBreak(original) ? <textarea rows={3} {...props}/>
+  return /[\r\n]/.test(original) ? <textarea rows={3} {...props}/>
     : <input size={Math.max(original.length, 3)} {...props}/>;
 }
 
+/** Returns the label of each column that is not left out.  Joined ones keep their own names. */
+const listLabels = ({source}: Job) => source.layout.value!.columns.map(({name, field}) =>
+  source.findColumns(field).length > 1 && name ? name : source.findField(field)?.label);
+
 const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
   <th scope="row" data-name={t.import.row}>{row.number}</th>
-  {job.columns.matches.map((field, column) => field && <td data-name={field.label}>
-    {isEditable ? <CellEditor job={job} row={row} column={column} label={field.label}
+  {listLabels(job).map((label, column) => label && <td data-name={label}>
+    {isEditable ? <CellEditor job={job} row={row} column={column} label={label}
         isInvalid={row.status === "faulty" && row.remark?.column === column}
         isLeftOut={row.isLeftOut}/>
       : <bdi>{row.cells[column]}</bdi>}
   </td>)}
   <Result row={row}/>
-  {canLeaveOut && <td><Button onClick={() => job.setLeftOut(row, !row.isLeftOut)}>
+  {canLeaveOut && <td><Button onClick={() => job.setLeftOut([row], !row.isLeftOut)}>
     {row.isLeftOut ? t.import.include : t.import.leaveOut}
   </Button></td>}
 </tr>;
@@ -76,7 +81,7 @@ export function RowTable({job, rows, ...abilities}: {job: Job; rows: Row[]} & Ab
     <table class={abilities.isEditable ? "stack grid" : "stack"}>
       <thead><tr>
         <th>{t.import.row}</th>
-        {job.columns.matches.map((field) => field && <th>{field.label}</th>)}
+        {listLabels(job).map((label) => label && <th>{label}</th>)}
         <th colSpan={abilities.canLeaveOut ? 2 : 1}>{t.import.result}</th>
       </tr></thead>
       <tbody>{rows.slice(first, end).map((row) =>

@@ -32,9 +32,9 @@ function Saved({job}: {job: Job}) {
     buttons={<Badge state={state}/>}/>;
 }
 
-function linkToRecords({rows, columns}: Job) {
-  const collection = rows.value.find(({finding}) => finding.record)?.finding.record?.collection ??
-    columns.target.collections[0];
+function linkToRecords({rows, source}: Job) {
+  const record = rows.value.find(({finding}) => finding.record)?.finding.record;
+  const collection = record?.split("/")[0] ?? source.target.collections[0];
   if (["students", "courses"].includes(collection)) return linkTo(collection);
   return collection && linkTo("records", collection);
 }

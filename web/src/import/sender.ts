@@ -9,7 +9,7 @@ import {network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
-import {ACTIONS_MAX, countFitting} from "./batch";
+import {ACTIONS_MAX, countFitting, measure} from "./batch";
 import {type Journal, findTransaction} from "./journal";
 import type {Row} from "./row";
 
@@ -26,7 +26,7 @@ type Settings = {
    * the node refuses to continue after a transaction that the check has not seen.
    */
   seq: number;
-  /** The versions for which the user saw which columns become public. */
+  /** The versions for which the user saw which columns become public.  The first is its choice. */
   functions: LedgerFunction[];
   journal: Journal;
   signal: AbortSignal;
@@ -109,10 +109,13 @@ export class Sender {
 
   /** Returns false if the node has forgotten pending transactions, which must be sent first. */
   async #submitNext() {
-    const costs = this.queue.slice(0, ACTIONS_MAX)
+    const {params} = this.settings.functions[0];
+    const costs = await Promise.all(this.queue.slice(0, ACTIONS_MAX)
       .filter((row) => this.#lostSeqs.get(row) === this.#lostSeqs.get(this.queue[0]))
-      .map(({finding}) => finding.cost!);
-    const rows = this.queue.slice(0, countFitting(costs, network.value.params.tx_gas_max));
+      .map(async ({finding}) =>
+        finding.cost ??= await measure(params, finding.action!, finding.gas)));
+    const count = Math.max(1, countFitting(costs, network.value.params.tx_gas_max));
+    const rows = this.queue.slice(0, count);
     try {
       const sent = {accepted: await this.#submit(rows), rows, seq: this.settings.seq++};
       this.#pending.push(sent);
@@ -130,9 +133,9 @@ export class Sender {
 
   async #submit(rows: Row[]): Promise<Accepted> {
     const {seq, signal, journal, functions} = this.settings;
-    const onSigned = (id: string) => journal.add(id, rows.map(({finding}) => finding.fingerprint!));
+    const onSigned = (id: string) => journal.add(id, rows.map(({finding}) => finding));
     try {
-      return await client.submit(rows.map(({finding}) => finding.action),
+      return await client.submit(rows.map(({finding}) => finding.action!),
         {seq, signal, onSigned, functions});
     } catch (error) {
       if (!(error instanceof UnconfirmedError)) throw error;

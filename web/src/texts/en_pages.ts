@@ -3,6 +3,8 @@
 // which adds them to those of en.ts.
 import en from "./en";
 
+type Values = Record<string, string>;
+
 const texts = {
   import: {
     steps: ["File", "Columns", "Check", "Save"],
@@ -14,19 +16,22 @@ const texts = {
     inTerminal: "Your wallet signs in a terminal.",
     inTerminalAdvice: "Import the file there. This command checks the rows and asks only once.",
     whichFunction: "What should each row do?",
-    drop: "Drop a CSV file here",
-    dropAdvice: "The first row should hold the names of the columns.",
+    drop: "Drop a CSV file here, or a workbook",
+    dropAdvice: "A workbook is an .xlsx or .ods file. One row should name the columns.",
+    sentToNode: "Your node reads the whole file, also the columns that you leave out, and keeps nothing.",
+    unreadable: (_code: string, message: string) => message,
+    refusedSize: "The node, or a proxy before it, refuses a file of this size. Split it.",
+    sheet: "Sheet",
+    headerRow: "Header row",
+    join: "Join columns",
+    answerFirst: "Answer the questions above first.",
+    moreNotes: (count: string) => `There are ${count} more such notes.`,
+    checksAgain: "The rows are being checked again.",
+    choices: {dmy: "Day, month, year", mdy: "Month, day, year", ymd: "Year, month, day",
+      point: "Point", comma: "Comma"},
     choose: "Choose a file",
     example: "Save an example",
-    notCsv: "This is not a CSV file. Save it in your spreadsheet program as “CSV UTF-8”.",
-    emptyFile: "The file is empty. Its first row must name the columns.",
-    onlyHeader: "The file has no rows below the names of the columns.",
     tooLarge: (max: number) => `The file is larger than ${max} MiB. Split it.`,
-    tooManyRows: (max: string) => `The file has more than ${max} rows. Split it.`,
-    tooWide: (row: number, max: number) => `Row ${row} has more than ${max} columns. Remove some.`,
-    openQuote: (row: number) => `Row ${row} has a quote that is never closed. Remove or close it.`,
-    textAfterQuote: (row: number) =>
-      `Row ${row} has text after a closing quote. Inside quotes, write each quote twice.`,
     rows: (count: string) => count === "1" ? "1 row" : `${count} rows`,
     whichColumn: "Which column is which?",
     inFile: "In your file",
@@ -40,7 +45,6 @@ const texts = {
     publicAdvice:
       "Anyone with access to the ledger can read public values, and nobody can erase them.",
     encoding: (name: string) => `The file is in ${name}.`,
-    noColumn: (label: string) => `No column is assigned to ${label} yet.`,
     leaveOut: "Leave out",
     include: "Include",
     check: "Check the rows",
@@ -70,22 +74,61 @@ const texts = {
     notComparable: "cannot be compared",
     removed: "is removed",
     list: "a list in JSON, such as [1, 2]",
-    tooManyCells: "The row has more cells than the first row. Correct it in your file.",
-    lineBreak:
-      "A cell has a line break, so it may hold private values of other rows. Look for stray quotes.",
-    rowTooLong: "The row is too long. Shorten its values.",
-    errorValue: (label: string) => `${label} is an error value of a spreadsheet.`,
-    lostLetter: (label: string) => `${label} may have lost a letter.`,
-    misspelt: (label: string, meant: string) =>
-      `No other row has this ${label}. Did you mean ${meant}?`,
-    similarKey: (other: string) =>
-      `This differs from ${other} only in capitalisation, and becomes a second record.`,
-    sameKey: (key: string, row: number) => `${key} is also in row ${row}.`,
-    sameValues: (row: number) => `The same values are also in row ${row}.`,
     leftOut: "You have left this row out.",
-    restores: "This would bring back an erased value.",
-    reverts: "This would undo a correction.",
-    mayRevert: "This may undo a correction. The earlier value cannot be compared.",
+    mustHave: (label: string, limits: string) => `${label} must have ${limits}.`,
+    /** These have the names of the node's codes. */
+    remarks: {
+      sheet: () => "Which sheet do you want to import?",
+      encoding: () => "The file does not say how its letters are encoded. Which spelling is right?",
+      no_column: ({label}: Values) => `No column is assigned to ${label} yet.`,
+      several_columns: ({label}: Values) => `Several columns can mean ${label}. Which one is it?`,
+      several_fields: ({column}: Values) => `What does the column ${column} mean?`,
+      join: ({label}: Values) => `Which columns make up ${label}?`,
+      date_order: ({label}: Values) => `In which order is ${label} written?`,
+      decimal_mark: ({label}: Values) => `Which sign comes before the decimals in ${label}?`,
+      title_row: ({row}: Values) => `Row ${row} looks like a title, and is skipped.`,
+      repeated_header: ({row}: Values) => `Row ${row} repeats the header, and is skipped.`,
+      footer_row: ({row}: Values) => `Row ${row} looks like a total or a footnote, and is skipped.`,
+      no_rows: () => "The file has no rows below the names of the columns.",
+      hidden_column: ({label}: Values) => `${label} comes from a hidden column.`,
+      too_many_cells: ({cells, columns}: Values) =>
+        `The row has ${cells} cells, but the header has ${columns}. Correct it in your file.`,
+      line_break: () =>
+        "A cell has a line break, so it may hold private values of other rows. Look for stray quotes.",
+      summary_row: () => "The row looks like a total.",
+      other_header: ({row}: Values) =>
+        `Row ${row} names the columns in another order. Import the rows from there on separately.`,
+      formula: ({label}: Values) =>
+        `${label} is a formula without its result. Open the file in a spreadsheet program and save it.`,
+      too_long: () => "The row is too long. Shorten its values.",
+      error_value: ({label}: Values) => `${label} is an error value of a spreadsheet.`,
+      shortened_id: ({label}: Values) =>
+        `The spreadsheet has shortened ${label}. Format the column as text, and enter it again.`,
+      same_values: ({row}: Values) => `The same values are also in row ${row}.`,
+      same_record: ({key, row}: Values) => `${key} is also in row ${row}.`,
+      restores_erased: () => "This would bring back an erased value.",
+      reverts: () => "This would undo a correction.",
+      may_revert: () => "This may undo a correction. The earlier value cannot be compared.",
+      lost_letter: ({label}: Values) => `${label} may have lost a letter.`,
+      garbled: ({label}: Values) => `${label} looks garbled by a wrong encoding.`,
+      decimal_id: ({label}: Values) => `${label} has decimals, which a spreadsheet may have added.`,
+      rounded_id: ({label}: Values) => `A spreadsheet may have rounded ${label}.`,
+      lost_zeros: ({label}: Values) => `${label} may have lost its leading zeros.`,
+      became_date: ({label}: Values) => `A spreadsheet may have turned ${label} into a date.`,
+      unlikely_birth: ({label}: Values) => `${label} is unlikely for a birth. Check the year.`,
+      guessed_century: ({label}: Values) => `The year in ${label} has no century, so it is guessed.`,
+      unlikely_date: ({label}: Values) => `${label} is unlikely. Check the year.`,
+      time_zone: ({label}: Values) => `${label} has a time zone, and may be another day in yours.`,
+      swapped_date: ({label}: Values) => `A spreadsheet may have swapped day and month in ${label}.`,
+      placeholder: ({label}: Values) => `${label} seems to stand for a missing value.`,
+      hidden_row: () => "The row is hidden in the sheet.",
+      merged_cell: () => "A value comes from a merged cell above the row.",
+      half_name: ({label}: Values) => `One of the columns of ${label} is empty.`,
+      misspelt: ({label, meant}: Values) => `No other row has this ${label}. Did you mean ${meant}?`,
+      similar_key: ({key, other}: Values) => key.toLowerCase() === other.toLowerCase()
+        ? `This differs from ${other} only in capitalisation, and becomes a second record.`
+        : `This looks like ${other}, but becomes a second record.`,
+    },
     savedEarlier: "An earlier import has saved this row.",
     allow: {
       restore: "Also save rows that bring back erased values",
@@ -143,7 +186,7 @@ const texts = {
         "Sign out under Settings when you leave."],
       correct: ["Correct a record", "Press / and type a name or an ID.",
         "Open the record and choose Correct.", "Save. The history shows your change."],
-      import: ["Import a list", "Save your spreadsheet as CSV, and drop it on Import.",
+      import: ["Import a list", "Drop your .xlsx, .ods or CSV file on Import.",
         "Match the columns, and correct the marked rows.",
         "Confirm. If it is interrupted, import the same file again."],
       cancel: ["Undo an enrolment", "Open the student or the course.",

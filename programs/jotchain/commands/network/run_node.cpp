@@ -20,6 +20,7 @@
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
+#include "tables/table_service.hpp"
 #include "wallet/random.hpp"
 
 namespace programs {
@@ -314,6 +315,7 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     const auto& common = options.common;
     check_node_options(options);
     options.node.home = common.home;
+    options.node.serve_table = tables::serve_table;
     if (common.json) options.node.log = logging::Logger::Style::json;
     if (options.node.log == logging::Logger::Style::text && !options.configuration.file.empty())
         print_error("Configuration file: " + options.configuration.file);

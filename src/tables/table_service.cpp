@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/table_service.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "api/json_response.hpp"
+#include "client/client.hpp"
+#include "http/in_process.hpp"
+#include "sheets/sheet.hpp"
+#include "sheets/xlsx_writer.hpp"
+#include "tables/import.hpp"
+#include "tables/preview_json.hpp"
+
+namespace tables {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kPreviewOptionsBytesMax = node::kUploadBytesMax - sheets::kFileBytesMax;
+constexpr std::size_t kPreviewLineBytes = 256 << 10;  // a line of rows ends after this size
+constexpr std::chrono::milliseconds kPreviewProgressPause{200};
+/// A parsed value needs 40 bytes or more, but only two in the body.
+constexpr std::ptrdiff_t kWorkbookValuesMax = 3'000'000;
+
+void stream_json(const node::TableCall& call, const char* name, Json value) {
+    auto line = Json::object();
+    line.set(name, std::move(value));
+    call.stream(base::write_json(line) + '\n');
+}
+
+void stream_checked_rows(const node::TableCall& call, ImportSettings settings,
+                         const ImportFile& file) {
+    client::CommonOptions common;
+    common.node_url = http::kInProcessUrl;
+    Import job{std::move(common), std::move(settings), file, {}};
+    // The check completes the actions.  The journal of the page knows them as they were before.
+    std::vector<std::string> given;
+    given.reserve(job.rows().size());
+    for (const auto& row : job.rows()) given.push_back(base::write_json(row.action));
+    auto reported = std::chrono::steady_clock::now();
+    job.preview(call.wallet, [&](std::size_t done, std::size_t) {
+        if (std::chrono::steady_clock::now() - reported < kPreviewProgressPause) return;
+        reported = std::chrono::steady_clock::now();
+        stream_json(call, "checked", static_cast<std::int64_t>(done));
+    });
+    std::string line;
+    for (std::size_t i = 0; i < given.size(); ++i) {
+        line += line.empty() ? R"({"rows":[)" : ",";
+        line += base::write_json(describe_checked_row(job.rows()[i], file.cells(i), given[i]));
+        if (line.size() >= kPreviewLineBytes || i + 1 == given.size())
+            call.stream(std::exchange(line, {}) + "]}\n");
+    }
+}
+
+api::Response preview_import(node::TableCall& call) {
+    const auto end = call.body.find('\n');
+    auto options = end <= kPreviewOptionsBytesMax
+                       ? parse_preview_options(std::string_view{call.body}.substr(0, end))
+                       : std::nullopt;
+    if (!options)
+        return api::problem(400, "Bad Request",
+                            "The body must be a line of JSON with at most 4 MiB, followed by the "
+                            "file. /v1/openapi.json describes this line as ImportOptions.");
+    options->settings.action = *call.action;
+    call.stream("{}\n");  // a large workbook could take longer than the server waits for a header
+    try {
+        const ImportFile file{std::string_view{call.body}.substr(end + 1),
+                              client::ArgumentFields::request(http::kInProcessUrl, *call.action),
+                              options->choices};
+        std::string{}.swap(call.body);
+        stream_json(call, "file", describe_layout(file));
+        if (options->checks && !file.has_open_questions())
+            stream_checked_rows(call, std::move(options->settings), file);
+        return api::json_response(Json::object({{"done", true}}));
+    } catch (const ImportError& error) {
+        return api::json_response(Json::object({{"refusal", describe_remark(error.remark())}}));
+    } catch (const client::UsageError& error) {
+        return api::problem(400, "Bad Request", error.what());
+    } catch (const client::RefusedError& error) {
+        return api::problem(409, "Conflict", error.what());
+    }
+}
+
+api::Response write_workbook(std::string body) {
+    const auto begins_value = [](char c) { return c == ',' || c == '[' || c == '{'; };
+    if (std::ranges::count_if(body, begins_value) > kWorkbookValuesMax)
+        return api::problem(413, "Payload Too Large",
+                            "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
+    const auto json = base::parse_json(std::exchange(body, {}));
+    if (!json || !base::has_members(*json, {"name", "rows"}) || !json->find("name")->string() ||
+        !json->find("rows")->array())
+        return api::problem(400, "Bad Request",
+                            R"(The body must be {"name":SHEET,"rows":[[CELL,…],…]}.)");
+    auto bytes = sheets::write_xlsx(*json->find("name")->string(), *json->find("rows")->array());
+    if (!bytes) return api::problem(400, "Bad Request", std::move(bytes.error()));
+    return {200,
+            "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+            std::move(*bytes),
+            {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}};
+}
+
+}  // namespace
+
+api::Response serve_table(node::TableCall& call) {
+    return call.action ? preview_import(call) : write_workbook(std::move(call.body));
+}
+
+}  // namespace tables

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Asks the node how it reads a file, and what the rows would change.  The node uses the importer of
+// `jotchain import` and keeps nothing, so each request has the file and all choices.
+import {ApiError} from "jotchain/errors";
+import {apiPath} from "jotchain/transport";
+import type {Action, Problem} from "jotchain/types";
+import {rethrow, upload} from "../state/upload";
+
+export const FILE_MIB_MAX = 32;
+
+export type Status = "new" | "corrected" | "unchanged" | "faulty";
+export type NodeRemark = {
+  code: string; message: string; params: Record<string, string | number>; column?: number;
+};
+export type Question = {
+  remark: NodeRemark; option: string; choices: {value: string; examples: string[]}[];
+  /** Without one, nothing can be saved until the user has chosen. */
+  proposal?: string;
+};
+/** `position` is the place of the column among those that are joined into its field. */
+export type Column = {name: string; example: string; field?: string; position?: number};
+export type Layout = {
+  format: string; encoding: string; separator: string; sheet: string; sheets: string[];
+  header_row: number; columns: Column[]; rows: number; questions: Question[];
+  notes: {row: number; remark: NodeRemark}[];
+};
+export type Difference = {member: string; before?: unknown; after?: unknown};
+export type CheckedRow = {
+  number: number; cells: string[]; status: Status; fault?: NodeRemark; warnings?: NodeRemark[];
+  /** It has private values in plain.  `given` is the action of the cells alone, if that differs. */
+  action?: Action; given?: Action;
+  record?: string; changes?: Difference[]; gas?: number;
+  /** The row only writes its values to a record that has others.  Repeating it is safe. */
+  only_assigns?: boolean;
+};
+export type Options = {
+  sheet?: string; encoding?: string; date_order?: string; decimal_mark?: string;
+  header_row?: number; maps?: string[]; joins?: string[];
+  check?: boolean; edits?: {row: number; column: number; text: string}[]; left_out?: number[];
+  allow_revert?: boolean; restore_erased?: boolean;
+};
+type Line = Partial<Problem> &
+  {file?: Layout; checked?: number; rows?: CheckedRow[]; refusal?: NodeRemark; done?: boolean};
+type Request = {
+  action: string; file: Blob; options: Options; signal: AbortSignal;
+  onProgress?: (done: number) => void;
+};
+
+/** The node cannot read the file. */
+export class FileError extends Error {
+  constructor(readonly remark: NodeRemark) {
+    super(remark.message);
+  }
+}
+
+export const isOpen = (question: Question): boolean => question.proposal === undefined;
+
+/** Unlike a timer, a message is not delayed in a hidden tab. */
+const yieldToBrowser = () => new Promise<void>((resolve) => {
+  const {port1, port2} = new MessageChannel();
+  port1.addEventListener("message", () => resolve(port1.close()));
+  port1.start();
+  port2.postMessage(null);
+});
+
+async function* readLines(response: Response, signal: AbortSignal): AsyncGenerator<Line> {
+  const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
+  const read = () => reader.read().catch((cause: unknown) => rethrow(cause, signal));
+  let rest = "";
+  for (let piece; (piece = (await read()).value) !== undefined;) {
+    const lines = piece.split("\n");
+    lines[0] = rest + lines[0];
+    rest = lines.pop()!;
+    for (const line of lines) yield JSON.parse(line);
+    if (lines.length > 0) await yieldToBrowser();
+  }
+}
+
+/** Returns no rows without the option `check`, or while a question is open. */
+export async function requestPreview(
+  {action, file, options, signal, onProgress}: Request,
+): Promise<{layout: Layout; rows: CheckedRow[]}> {
+  const body = new Blob([JSON.stringify(options), "\n", file], {type: "application/octet-stream"});
+  const response = await upload(apiPath("import", action), body, signal);
+  const rows: CheckedRow[] = [];
+  let layout: Layout | undefined;
+  let last: Line = {};
+  for await (last of readLines(response, signal)) {
+    layout ??= last.file;
+    rows.push(...last.rows ?? []);
+    if (last.checked !== undefined) onProgress?.(last.checked);
+  }
+  if (last.refusal) throw new FileError(last.refusal);
+  if (last.status) throw new ApiError(last as Problem, 0);
+  return layout && last.done ? {layout, rows} : rethrow("The answer is incomplete.", signal);
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the node asks and notes about a file as a whole.
+import type {JSX} from "preact";
+import {t} from "../texts";
+import {formatNumber} from "../texts/format";
+import {Note} from "../ui/basics";
+import {isOpen} from "./preview";
+import {describeRemark} from "./remarks";
+import {type Asked, type Source, parseAssignment} from "./source";
+
+const NOTES_MAX = 5;
+
+type Props = {source: Source; onAnswer: () => void};
+
+export const nameColumn = (source: Source, index: number): string =>
+  source.layout.value!.columns[index]?.name || t.import.column(index + 1);
+
+function nameChoice(source: Source, {option, remark}: Asked, value: string) {
+  if (option === "sheet" || option === "encoding") return value;
+  const names: Record<string, string> = t.import.choices;
+  if (option !== "map" && option !== "join") return names[value] ?? value;
+  const [columns, path] = parseAssignment(value);
+  if (!path) return t.import.leaveOut;
+  if (remark.code === "several_fields") return source.findField(path)?.label ?? path;
+  return columns.map((column) => nameColumn(source, column)).join(" + ");
+}
+
+function Choices({source, onAnswer, question, name}: Props & {question: Asked; name: string}) {
+  const chosen = question.answer ?? question.proposal;
+  function choose(value: string) {
+    source.answer(question, value);
+    onAnswer();
+  }
+  return <fieldset class="question" data-open={chosen === undefined}>
+    <legend>{describeRemark(question.remark, source)}</legend>
+    {question.choices.map(({value, examples}) => <label key={value} class="tickbox">
+      <input type="radio" name={name} checked={value === chosen} onChange={() => choose(value)}/>
+      <span>
+        <b><bdi>{nameChoice(source, question, value)}</bdi></b>{" "}
+        {examples.map((example, index) => <>{index > 0 && " · "}<bdi>{example}</bdi></>)}
+      </span>
+    </label>)}
+  </fieldset>;
+}
+
+/** The table of columns answers `no_column`, so that question needs no control of its own. */
+export const needsControl = ({remark, choices}: Asked): boolean =>
+  remark.code !== "no_column" && choices.length > 0;
+
+export function Questions(props: Props & {shows?: (one: Asked) => boolean}): JSX.Element {
+  const shown = props.source.questions.value.filter(needsControl).filter(props.shows ?? Boolean);
+  return <>{shown.map((question, index) =>
+    <Choices {...props} question={question} name={`question-${index}`}/>)}
+  </>;
+}
+
+/** Says why the rows cannot be checked or saved yet. */
+export function OpenQuestions({source}: {source: Source}): JSX.Element | null {
+  const open = source.layout.value!.questions.filter(isOpen);
+  if (open.length === 0) return null;
+  return <Note kind="warn" title={open.some(needsControl) ? t.import.answerFirst
+    : describeRemark(open[0].remark, source)}/>;
+}
+
+export function FileNotes({source}: {source: Source}): JSX.Element | null {
+  const {notes} = source.layout.value!;
+  const texts = notes.slice(0, NOTES_MAX).map(({row, remark}) =>
+    describeRemark({...remark, params: {row, ...remark.params}}, source));
+  if (notes.length > NOTES_MAX)
+    texts.push(t.import.moreNotes(formatNumber(notes.length - NOTES_MAX)));
+  return notes.length === 0 ? null : <Note kind="warn" title={texts.join(" ")}/>;
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says the remarks of the node in the user's language, with the labels and controls of the page.
+import {hasStatus} from "jotchain/errors";
+import {describeError} from "../state/errors";
+import {t} from "../texts";
+import {asSentence} from "../texts/format";
+import {FileError, type NodeRemark} from "./preview";
+import type {Finding, Remark} from "./row";
+import type {Source} from "./source";
+
+const keyOf = (record: unknown = "") => String(record).replace(/^[^/]*\//, "");
+
+export function describeRemark({code, message, params}: NodeRemark, source: Source): string {
+  const field = source.findField(params.field);
+  const label = field?.label ?? "";
+  if (field && ["invalid", "not_a_date", "not_a_whole_number"].includes(code))
+    return field.describeLimits();
+  if (code === "missing") return t.forms.missing(label);
+  if (code === "no_such_day") return t.forms.noSuchDay(label);
+  const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;
+  if (!Object.hasOwn(texts, code)) return asSentence(message);
+  return texts[code]({...params, label, key: keyOf(params.record), other: keyOf(params.other)});
+}
+
+/** A remark about a key stands beside the first cell that is a part of the key. */
+export function describeRow(remarks: NodeRemark[], {cells}: Finding, source: Source): Remark {
+  const [{column, params}] = remarks;
+  const key = `/${keyOf(params.record)}/`;
+  return {
+    text: remarks.map((remark) => describeRemark(remark, source)).join(" "),
+    column: column ?? cells.findIndex((cell) => cell && key.includes(`/${cell}/`)),
+  };
+}
+
+export function describeFailure(error: unknown): string {
+  if (hasStatus(error, 413)) return t.import.refusedSize;
+  if (!(error instanceof FileError)) return describeError(error);
+  const {code, params, message} = error.remark;
+  return t.import.unreadable(String(params.reason ?? code), message);
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+import {ApiError, NetworkError, hasStatus} from "jotchain/errors";
+import {backoffSeconds, sleep} from "jotchain/time";
+import {client} from "./session";
+
+const RETRY_MS_MAX = 120_000;
+
+/** Turns the failure of a connection into the error of the library. */
+export function rethrow(cause: unknown, signal?: AbortSignal): never {
+  signal?.throwIfAborted();
+  throw new NetworkError("The node does not answer.", {cause});
+}
+
+async function send(path: string, body: Blob, signal?: AbortSignal) {
+  await client.request("/v1/sessions", {signal});  // This renews the token, or ends the session.
+  const headers = {Authorization: `Bearer ${client.login?.access_token}`};
+  const response = await fetch(path, {method: "POST", body, headers, signal, redirect: "error"})
+    .catch((cause: unknown) => rethrow(cause, signal));
+  if (response.ok) return response;
+  const problem = await response.json().catch(() => ({}));  // Proxies send HTML.
+  throw new ApiError({...problem, status: response.status}, 0);
+}
+
+/** Sends a large body with the type of the Blob, signed in.  Waits while the node is busy. */
+export async function upload(path: string, body: Blob, signal?: AbortSignal): Promise<Response> {
+  const end = Date.now() + RETRY_MS_MAX;
+  const attempt = (failures: number): Promise<Response> =>
+    send(path, body, signal).catch(async (error: unknown) => {
+      if (!hasStatus(error, 429, 503) || Date.now() > end) throw error;
+      await sleep(backoffSeconds(failures), signal);
+      return attempt(failures + 1);
+    });
+  return attempt(0);
+}
