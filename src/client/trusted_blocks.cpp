@@ -19,10 +19,13 @@ constexpr const char* kHowToTrust =
 
 TrustedBlocks read_trust_file(const std::string& file) {
     // No string of this file contains a blank, so it may be wrapped anywhere, like a token.
-    const auto trust =
-        chain::parse_network_trust(text::unwrap_token(read_bytes(file, text::kTrustFileLimit)));
+    const auto json = text::unwrap_token(
+        text::decode_source(read_bytes(file, text::kTrustFileLimit), text::Syntax::json));
+    const auto trust = chain::parse_network_trust(json);
     if (!trust)
-        throw UsageError{file + " is not a trust file. `jotchain network trust` writes one."};
+        throw UsageError{file + " is not a trust file" +
+                         (base::parse_json(json) ? "" : ", because it is not valid JSON") +
+                         ". `jotchain network trust` writes one."};
     return {trust->network, trust->pin};
 }
 

@@ -205,6 +205,16 @@ void blank_quote_marks(std::string& utf8) {
     }
 }
 
+/// Replaces the lines of a Markdown code block's fence by spaces.
+void blank_code_fence(std::string& utf8) {
+    const auto inner = trim_characters(utf8, is_any_blank);
+    if (!inner.starts_with("```") || !inner.ends_with("\n```")) return;
+    const auto begin = static_cast<std::size_t>(inner.data() - utf8.data());
+    const auto first_line = inner.find('\n');
+    utf8.replace(begin + inner.size() - 3, 3, 3, ' ');
+    utf8.replace(begin, first_line, first_line, ' ');
+}
+
 /// Shortens a text without leaving the rest in its buffer.
 void cut_text(std::string& utf8, std::size_t size) {
     std::ranges::fill(utf8.begin() + static_cast<std::ptrdiff_t>(size), utf8.end(), '\0');
@@ -234,6 +244,7 @@ std::string_view trim_blanks(std::string_view utf8) { return trim_characters(utf
 std::string decode_source(std::string_view bytes, Syntax syntax) {
     auto utf8 = decode_saved_text(bytes);
     blank_quote_marks(utf8);
+    blank_code_fence(utf8);
     CodeTracker tracker{syntax};
     std::size_t size = 0;  // of the result, which overwrites what has been read
     for (std::string_view rest = utf8; !rest.empty();) {

@@ -31,9 +31,9 @@ std::string_view trim_blanks(std::string_view utf8);
 /// Says where the strings and comments of a text are.
 enum class Syntax { json, toml, contract };
 
-/// Decodes a text that has a syntax.  Outside strings and comments, unusual spaces and the `>` of a
-/// quoted mail become spaces, and zero-width characters are removed.  So lines and columns are
-/// those that an editor shows.
+/// Decodes a text that has a syntax.  The `>` of a quoted mail and a Markdown fence become spaces.
+/// Outside strings and comments, unusual spaces do too, and zero-width characters are removed.  So
+/// lines and columns are those that an editor shows.
 std::string decode_source(std::string_view bytes, Syntax syntax);
 /// Counts a character outside the strings and comments of a decoded text.
 std::size_t count_in_code(std::string_view utf8, Syntax syntax, char wanted);

@@ -58,6 +58,7 @@ TEST(SavedText, keeps_strings_and_comments_of_a_source) {
 TEST(SavedText, keeps_the_columns_of_a_quoted_source) {
     EXPECT_EQ(decode_source("\n> if (a\n>   > b)\n>\n", Syntax::contract),
               "\n  if (a\n    > b)\n \n");
+    EXPECT_EQ(decode_source("```json\r\n[1]\r\n```\r\n", Syntax::json), "       \n[1]\n   \n");
     EXPECT_EQ(decode_source("if (a\n> b)", Syntax::contract), "if (a\n> b)");
 }
 

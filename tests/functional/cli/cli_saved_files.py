@@ -31,6 +31,7 @@ check_same(json.dumps({"network": network}), send_in_mails, "verify", proof_file
 jotchain("verify", proof_file, "--network", f" \u201c{network.upper()}\u201d.")
 jotchain("verify", proof_file, "--pin", f"0.{network[:30]}\r\n{network[30:]}\u200b")
 run_on(f"{proof['token']}\n{proof['token']}\n".encode(), "verify", FILE, "--network", network, code=1)
+assert "is empty" in run_on(b"\r\n", "verify", FILE, code=1)
 
 # A certificate is recognised by its claims, also in a picture.
 claims = {"credentialSubject": {}, "issuer": {"url": "https://check.example/"}}

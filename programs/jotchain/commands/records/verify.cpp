@@ -269,6 +269,7 @@ void verify_file(const VerifyOptions& options) {
     }
     const auto bytes = file.read_rest(text::kProofLimit, std::move(start));
     const auto token = text::unwrap_token(bytes);
+    if (token.empty()) reject(options, file.name() + " is empty. Save or copy the file again.");
     refuse_format_0(options, token);
     if (chain::is_proof(strip_disclosures(token))) return verify_proof(options, token);
     if (const auto why = explain_certificate_file(options.file, bytes); !why.empty())
