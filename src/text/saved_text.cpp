@@ -89,7 +89,7 @@ void append_character(std::string& utf8, char32_t point) {
 /// short that it would be on the stack, where nothing wipes it.
 std::string reserve_decoded(std::string_view bytes) {
     std::string utf8;
-    utf8.reserve(bytes.size() + (is_wide_text(bytes) ? bytes.size() / 2 : 0) + sizeof utf8);
+    utf8.reserve(bytes.size() + (is_wide_text(bytes) ? bytes.size() / 2 : 0) + sizeof(std::string));
     return utf8;
 }
 

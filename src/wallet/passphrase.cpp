@@ -113,7 +113,7 @@ std::string generate_passphrase() {
 
 std::string copy_secret(std::string_view start, std::string_view end) {
     std::string copy;
-    copy.reserve(start.size() + end.size() + sizeof copy);
+    copy.reserve(start.size() + end.size() + sizeof(std::string));
     copy.append(start).append(end);
     return copy;
 }

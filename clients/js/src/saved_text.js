@@ -41,5 +41,6 @@ export const cleanPassphrase = (passphrase) => trimCharacters(passphrase, ZERO_W
  * @param {string} passphrase @returns {string[]} */
 export function listSpellings(passphrase) {
   const clean = cleanPassphrase(passphrase);
-  return [...new Set([clean, passphrase, clean.trim(), `\ufeff${clean}`])];
+  const plain = clean.trim().replaceAll("\u00a0", " ");
+  return [...new Set([clean, passphrase, plain, `\ufeff${clean}`])];
 }

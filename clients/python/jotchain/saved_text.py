@@ -27,4 +27,4 @@ def unwrap_token(saved: str | bytes) -> str:
 def list_spellings(passphrase: str) -> list[str]:
     """Returns the spellings with which a wallet file may have been encrypted, the likeliest first."""
     clean = passphrase.strip(ZERO_WIDTH)
-    return list(dict.fromkeys([clean, passphrase, clean.strip(), "\ufeff" + clean]))
+    return list(dict.fromkeys([clean, passphrase, clean.strip().replace("\u00a0", " "), "\ufeff" + clean]))

@@ -27,6 +27,20 @@ std::string describe_wrong_passphrase(const std::string& path) {
                   "The admins can give a wallet a new key: see `jotchain wallet set-key --help`.");
 }
 
+constexpr std::string_view kNoBreakSpace = "\u00a0";
+
+/// The caller must wipe the result.
+std::string replace_no_break_spaces(std::string_view passphrase) {
+    std::string plain;
+    plain.reserve(passphrase.size() + sizeof(std::string));  // on the heap, and only once
+    while (!passphrase.empty()) {
+        const bool is_space = passphrase.starts_with(kNoBreakSpace);
+        plain += is_space ? ' ' : passphrase.front();
+        passphrase.remove_prefix(is_space ? kNoBreakSpace.size() : 1);
+    }
+    return plain;
+}
+
 Passphrase make_passphrase(std::string given) {
     auto passphrase =
         std::make_shared<PassphraseText>(wallet::copy_secret(text::trim_zero_width(given)));
@@ -59,7 +73,7 @@ std::vector<Passphrase> list_spellings(const Passphrase& passphrase) {
             spellings.push_back(std::move(other));
     };
     add(passphrase->as_given.bytes);
-    add(text::trim_blanks(passphrase->bytes));
+    add(jose::Secret{replace_no_break_spaces(text::trim_blanks(passphrase->bytes))}.bytes);
     // A passphrase that has opened one file can have the mark, and another file can lack it.
     const auto unmarked = text::trim_zero_width(passphrase->bytes);
     add(unmarked);
@@ -79,6 +93,9 @@ Passphrase choose_passphrase(Passphrase given, const std::string& path) {
     if (text::trim_blanks(given->bytes).size() != given->bytes.size())
         logging::write_note("warning: The new passphrase for " + path +
                             " begins or ends with a space, which is a part of it.");
+    if (given->bytes.contains(kNoBreakSpace))
+        logging::write_note("warning: The new passphrase for " + path +
+                            " contains a non-breaking space, which the space bar does not type.");
     if (!base::is_utf8(given->bytes))
         logging::write_note("warning: The new passphrase for " + path +
                             " is not UTF-8, so it cannot be typed. Keep its file as it is.");

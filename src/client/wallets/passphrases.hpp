@@ -24,7 +24,7 @@ Passphrase read_passphrase(const std::string& file);
 /// Returns the passphrase from --passphrase-file or the environment, or null.
 Passphrase given_passphrase(const CommonOptions& common);
 /// Returns the passphrase and its other spellings with which a file may have been encrypted: as it
-/// was given, without spaces at its ends, and after a byte order mark.
+/// was given, with plain spaces and none at its ends, and after a byte order mark.
 std::vector<Passphrase> list_spellings(const Passphrase& passphrase);
 /// Asks on the terminal for the passphrase of the file `path`.
 Passphrase ask_passphrase(const std::string& path);

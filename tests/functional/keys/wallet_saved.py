@@ -46,7 +46,7 @@ clean, marked = write_line("clean", PASSPHRASE), write_line("marked", MARKED + "
 node.cli("wallet", "new", "--passphrase-file", marked)
 jwk = decrypt(WALLET, PASSPHRASE)
 assert jwk
-wallet_id = show_id(write_line("spaced", f"\n{PASSPHRASE} "))
+wallet_id = show_id(write_line("spaced", f"\n{PASSPHRASE} ".replace(" ", "\u00a0")))
 node.cli("network", "create", "--name", "x", "--single-admin", "--difficulty", 256, "--passphrase-file", clean)
 node.start("--member", "--passphrase-file", clean, mine=False).kill(signal.SIGTERM)
 data_keys = decrypt(DATA_KEYS, PASSPHRASE)
