@@ -56,6 +56,9 @@ struct PrivateLoader {
             contract::reveal(parse_members(row.view(1)), [&](const std::string& digest) {
                 return std::optional{open(key, digest, terms)};
             });
+        for (std::size_t at = 0; at < terms.words.size(); ++at)
+            if (terms.words[at] == ' ')
+                terms.beginnings |= bits_of_beginning(std::string_view{terms.words}.substr(at + 1));
         terms.words += ' ';
         for (const auto& [member, properties] : members)
             if (const auto* value = revealed.find(member); value && properties.is_private)
@@ -77,6 +80,15 @@ struct PrivateLoader {
 };
 
 }  // namespace
+
+std::uint64_t bits_of_beginning(std::string_view word) {
+    const auto byte = [word](std::size_t at) -> unsigned {
+        return static_cast<unsigned char>(word[at]);
+    };
+    const std::uint64_t first = std::uint64_t{1} << (byte(0) % 32);
+    return word.size() < 2 ? first
+                           : first | std::uint64_t{1} << (32 + (7 * byte(0) + byte(1)) % 32);
+}
 
 std::string_view PrivateTerms::sort_key(std::string_view member) const {
     static const auto kMissing = sort_key_of(nullptr);

@@ -10,12 +10,16 @@
 
 namespace read_model {
 
+/// Returns a bit for the first byte of a word, and one for its first two bytes.
+std::uint64_t bits_of_beginning(std::string_view word);
+
 /// What the private values of one record contribute.
 struct PrivateTerms {
     base::Height height{-1};  // of its last change
     bool exists = false;
     bool lacks_values = false;
-    std::string words;                                           // each between spaces
+    std::uint64_t beginnings = 0;  // the bits of all words; a search skips most records by them
+    std::string words;             // each between spaces
     std::vector<std::pair<std::string, std::string>> sort_keys;  // with the name of the member
 
     [[nodiscard]] std::string_view sort_key(std::string_view member) const;

@@ -69,10 +69,14 @@ CREATE TABLE records (               -- a row remains when its record is deleted
     id         INTEGER PRIMARY KEY,  -- collection * 2^40 + number, so a collection is a range
     collection INTEGER NOT NULL,
     key        TEXT NOT NULL,
-    look_alike TEXT NOT NULL,        -- the same for keys that a reader can take for each other
     UNIQUE (collection, key)
 );
-CREATE INDEX records_by_look ON records (look_alike);
+
+CREATE TABLE looks (                 -- apart from `records`, whose pages a search reads
+    look   TEXT NOT NULL,            -- the same for keys that a reader can take for each other
+    record INTEGER NOT NULL,
+    PRIMARY KEY (look, record)
+) WITHOUT ROWID;
 
 CREATE TABLE versions (              -- the newest version of a record is the current one
     id       INTEGER PRIMARY KEY,

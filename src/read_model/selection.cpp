@@ -88,8 +88,9 @@ RecordIds find_word(const Collection& collection, const Selection& selected,
                                        {match, first, first + kRecordsPerCollection})));
     if (collection.private_terms == nullptr) return ids;
     const auto wanted = (is_substring ? "" : " ") + word + (is_whole ? " " : "");
+    const auto bits = is_substring ? 0 : bits_of_beginning(word);
     return unite(ids, scan_private(collection, selected, [&](const PrivateTerms& terms) {
-                     return terms.words.contains(wanted);
+                     return (terms.beginnings & bits) == bits && terms.words.contains(wanted);
                  }));
 }
 

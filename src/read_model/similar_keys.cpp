@@ -11,9 +11,10 @@ std::vector<ledger::RecordKey> list_similar_keys(Database& database, const std::
     constexpr int kOthersMax = 20;
     std::vector<ledger::RecordKey> keys;
     int others = 0;
-    auto row = database.query("SELECT name, key FROM records CROSS JOIN collections "
-                              "ON collections.id = collection WHERE look_alike = ?",
-                              {text::look_alike_key(text)});
+    auto row =
+        database.query("SELECT name, key FROM looks CROSS JOIN records ON records.id = record "
+                       "CROSS JOIN collections ON collections.id = collection WHERE look = ?",
+                       {text::look_alike_key(text)});
     while (row.next())
         if (row.view(1) == text || ++others <= kOthersMax)
             keys.push_back({row.text(0), row.text(1)});

@@ -225,8 +225,10 @@ Writer::CurrentRecord Writer::find_or_add_record(const ledger::RecordKey& key) {
     if (const auto id = database_.find_integer(
             "SELECT id FROM records WHERE collection = ? AND key = ?", {collection.id, key.key}))
         return {*id, current_text(*id)};
-    database_.run("INSERT INTO records VALUES (?, ?, ?, ?)",
-                  {collection.next_record, collection.id, key.key, text::look_alike_key(key.key)});
+    database_.run("INSERT INTO records VALUES (?, ?, ?)",
+                  {collection.next_record, collection.id, key.key});
+    database_.run("INSERT INTO looks VALUES (?, ?)",
+                  {text::look_alike_key(key.key), collection.next_record});
     return {collection.next_record++, std::nullopt};
 }
 
