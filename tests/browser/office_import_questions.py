@@ -50,7 +50,9 @@ def test_encoding_and_dates() -> None:
     expect_open_question("In which order is Date of birth written?")
     page.click("Day, month, year")
     page.click("Month, day, year")
-    save(2)
+    page.click("Check the rows")
+    page.see("01/02/2004 Read as 2004-01-02")
+    page.save(2)
     expect_students("A1,Łukasz Wałęsa,2004-01-02", "A2,Małgorzata Dąbrowska,2005-03-04")
 
 

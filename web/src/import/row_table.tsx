@@ -7,7 +7,8 @@ import {Button} from "../ui/basics";
 import {Value} from "../ui/values";
 import type {Job} from "./job";
 import type {Difference} from "./preview";
-import {type Row, isChange} from "./row";
+import {type Finding, type Row, asText, isChange} from "./row";
+import type {Source} from "./source";
 
 const PAGE_ROWS = 10;
 
@@ -58,6 +59,16 @@ function CellEditor({job, row, column, label, isInvalid, isLeftOut}: EditorProps
 const listLabels = ({source}: Job) => source.layout.value!.columns.map(({name, field}) =>
   source.findColumns(field).length > 1 && name ? name : source.findField(field)?.label);
 
+/** Shows what is saved if the cell is spelt in another way, as a date or a number can be. */
+function SavedValue(props: {source: Source; finding: Finding; column: number}) {
+  const {source, finding, column} = props;
+  const field = source.findField(source.layout.value!.columns[column].field)!;
+  const cell = finding.cells[column]?.trim();
+  const value = asText(field.getFrom(finding.action));
+  const isShown = !field.isText && cell && value && value !== cell;
+  return isShown ? <p class="hint">{t.import.readAs(value)}</p> : null;
+}
+
 const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
   <th scope="row" data-name={t.import.row}>{row.number}</th>
   {listLabels(job).map((label, column) => label && <td data-name={label}>
@@ -65,6 +76,7 @@ const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
         isInvalid={row.status === "faulty" && row.remark?.column === column}
         isLeftOut={row.isLeftOut}/>
       : <bdi>{row.cells[column]}</bdi>}
+    <SavedValue source={job.source} finding={row.finding} column={column}/>
   </td>)}
   <Result row={row}/>
   {canLeaveOut && <td><Button onClick={() => job.setLeftOut([row], !row.isLeftOut)}>

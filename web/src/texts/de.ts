@@ -472,6 +472,7 @@ const texts: Texts = {
     row: "Zeile",
     result: "Ergebnis",
     cell: (label: string, row: number) => `${label}, Zeile ${row}`,
+    readAs: (value) => `Gelesen als ${value}`,
     notComparable: "nicht vergleichbar",
     removed: "wird entfernt",
     list: "eine Liste in JSON wie [1, 2]",

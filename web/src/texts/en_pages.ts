@@ -71,6 +71,7 @@ const texts = {
     row: "Row",
     result: "Result",
     cell: (label: string, row: number) => `${label}, row ${row}`,
+    readAs: (value: string) => `Read as ${value}`,
     notComparable: "cannot be compared",
     removed: "is removed",
     list: "a list in JSON, such as [1, 2]",
