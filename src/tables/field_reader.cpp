@@ -57,7 +57,8 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
 
     const auto& name = field.steps.back();
     const Json* limit = field.schema.find("maxLength");
-    const auto length = limit != nullptr ? *limit->integer() : base::kJsonIntegerMax;
+    const auto* stated = limit != nullptr ? limit->integer() : nullptr;
+    const auto length = stated != nullptr ? *stated : base::kJsonIntegerMax;
     const auto has_word = [&name](std::initializer_list<const char*> words) {
         return std::ranges::any_of(words, [&name](const std::string& word) {
             return ('_' + name + '_').contains('_' + word + '_');
@@ -103,7 +104,7 @@ std::optional<Question> FieldReader::finish_survey() {
 
 std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
                                                      std::vector<Remark>& warnings) const {
-    const auto clean = text::clean(cell.shown);
+    auto clean = text::clean(cell.shown);
     if (cell.type == CellType::formula)
         return std::unexpected{make_remark("formula",
                                            "is a formula without its result. Open the "

@@ -75,8 +75,9 @@ struct CalendarNames {
             for (const auto width : {Symbols::WIDE, Symbols::ABBREVIATED}) {
                 std::int32_t count = 0;
                 const auto* names = symbols->getMonths(count, context, width);
-                for (std::int32_t month = 0; month < std::min(count, 12); ++month)
-                    months[fold_name(to_utf8(names[month]))][month] |= std::uint64_t{1} << language;
+                const std::span month_names{names, static_cast<std::size_t>(std::min(count, 12))};
+                for (std::size_t month = 0; const auto& name : month_names)
+                    months[fold_name(to_utf8(name))][month++] |= std::uint64_t{1} << language;
                 names = symbols->getWeekdays(count, context, width);
                 for (const auto& name : std::span{names, static_cast<std::size_t>(count)})
                     weekdays.insert(fold_name(to_utf8(name)));
