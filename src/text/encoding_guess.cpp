@@ -145,7 +145,10 @@ std::vector<std::size_t> choose_examples(const std::vector<SampleReading>& readi
 EncodingGuess guess_encoding(std::string_view bytes) {
     const auto sample = sample_cells(bytes);
     auto readings = rank_readings(sample);
-    readings.resize(std::min(readings.size(), kCandidatesMax));
+    // The most common encoding stays a choice, however odd its text is.
+    for (auto at = readings.size(); readings.size() > kCandidatesMax;)
+        if (readings[--at].candidate.name != kLegacyEncodings.front().name)
+            readings.erase(readings.begin() + static_cast<std::ptrdiff_t>(at));
     EncodingGuess guess;
     while (!readings.empty()) {
         if (auto utf8 = decode(bytes, readings.front().candidate.name)) {

@@ -110,6 +110,15 @@ TEST(Encoding, shows_the_same_cells_in_each_candidate) {
     EXPECT_THAT(other->examples, ElementsAre("Sřren", "Peńo"));
 }
 
+TEST(Encoding, offers_windows_1252_even_for_odd_text) {
+    const std::string signs = "€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ";
+    const auto guess = guess_encoding(encode(signs, "windows-1252"));
+    const auto western =
+        std::ranges::find(guess.candidates, "Windows-1252", &EncodingCandidate::name);
+    ASSERT_NE(western, guess.candidates.end());
+    EXPECT_THAT(western->examples, ElementsAre(signs));
+}
+
 TEST(Encoding, reads_a_mixture_with_utf_8_but_calls_it_a_guess) {
     const auto western = guess_encoding("Zoë Müller\nJos\xE9,Peña\n");
     EXPECT_EQ(western.candidates.at(0).name, "UTF-8+Windows-1252");
