@@ -117,7 +117,7 @@ def check_history():
 def check_exports_equal_those_of_the_command():
     for collection, key in ("gardeners", "G1"), ("plots", "P1"), ("oddities", "__proto__"):
         expected = FOLDER / f"{collection}.csv"
-        node.cli("export", collection, "-o", expected)
+        node.cli("export", collection, "--sort", "key", "-o", expected)
         page.go(f"#records/{collection}")
         page.see(key, "table")
         exported = page.download("Export").read_bytes()

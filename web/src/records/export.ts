@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Writes records as CSV, with the columns and cells of `jotchain export`.
+// Writes records as CSV or .xlsx, with the columns and cells of `jotchain export`.
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {ListOptions, Row} from "jotchain/types";
@@ -7,7 +7,11 @@ import {isAuthor, isEmptyList, memberOf} from "../forms/schema";
 import {mayRead} from "../state/network";
 import {listAllRecords, readRecords} from "../state/records";
 import {client} from "../state/session";
+import {upload} from "../state/upload";
+import {compareTexts} from "../texts/unicode";
 import {downloadFile} from "../ui/basics";
+
+export type ExportFormat = "csv" | "xlsx";
 
 const SORT_ATTEMPTS_MAX = 3;
 
@@ -19,6 +23,13 @@ export function writeCell(cell: string) {
 
 export const downloadCsv = (name: string, rows: string[][], separator = ",") => downloadFile(name,
   "\ufeff" + rows.map((row) => row.map(writeCell).join(separator) + "\n").join(""));
+
+/** `name` has no extension.  The node writes a workbook, and only for a user who is signed in. */
+export async function downloadTable(name: string, rows: (string | number)[][], format: ExportFormat) {
+  if (format === "csv") return downloadCsv(`${name}.csv`, rows.map((row) => row.map(String)));
+  const body = new Blob([JSON.stringify({name, rows})], {type: "application/json"});
+  downloadFile(`${name}.xlsx`, await (await upload("/v1/workbook", body)).blob());
+}
 
 /** Nested members get columns such as `address.town`. */
 export function flatten(value: unknown, column = ""): [string, unknown][] {
@@ -32,13 +43,13 @@ function rankColumn(name: string) {
   return name === "name" ? 1 : isAuthor(name) ? 3 : 2;
 }
 
-function toText(value: unknown, isPrivate: boolean) {
+function toCell(value: unknown, isPrivate: boolean) {
   if (value === undefined || value === null || isSealed(value)) return "";
   if (isPrivate && isEmptyList(value)) return "";
-  return typeof value === "string" ? value : canonicalJson(value);
+  return typeof value === "string" || typeof value === "number" ? value : canonicalJson(value);
 }
 
-export async function exportRows(collection: string, rows: Row<unknown>[], name = collection) {
+async function exportRows(collection: string, rows: Row<unknown>[], format: ExportFormat) {
   const members =
     (await client.collections()).find((one) => one.name === collection)?.members ?? [];
   const privateNames = members.filter((one) => one.private).map((one) => one.name);
@@ -56,24 +67,26 @@ export async function exportRows(collection: string, rows: Row<unknown>[], name 
   if (hasKeyAsId) names.delete("key");
   const columns = [...names].filter((column) => !unreadable.has(column))
     .sort().sort((a, b) => rankColumn(a) - rankColumn(b));
-  downloadCsv(`${name}.csv`, [columns, ...records.map((record) =>
-    columns.map((column) => toText(record.get(column), privateNames.includes(column))))]);
+  await downloadTable(collection, [columns, ...records.map((record) =>
+    columns.map((column) => toCell(record.get(column), privateNames.includes(column))))], format);
 }
 
 /** Downloads all records that the options select.  `key` can have any number of keys. */
-export async function exportRecords(collection: string, options: ListOptions = {}, name?: string) {
+export async function exportRecords(collection: string, options: ListOptions = {},
+  format: ExportFormat = "csv") {
   const {key: keys, q, where, sort} = options;
   if (keys) {
     const found = await readRecords(collection, keys, {q, where});
-    return exportRows(collection, keys.flatMap((key) => found.get(key) ?? []), name);
+    return exportRows(collection, keys.flatMap((key) => found.get(key) ?? []), format);
   }
   // The node can read all pages from one block only if it need not search or sort.
   const isPlain = !q && !sort && !Object.keys(where ?? {}).length;
   for (let attempt = 1; ; ++attempt) {
     const {height} = await client.list(collection, {limit: 0});
     const rows = await listAllRecords(collection, isPlain ? {at: height} : {q, where, sort});
+    if (!sort) rows.sort((a, b) => compareTexts(a.key, b.key));  // as the page shows them
     // No record is missing or repeated, but one that has changed meanwhile can be out of order.
     if (!sort || attempt === SORT_ATTEMPTS_MAX || rows.every((row) => row.height <= height))
-      return exportRows(collection, rows, name);
+      return exportRows(collection, rows, format);
   }
 }

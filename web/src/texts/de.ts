@@ -33,6 +33,7 @@ const texts: Texts = {
     search: "Suchen",
     print: "Drucken",
     export: "Exportieren",
+    exportWorkbook: "Für Excel exportieren",
     open: "Öffnen",
     yes: "Ja",
     no: "Nein",

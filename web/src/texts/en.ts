@@ -20,6 +20,7 @@ const texts = {
     search: "Search",
     print: "Print",
     export: "Export",
+    exportWorkbook: "Export for Excel",
     open: "Open",
     yes: "Yes",
     no: "No",
