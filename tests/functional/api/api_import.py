@@ -8,7 +8,7 @@ import signal
 import socket
 import zipfile
 
-from harness import Node, fetch, student, wait_for
+from harness import FOLDER, Node, fetch, student, wait_for
 from previews import request_preview
 from signin import Wallet, call
 
@@ -110,6 +110,30 @@ def test_large_bodies() -> None:
         wait_for_slot(token)
 
 
+def test_token_that_ends_during_the_upload() -> None:
+    token, body = reader.log_in(node), b"{}\n" + HEADER.encode() + b"\n" * 200_000
+    status, connection = announce(STUDENTS, token, len(body))
+    assert (status, call(node, "/v1/logout", token, {})[0]) == (100, 200)
+    connection.sendall(body)
+    assert json.loads(connection.makefile("rb").readlines()[-1])["code"] == "unauthorized"
+
+
+def test_records_that_differ_only_in_their_keys() -> None:
+    contract = FOLDER / "seats.jot"
+    contract.write_text("""version 1;
+        type Seat { room: string(1..32); }
+        collection seats: Seat;
+        action take(id: string(1..32), room: string(1..32)) {
+            require(!exists(seats[id]), "This seat is taken.");
+            seats[id] = { room };
+        }""")
+    node.cli("contract", "register", contract)
+    for key in "a", "b/1":
+        node.cli("submit", "take", f"id={key}", "room=Hall")
+    rows = request_preview(node, READER, "take", "id,room\nb/1,Hall\nc,Hall\na,Attic\n", check=True).rows
+    assert [row["status"] for row in rows] == ["unchanged", "new", "faulty"], rows
+
+
 def test_client_that_leaves() -> None:
     with begin_large_check(READER):
         assert request_preview(node, READER, "register_student", HEADER).status == 429
@@ -127,5 +151,7 @@ test_rows()
 test_questions_and_refusals()
 test_workbook()
 test_large_bodies()
+test_token_that_ends_during_the_upload()
+test_records_that_differ_only_in_their_keys()
 test_client_that_leaves()
 test_stop()
