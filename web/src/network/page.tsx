@@ -7,6 +7,7 @@ import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_pages";
 import {Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
 import {BlockPage} from "./block";
