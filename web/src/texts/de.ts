@@ -526,6 +526,8 @@ const texts: Texts = {
       time_zone: ({label}) => `„${label}“ hat eine Zeitzone und ist bei Ihnen vielleicht ein anderer Tag.`,
       swapped_date: ({label}) => `In „${label}“ sind vielleicht Tag und Monat vertauscht.`,
       placeholder: ({label}) => `„${label}“ scheint für einen fehlenden Wert zu stehen.`,
+      hidden_character: ({label}) =>
+        `„${label}“ enthält einen Tabulator oder ein anderes unsichtbares Zeichen.`,
       hidden_row: () => "Die Zeile ist in der Tabelle ausgeblendet.",
       merged_cell: () => "Ein Wert stammt aus einer verbundenen Zelle über der Zeile.",
       half_name: ({label}) => `Eine der Spalten für „${label}“ ist leer.`,

@@ -122,6 +122,7 @@ const texts = {
       time_zone: ({label}: Values) => `${label} has a time zone, and may be another day in yours.`,
       swapped_date: ({label}: Values) => `A spreadsheet may have swapped day and month in ${label}.`,
       placeholder: ({label}: Values) => `${label} seems to stand for a missing value.`,
+      hidden_character: ({label}: Values) => `${label} has a tab or another invisible character.`,
       hidden_row: () => "The row is hidden in the sheet.",
       merged_cell: () => "A value comes from a merged cell above the row.",
       half_name: ({label}: Values) => `One of the columns of ${label} is empty.`,
