@@ -117,11 +117,14 @@ def check_history():
 def check_exports_equal_those_of_the_command():
     for collection, key in ("gardeners", "G1"), ("plots", "P1"), ("oddities", "__proto__"):
         expected = FOLDER / f"{collection}.csv"
-        node.cli("export", collection, "--sort", "key", "-o", expected)
+        workbook = expected.with_suffix(".xlsx")
+        for file in expected, workbook:
+            node.cli("export", collection, "--sort", "key", "-o", file)
         page.go(f"#records/{collection}")
         page.see(key, "table")
         exported = page.download("Export").read_bytes()
         assert exported == expected.read_bytes(), (exported, expected.read_bytes())
+        assert page.download("Export for Excel").read_bytes() == workbook.read_bytes(), collection
 
 
 def check_person_whose_key_is_a_wallet():

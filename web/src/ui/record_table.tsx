@@ -3,11 +3,13 @@
 import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
+import type {ExportFormat} from "../records/export";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
 import {FIRST_VIEW, type View, setView, views} from "../state/list_views";
 import {useQuery} from "../state/query";
 import {listDistinct, listRecords} from "../state/records";
+import {walletId} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
@@ -35,7 +37,9 @@ export function SearchField(props: {label: string; value: string; onInput: (q: s
   </label>;
 }
 
-export function ExportButton({run}: {run: () => Promise<unknown>}) {
+type ExportProps = {run: () => Promise<unknown>; label?: string};
+
+export function ExportButton({run, label = t.common.export}: ExportProps) {
   const [isBusy, setBusy] = useState(false);
   async function start() {
     if (isBusy) return;
@@ -44,8 +48,14 @@ export function ExportButton({run}: {run: () => Promise<unknown>}) {
       <Sheet title={t.common.export}><Note kind="bad" title={describeError(error)}/></Sheet>));
     setBusy(false);
   }
-  return <Button icon="export" onClick={start}>{t.common.export}{isBusy && "…"}</Button>;
+  return <Button icon="export" onClick={start}>{label}{isBusy && "…"}</Button>;
 }
+
+/** Offers CSV, and a workbook to a user who is signed in. */
+export const ExportButtons = ({run}: {run: (format: ExportFormat) => Promise<unknown>}) => <>
+  <ExportButton run={() => run("csv")}/>
+  {walletId.value && <ExportButton run={() => run("xlsx")} label={t.common.exportWorkbook}/>}
+</>;
 
 type PagerProps = {offset: number; total: number; size: number; onMove: (offset: number) => void};
 
@@ -171,8 +181,8 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
   const {collection, columns = [], filter, bulk} = props;
   const {view, change, options, page} = useList(props);
   const [ticked, setTicked] = useState<string[]>([]);
-  const exportButton = (chosen: ListOptions) => <ExportButton
-    run={async () => (await import("../records/export")).exportRecords(collection, chosen)}/>;
+  const exportButton = (chosen: ListOptions) => <ExportButtons run={async (format) =>
+    (await import("../records/export")).exportRecords(collection, chosen, format)}/>;
   const clear = <Button onClick={() => change({q: "", filter: ""})}>{t.table.clear}</Button>;
 
   if (page.data?.total === 0 && !page.data.isFiltered)

@@ -2,13 +2,14 @@
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {OutdatedNote} from "../certificates/notices";
-import {downloadCsv} from "../../records/export";
+import {type ExportFormat, downloadTable} from "../../records/export";
 import {History} from "../../records/history";
 import {mayCall} from "../../state/network";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
 import {formatNumber, labelOf} from "../../texts/format";
 import {Button, Empty, Facts, Heading} from "../../ui/basics";
+import {ExportButtons} from "../../ui/record_table";
 import {Value} from "../../ui/values";
 import {type Course, type Seat, readText, useSeats} from "./data";
 import {GradeGrid} from "./grade_grid";
@@ -24,11 +25,11 @@ export const describeSeats = (taken: number, capacity?: number) =>
   capacity ? t.campus.share(formatNumber(taken), formatNumber(capacity)) : formatNumber(taken);
 
 /** The columns have the names that an import of grades expects. */
-const exportClass = ({row, seats}: ClassProps) => downloadCsv(`${row.key}.csv`, [
+const exportClass = ({row, seats}: ClassProps, format: ExportFormat) => downloadTable(row.key, [
   ["course", "student", "name", "grade"],
   ...seats.map(({value}) =>
     [value.course, value.student, value.name, value.grade?.value.grade].map(readText)),
-]);
+], format);
 
 function ClassList({row, seats}: ClassProps) {
   if (seats.length === 0) return <Empty icon="student" title={t.campus.nobodyEnrolled}/>;
@@ -37,7 +38,7 @@ function ClassList({row, seats}: ClassProps) {
       <h2>{t.campus.classList}</h2>
       <div class="buttons">
         <Button icon="print" onClick={() => print()}>{t.common.print}</Button>
-        <Button icon="export" onClick={() => exportClass({row, seats})}>{t.common.export}</Button>
+        <ExportButtons run={(format) => exportClass({row, seats}, format)}/>
       </div>
     </div>
     <SeatTable seats={seats}
