@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "csv/table.hpp"
@@ -97,20 +98,29 @@ class CsvRowReader {
   public:
     CsvRowReader(std::string_view text, char separator) : rest_{text}, separator_{separator} {}
 
-    Rows read_rows() {
-        Rows rows;
+    void read_rows(Sheet& sheet) {
+        auto& rows = sheet.rows;
         while (!rest_.empty()) {
             ++number_;
             skip(csv::kByteOrderMark);  // joined files have one before each header
             std::size_t column = 0;
+            bool has_space = false;
+            bool was_quoted = false;
             do {
+                const auto text =
+                    rest_.substr(std::min(rest_.find_first_not_of(' '), rest_.size()));
+                const bool is_quoted = text.starts_with('"');
+                const bool is_first_space =
+                    column > 0 && text.size() < rest_.size() && !std::exchange(has_space, true);
+                if (is_first_space && column > 1 && !is_quoted && !was_quoted)
+                    sheet.spaced_cells.emplace_back(number_, column);
+                was_quoted = is_quoted;
                 read_cell();
                 rows.add_cell(number_, column++, {cell_, cell_});
             } while (skip({&separator_, 1}));
             if (!skip("\r\n") && !skip("\n")) skip("\r");
             rows.end_row(number_, column, false);
         }
-        return rows;
     }
 
   private:
@@ -189,7 +199,7 @@ Sheet read_csv(std::string_view bytes, const ReadOptions& options) {
     if (static_cast<unsigned char>(sheet.separator) >= 0x80 ||
         std::string_view{"\"\r\n"}.contains(sheet.separator))
         refuse_format("a text whose separator is a quote, a line break or not ASCII");
-    sheet.rows = CsvRowReader{text, sheet.separator}.read_rows();
+    CsvRowReader{text, sheet.separator}.read_rows(sheet);
     return sheet;
 }
 

@@ -7,6 +7,7 @@
 #include <expected>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sheets/rows.hpp"
@@ -55,6 +56,9 @@ struct Sheet {
     Certainty encoding_certainty = Certainty::certain;
     /// Empty if the encoding is certain.  The first one is `encoding`.  No two give the same text.
     std::vector<EncodingChoice> encodings;
+    /// The row and column of each cell that follows the first `, ` of its row, if neither that cell
+    /// nor the one before has quotes.  A row whose first separator has a space is left out. Sorted.
+    std::vector<std::pair<int, std::size_t>> spaced_cells;
 
     // Only for workbooks:
     std::string name;                 // of the sheet that was read

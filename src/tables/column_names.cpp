@@ -25,7 +25,7 @@ std::vector<std::string> translate_field_step(const std::string& step) {
         {"capacity", {"platze", "plaetze", "kapazitat"}},
         {"certificate", {"zeugnis"}},
         {"course", {"kurs"}},
-        {"department", {"fachbereich", "dept"}},
+        {"department", {"fachbereich", "dept", "departement", "departamento"}},
         {"description", {"beschreibung"}},
         {"enrolled", {"belegteplatze"}},
         {"grade", {"note", "mark"}},
@@ -114,13 +114,13 @@ NamePart find_name_part(std::string_view name) {
     constexpr std::array kGiven{"firstname", "firstnames", "first",    "namefirst", "namegiven",
                                 "givenname", "givennames", "forename", "forenames", "fname",
                                 "vorname",   "vornamen",   "prenom",   "nombre",    "imie",
-                                "voornaam",  "имя",        "імя",      "名"};
-    constexpr std::array kMiddle{"middlename", "middlenames", "namemiddle", "patronymic",
-                                 "отчество"};
+                                "nome",      "voornaam",   "имя",      "імя",       "名"};
+    constexpr std::array kMiddle{"middlename", "middlenames",   "namemiddle",
+                                 "patronymic", "tussenvoegsel", "отчество"};
     constexpr std::array kFamily{
-        "lastname",  "last",     "namelast",     "namefamily", "surname",  "familyname",
-        "lname",     "nachname", "familienname", "zuname",     "nom",      "apellido",
-        "apellidos", "nazwisko", "achternaam",   "фамилия",    "прізвище", "姓"};
+        "lastname", "last",         "namelast", "namefamily", "surname",  "familyname", "lname",
+        "nachname", "familienname", "zuname",   "nom",        "apellido", "apellidos",  "cognome",
+        "nazwisko", "achternaam",   "фамилия",  "прізвище",   "姓"};
     for (auto folded : {text::fold_name(name), fold_without_hint(name)}) {
         if (folded.starts_with("student")) folded.erase(0, std::string_view{"student"}.size());
         if (std::ranges::count(kGiven, folded) > 0) return NamePart::given;

@@ -163,6 +163,8 @@ void ImportColumns::propose_join(const std::string& path) {
     const auto matched = columns_of(path);
     const bool has_given = parts.contains(NamePart::given);
     const bool has_family = parts.contains(NamePart::family);
+    if (matched.size() == 1 && !has_given && !has_family)
+        return ask_about_unnamed_column(matched[0], path);
     // Beside `Surname` or `Vorname`, the column `Name` may have only the other half.
     const bool may_be_half = matched.size() == 1 && has_given != has_family &&
                              !text::fold_name(header_[matched[0]]).contains("full");
@@ -182,14 +184,7 @@ void ImportColumns::propose_join(const std::string& path) {
     std::vector<std::size_t> columns;
     for (const auto& part : parts) columns.push_back(part.second);
     if (header_[columns.back()] == "姓") std::ranges::reverse(columns);
-    auto reversed = columns;
-    std::ranges::rotate(reversed, reversed.end() - 1);
-    Question question{{"join",
-                       path + " seems to be split over several columns. Choose with --join.",
-                       Json::object({{"field", path}})},
-                      "join",
-                      {make_choice(columns, path), make_choice(reversed, path)}};
-    if (matched.size() == 1) question.choices.push_back(make_choice(matched, path));
+    auto question = make_join_question(columns, matched, path);
     // A public name is that of a thing, such as a course beside the surname of its teacher.
     if (matched.size() == 1 && !fields_.find(path)->is_private) {
         question.proposal = question.choices.back().value;
@@ -198,6 +193,28 @@ void ImportColumns::propose_join(const std::string& path) {
         assign(columns, path, true);
     }
     questions_.push_back(std::move(question));
+}
+
+/// A header that is merged over two columns names only the first.
+void ImportColumns::ask_about_unnamed_column(std::size_t name_column, const std::string& path) {
+    const auto next = name_column + 1;
+    if (next < header_.size() && header_[next].empty() && !chosen_.contains(next) &&
+        are_half_names(name_column, next) == true)
+        questions_.push_back(make_join_question({name_column, next}, {name_column}, path));
+}
+
+Question ImportColumns::make_join_question(const std::vector<std::size_t>& columns,
+                                           const std::vector<std::size_t>& matched,
+                                           const std::string& path) const {
+    auto reversed = columns;
+    std::ranges::rotate(reversed, reversed.end() - 1);
+    Question question{{"join",
+                       path + " seems to be split over several columns. --join decides how.",
+                       Json::object({{"field", path}})},
+                      "join",
+                      {make_choice(columns, path), make_choice(reversed, path)}};
+    if (matched.size() == 1) question.choices.push_back(make_choice(matched, path));
+    return question;
 }
 
 std::optional<bool> ImportColumns::are_half_names(std::size_t name_column,

@@ -43,6 +43,10 @@ class ImportColumns {
     void assign(const std::vector<std::size_t>& columns, const std::string& path, bool is_join);
     void match_names();
     void propose_join(const std::string& path);
+    void ask_about_unnamed_column(std::size_t name_column, const std::string& path);
+    [[nodiscard]] Question make_join_question(const std::vector<std::size_t>& columns,
+                                              const std::vector<std::size_t>& matched,
+                                              const std::string& path) const;
     /// Says whether the names lack the part, or nothing if the rows do not show it.
     [[nodiscard]] std::optional<bool> are_half_names(std::size_t name_column,
                                                      std::size_t part_column) const;

@@ -233,6 +233,8 @@ std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::No
 }
 
 void ImportFile::warn_of_shape(sheets::Row source_row, ImportRow& row) const {
+    if (auto remark = layout_.find_stray_separator(source_row))
+        row.warnings.push_back(std::move(*remark));
     if (source_row.is_hidden())
         row.warnings.push_back({"hidden_row", "The row is hidden in the sheet."});
     if (std::ranges::binary_search(sheet_.merged_rows, row.number))

@@ -148,6 +148,31 @@ TEST(SheetLayout, makes_doubtful_rows_faulty) {
     EXPECT_THAT(read(first + "Source: office, May, draft"), ElementsAre(kAnn, "!summary_row"));
     EXPECT_THAT(read(first + "id,department,name\nP2,Art,Bo"),
                 ElementsAre(kAnn, "!other_header", "!other_header"));
+    EXPECT_THAT(read(first + "Pupil,id,Faculty,Full name\nP2,Art,Bo"),
+                ElementsAre(kAnn, "!other_header", "!other_header"));
+    EXPECT_THAT(read(first + "id,Faculty,name\nP2,Art,Bo"),
+                ElementsAre(kAnn, "!other_header", "!other_header"));
+    EXPECT_THAT(read(first + "Prepared by,Jane,Registrar"), ElementsAre(kAnn, "!summary_row"));
+    EXPECT_THAT(read(first + "*2,Bo,Art"), ElementsAre(kAnn, "*2|Bo|Art"));
+    EXPECT_THAT(read(kHeader + "ann,Ann,Art\nP1,Al,Art\nbo lee,Bo,Art"),
+                ElementsAre("ann|Ann|Art", "P1|Al|Art", "bo lee|Bo|Art"));
+}
+
+TEST(SheetLayout, notices_a_stray_separator_in_a_row_that_lacks_an_optional_cell) {
+    const std::string header = "id,name,department,notes\n";
+    EXPECT_THAT(read(header + "P1,Ann,Art\nP2,Lee, Bo,Art"), ElementsAre(kAnn, "!stray_separator"));
+    EXPECT_THAT(read(header + "P2,Lee, Bo,Art"), ElementsAre("P2|Lee|Bo ~stray_separator"));
+    EXPECT_THAT(
+        read(header + "P1,Ann,Art\nP2, Bo, Art, late\nP3,\"Lee, Al\", Art,late\nP4,Cy, Art"),
+        ElementsAre(kAnn, "P2|Bo|Art", "P3|Lee, Al|Art", "P4|Cy|Art"));
+}
+
+TEST(ImportColumns, ask_about_half_a_name_beside_a_column_without_a_name) {
+    const std::string text = "id,name,,department\nP1,Ann,Lee,Art";
+    EXPECT_THAT(read(text), ElementsAre("?join"));
+    EXPECT_THAT(read(text, {.joins = {"#2+#3=name"}}), ElementsAre("P1|Ann Lee|Art"));
+    EXPECT_THAT(read(text, {.joins = {"#2=name"}}), ElementsAre(kAnn));
+    EXPECT_THAT(read("id,name,,department\nP1,Ann Lee,late,Art"), ElementsAre("P1|Ann Lee|Art"));
 }
 
 TEST(SheetLayout, counts_empty_cells_at_the_end_of_a_row) {

@@ -7,6 +7,7 @@
 #include <array>
 #include <set>
 
+#include "tables/cell_checks.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -124,6 +125,9 @@ SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
     remove_footnotes();
     find_footnotes_with_separators();
     allow_trailing_separators();
+    for (const auto index : body_)
+        if (!lacks_required_cell(sheet.rows[index]))
+            cells_min_ = std::min(cells_min_, sheet.rows[index].size());
     if (body_.empty())
         notes_.push_back({sheet.rows[header_index].number(),
                           {"no_rows", "The file has no rows below the names of the columns, so "
@@ -168,18 +172,22 @@ bool SheetLayout::repeats_header(sheets::Row row) const {
 }
 
 bool SheetLayout::is_other_header(std::vector<std::string> cells) const {
-    const auto needed = std::max<std::size_t>(required_columns_.size(), 2);
     // This spares most rows of data the search.
     std::erase_if(cells,
                   [](const auto& cell) { return cell.find_first_of("0123456789") != cell.npos; });
-    if (cells.size() < needed) return false;
+    if (cells.size() < 2) return false;
     std::set<std::string> paths;
+    std::set<std::string> certain_paths;  // a translation, such as `Mark`, can be a value by chance
     for (const auto& cell : cells) {
-        for (auto& path : columns_.names().find(cell).paths) paths.insert(std::move(path));
+        const auto meaning = columns_.names().find(cell);
+        paths.insert(meaning.paths.begin(), meaning.paths.end());
+        if (meaning.rank >= ColumnNames::kPlainRank) certain_paths.insert(meaning.paths.front());
         for (const auto column : used_columns_)
-            if (cell == columns_.header()[column]) paths.insert(columns_.paths()[column]);
+            if (cell == columns_.header()[column]) certain_paths.insert(columns_.paths()[column]);
     }
-    return paths.size() >= needed;
+    if (certain_paths.size() >= 2) return true;
+    paths.merge(certain_paths);
+    return paths.size() >= std::max<std::size_t>(required_columns_.size(), 2);
 }
 
 bool SheetLayout::lacks_required_cell(sheets::Row row) const {
@@ -209,13 +217,24 @@ void SheetLayout::remove_footnotes() {
     body_.resize(kept);
 }
 
-/// `Source: registry, March, draft` fills three columns.  No id of the table looks like its first.
+/// `Source: registry, March, draft` and `Prepared by, Jane, Registrar` fill three columns.  No id
+/// of the table looks like their first.
 void SheetLayout::find_footnotes_with_separators() {
     const auto* first =
         columns_.paths().empty() ? nullptr : columns_.fields().find(columns_.paths()[0]);
     if (first == nullptr || first->steps.back() != "id") return;
-    const auto is_remark = [this](std::size_t index) {
-        return begins_like_remark(std::string{sheet_.rows[index][0].shown});
+    const auto id_of = [this](std::size_t index) {
+        return text::clean(sheet_.rows[index][0].shown);
+    };
+    const auto has_digit = [&](std::size_t index) {
+        return id_of(index).find_first_of("0123456789") != std::string::npos;
+    };
+    const auto first_word = std::ranges::find_if_not(body_, has_digit);
+    const bool are_ids_numbered = std::none_of(first_word, body_.end(), has_digit);
+    const auto is_remark = [&](std::size_t index) {
+        const auto id = id_of(index);
+        if (!id.contains(' ')) return id.ends_with(':');
+        return begins_like_remark(id) || (are_ids_numbered && !has_digit(index));
     };
     const auto begin = std::ranges::find_if(body_, is_remark);
     if (begin == body_.begin() || !std::all_of(begin, body_.end(), is_remark)) return;
@@ -264,10 +283,31 @@ std::optional<Remark> SheetLayout::find_fault(sheets::Row row) const {
                                : "Give each column a name, or remove the other cells."),
             Json::object({{"cells", static_cast<std::int64_t>(row.size())},
                           {"columns", static_cast<std::int64_t>(named)}})};
+    if (auto remark = find_stray_separator(row); remark && row.size() > cells_min_) return remark;
     if (summary_rows_.contains(row.number()))
         return Remark{"summary_row", "The row looks like a total or a footnote. Remove it. If it "
                                      "is a record, save it with `jotchain submit`."};
     return std::nullopt;
+}
+
+std::optional<Remark> SheetLayout::find_stray_separator(sheets::Row row) const {
+    const auto& cells = sheet_.spaced_cells;
+    const auto found = std::ranges::lower_bound(cells, std::pair{row.number(), std::size_t{0}});
+    if (found == cells.end() || found->first != row.number()) return std::nullopt;
+    const auto column = found->second;
+    // Without a further cell, the row would have lacked a required one.
+    if (column >= columns_.paths().size() || required_columns_.empty() ||
+        row.size() <= std::ranges::max(required_columns_) + 1)
+        return std::nullopt;
+    const auto* before = columns_.fields().find(columns_.paths()[column - 1]);
+    if (before == nullptr || before->is_date() || row[column].shown.empty() ||
+        has_only_digits(row[column - 1].shown))
+        return std::nullopt;
+    return Remark{"stray_separator",
+                  before->path +
+                      " may go on in the next cell, which begins with a space. Put quotes around "
+                      "text that contains the separator, or remove the space.",
+                  Json::object({{"field", before->path}}), column};
 }
 
 /// If a stray quote opens in this column, the first line of the cell has the rest of its row, and

@@ -39,6 +39,9 @@ class SheetLayout {
     [[nodiscard]] const std::vector<RowNote>& notes() const { return notes_; }
     /// Says why the cells of a row of data may not belong to their columns.
     [[nodiscard]] std::optional<Remark> find_fault(sheets::Row row) const;
+    /// Finds a row such as `S1,Berg, Anna,Physics` that fits under the header only because it lacks
+    /// an optional cell.  `find_fault` reports it if another row is shorter.
+    [[nodiscard]] std::optional<Remark> find_stray_separator(sheets::Row row) const;
     /// Returns true if a cell of an ignored column, which has a line break, may contain other rows.
     [[nodiscard]] bool may_hide_rows(sheets::Row row, std::size_t column) const;
 
@@ -56,8 +59,9 @@ class SheetLayout {
     std::size_t header_index_;
     const ImportColumns& columns_;
     std::vector<std::size_t> used_columns_;
-    std::vector<std::size_t> required_columns_;  // the first one of each required field
-    std::size_t cells_max_;                      // in a row, with the empty ones at its end
+    std::vector<std::size_t> required_columns_;    // the first one of each required field
+    std::size_t cells_max_;                        // in a row, with the empty ones at its end
+    std::size_t cells_min_ = sheets::kColumnsMax;  // in a row that has the required ones
     std::vector<std::size_t> body_;
     std::vector<RowNote> notes_;
     std::set<int> summary_rows_;  // they fill all required columns

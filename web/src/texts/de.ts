@@ -528,6 +528,8 @@ const texts: Texts = {
       placeholder: ({label}) => `„${label}“ scheint für einen fehlenden Wert zu stehen.`,
       hidden_character: ({label}) =>
         `„${label}“ enthält einen Tabulator oder ein anderes unsichtbares Zeichen.`,
+      stray_separator: ({label}) => `„${label}“ geht vielleicht in der nächsten Zelle weiter. ` +
+        "Setzen Sie den Text in Anführungszeichen, oder entfernen Sie das Leerzeichen danach.",
       hidden_row: () => "Die Zeile ist in der Tabelle ausgeblendet.",
       merged_cell: () => "Ein Wert stammt aus einer verbundenen Zelle über der Zeile.",
       half_name: ({label}) => `Eine der Spalten für „${label}“ ist leer.`,

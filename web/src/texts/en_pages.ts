@@ -104,7 +104,7 @@ const texts = {
       too_long: () => "The row is too long. Shorten its values.",
       error_value: ({label}: Values) => `${label} is an error value of a spreadsheet.`,
       shortened_id: ({label}: Values) =>
-        `The spreadsheet has shortened ${label}. Format the column as text, and enter it again.`,
+        `The spreadsheet has shortened “${label}”. Format the column as text, and enter it again.`,
       same_values: ({row}: Values) => `The same values are also in row ${row}.`,
       same_record: ({key, row}: Values) => `${key} is also in row ${row}.`,
       restores_erased: () => "This would bring back an erased value.",
@@ -123,6 +123,8 @@ const texts = {
       swapped_date: ({label}: Values) => `A spreadsheet may have swapped day and month in ${label}.`,
       placeholder: ({label}: Values) => `${label} seems to stand for a missing value.`,
       hidden_character: ({label}: Values) => `${label} has a tab or another invisible character.`,
+      stray_separator: ({label}: Values) => `${label} may go on in the next cell. In your file, ` +
+        "put quotes around it, or remove the space after the separator.",
       hidden_row: () => "The row is hidden in the sheet.",
       merged_cell: () => "A value comes from a merged cell above the row.",
       half_name: ({label}: Values) => `One of the columns of ${label} is empty.`,

@@ -221,9 +221,11 @@ void verify_blocks(const VerifyOptions& options, std::string_view text) {
         const auto first = chain::parse_block_token(text.substr(0, text.find('\n')));
         if (first || first.error().fault != file.error().fault)
             reject(options, RefusedError{file.error()}.what());
-        reject(options, fmt::format("{} is neither a proof nor a file of blocks: line 1 is not a "
-                                    "block token. {}",
-                                    options.file, RefusedError{first.error()}.what()));
+        reject(
+            options,
+            fmt::format("{} is neither a proof nor a file of blocks: line 1 is not a "
+                        "block token. {}. Remove any other text, such as the greeting of a mail.",
+                        options.file, RefusedError{first.error()}.what()));
     }
     keep_until_exit(file->tip);
     const auto network = file->tip->network.hex();
