@@ -248,7 +248,7 @@ other.see("Darstellung")
 other.reload()
 other.see("Anmelden", "main")
 assert other.run("({...localStorage})") == {"idle-minutes": "60", "theme": "dark", "language": "de",
-                                            "wallet-name": IVO.name, "wallet-file": IVO.wallet_file.read_text()}
+                                            "wallet-name": IVO.name, "wallet-file": IVO.wallet_file.read_text().strip()}
 assert other.run("getComputedStyle(document.body).colorScheme") == "dark"
 other.click("English")
 other.click("Sign in")

@@ -247,7 +247,8 @@ scan(long["link"], "Genuine")
 assert page.text(".holder h2") == MARKUP and not page.run("document.images.length")
 assert page.download("Save as a file").read_text() == long["credential"]
 picture = page.download("Save as a picture").read_bytes()
-assert MARKUP in xml.etree.ElementTree.fromstring(picture).itertext()
+lines = xml.etree.ElementTree.fromstring(picture).itertext()  # a long name has several
+assert MARKUP in " ".join(" ".join(lines).split())
 drop(picture, "Genuine")
 
 for saved in send_in_mails(transcript["credential"]).values():
