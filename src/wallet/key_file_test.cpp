@@ -135,11 +135,11 @@ TEST_F(KeyFile, refuses_a_malformed_key_in_a_valid_jwe) {
     }
 }
 
-TEST_F(KeyFile, may_end_with_one_newline) {
+TEST_F(KeyFile, may_end_with_blank_lines_but_no_other_text) {
     (void)wallet::import_key_file(path_, "twelve chars", test_keys::private_der("carol"));
-    std::ofstream{path_, std::ios::app} << '\n';
+    std::ofstream{path_, std::ios::app} << "\r\n\n";
     EXPECT_TRUE(wallet::open_key_file(path_, "twelve chars"));
-    std::ofstream{path_, std::ios::app} << '\n';
+    std::ofstream{path_, std::ios::app} << "Regards\n";
     EXPECT_EQ(wallet::open_key_file(path_, "twelve chars").fault(), Fault::bad_jwe);
 }
 
