@@ -77,7 +77,7 @@ std::string look_alike_key(std::string_view utf8) {
     const auto text = clean(utf8);
     std::string key;
     if (is_ascii(text))
-        for (const unsigned char c : text) key += kAsciiSkeletons.at(c);
+        for (const char c : text) key += kAsciiSkeletons.at(static_cast<unsigned char>(c));
     else
         key = make_skeleton(from_utf8(text));
     // A spreadsheet drops the leading zeros of a number.  The skeleton of `01` is `Ol`.

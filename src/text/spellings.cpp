@@ -123,8 +123,9 @@ std::vector<MonthMeaning> find_months(const std::string& folded) {
                 languages[month] |= name->second[month];
     }
     std::vector<MonthMeaning> meanings;
-    for (int month = 0; month < 12; ++month)
-        if (languages[month] != 0) meanings.push_back({month + 1, languages[month]});
+    for (std::size_t month = 0; month < 12; ++month)
+        if (languages[month] != 0)
+            meanings.push_back({static_cast<int>(month) + 1, languages[month]});
     return meanings;
 }
 
