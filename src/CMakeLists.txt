@@ -70,3 +70,7 @@ if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
     # tsan's calls between them, g++ 12 no longer sees the pair.
     set_source_files_properties(http/http_server.cpp PROPERTIES COMPILE_OPTIONS -Wno-mismatched-new-delete)
 endif()
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=.*undefined")
+    # This check needs the type information of libtorrent's internal classes, which the library does not export.
+    target_compile_options(swarm PRIVATE -fno-sanitize=vptr)
+endif()

@@ -25,7 +25,7 @@ bool is_service_home(const std::string& home) {
 }
 
 std::string find_config_file(const std::string& home) {
-    const auto own = (std::filesystem::path{home} / "jotchain.toml").string();
+    auto own = (std::filesystem::path{home} / "jotchain.toml").string();
     if (may_exist(own)) return own;
     return is_service_home(home) && may_exist(kServiceConfigFile) ? kServiceConfigFile : "";
 }
