@@ -65,9 +65,9 @@ set_source_files_properties(certificates/check_page.cpp PROPERTIES COMPILE_OPTIO
 file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
 set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
     OBJECT_DEPENDS "${openapi};${PROJECT_SOURCE_DIR}/docs/ERRORS.md" SKIP_PRECOMPILE_HEADERS ON)
-if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
-    # tsan's calls between them, g++ 12 no longer sees the pair.
+    # a sanitizer's calls between them, g++ 12 no longer sees the pair.
     set_source_files_properties(http/http_server.cpp PROPERTIES COMPILE_OPTIONS -Wno-mismatched-new-delete)
 endif()
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=.*undefined")
