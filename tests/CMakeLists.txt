@@ -25,6 +25,7 @@ jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp 
 # Test vectors: the committed files are what the program computes, and a second client agrees with them.
 file(GLOB vector_sources CONFIGURE_DEPENDS vectors/generator/*.cpp)
 add_executable(jotchain_vectors ${vector_sources})
+set_target_properties(jotchain_vectors PROPERTIES UNITY_BUILD OFF)  # its files use the same names
 target_link_libraries(jotchain_vectors PRIVATE chain testnet lang jot_contracts source_tree)
 jot_check(vectors jotchain_vectors --check ${root}/tests/vectors)
 jot_check(second_client_vectors ${python} ${root}/tests/second_client/verify.py --vectors ${root}/tests/vectors)
