@@ -152,8 +152,10 @@ TEST(Contracts, need_at_most_three_times_the_instructions_of_handwritten_program
                 contract.actions, *json.find("action")->string(), &lang::CompiledAction::name);
             const Caller caller{test_wallet_id("alice"), {"registrar"}};
             const auto count = [&](const contract::Function& function) {
+                auto traced = action;
+                traced.variables.clear();  // their addresses are not in the handwritten program
                 const auto trace_of_call =
-                    trace(action, {}, function, json, caller, {}, Records{}, Detail::nothing);
+                    trace(traced, {}, function, json, caller, {}, Records{}, Detail::nothing);
                 EXPECT_EQ(trace_of_call.report.refusal, "") << action.name;
                 return trace_of_call.instructions;
             };
