@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Gives the texts in an action their one form, so that the same name or key has the same bytes
-// whoever has typed it.  web/src/forms/typed_keys.ts does the same for forms.
+// from every user.  web/src/forms/typed_keys.ts does the same for forms.
 #pragma once
 #include <functional>
 #include <optional>

@@ -16,7 +16,7 @@ inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
 inline constexpr std::size_t kMembersMax = 34;
-/// The member that stands for the key in the order of the collation.
+/// The member that represents the key in the order of the collation.
 inline constexpr const char* kCollatedKey = "(key)";
 
 /// The column `id_start` of the table `entries`.
@@ -89,7 +89,7 @@ CREATE INDEX versions_by_record ON versions (record, position);
 CREATE TABLE members (
     id         INTEGER PRIMARY KEY,
     collection INTEGER NOT NULL,
-    name       TEXT NOT NULL,        -- the empty name and `(key)` stand for the key
+    name       TEXT NOT NULL,        -- the empty name and `(key)` mean the key
     is_private INTEGER NOT NULL DEFAULT 0,  -- a record has had a digest there
     is_public  INTEGER NOT NULL DEFAULT 0,  -- a record has had a plain value there
     is_sorted  INTEGER NOT NULL,     -- it has rows in sort_keys

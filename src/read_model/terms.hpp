@@ -20,7 +20,7 @@ void append_words(const base::Json& value, std::string& words);
 /// values, and last a missing value, which is a null pointer.  Different numbers, texts and
 /// Booleans have different keys.
 std::string sort_key_of(const base::Json* value);
-/// Whether this row of the table `members` stands for the key of a record.
+/// Whether this row of the table `members` represents the key of a record.
 bool is_key(std::string_view member);
 /// The sort key of a record for a row of the table `members`.
 std::string sort_key_of(const std::string& member, const std::string& key,

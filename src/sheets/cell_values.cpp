@@ -31,7 +31,7 @@ std::string write_calendar_day(std::int64_t days) {
                        (month + 2) % 12 + 1, in_year - (153 * month + 2) / 5 + 1);
 }
 
-/// In `shape`, 0 stands for any digit.
+/// In `shape`, 0 matches any digit.
 bool starts_with_shape(std::string_view text, std::string_view shape) {
     return std::ranges::equal(text.substr(0, shape.size()), shape, [](char c, char wanted) {
         return wanted == '0' ? c >= '0' && c <= '9' : c == wanted;

@@ -24,7 +24,7 @@ class NumberFormat {
   private:
     /// The part of a code for positive numbers, for negative ones, for zero or for a condition.
     struct Section {
-        std::string pattern;  // in which bytes below 0x20 stand for the placeholders
+        std::string pattern;  // in which bytes below 0x20 are the placeholders
         std::string comparison;
         double bound = 0;
         int shift = 0;  // the power of ten by which % and commas scale the number

@@ -204,7 +204,7 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
                         "the original file, or correct the letters.");
     if (has_hidden_character(clean, is_id_) && !is_prose_)
         warn("hidden_character", "has a tab or another invisible character inside. Type it again.");
-    if (is_placeholder(clean)) warn("placeholder", "seems to stand for a missing value.");
+    if (is_placeholder(clean)) warn("placeholder", "seems to mean a missing value.");
     // The number of a day since 1900 has five digits.
     const bool is_grade = field_.steps.back() == "grade";
     const bool is_day_number = is_grade && clean.size() == 5 && has_only_digits(clean);

@@ -8,7 +8,7 @@
 namespace text {
 
 // Besides letters, marks and digits, a folded text has only spaces and these characters.  Each
-// stands for something that people write in two ways.
+// marks something that people write in two ways.
 inline constexpr char kFoldedApostrophe = '\'';  // `O'Brien` or `OBrien`
 inline constexpr char kFoldedHyphen = '-';  // `Jean-Luc` or `JeanLuc`; `山田 太郎` or `山田太郎`
 inline constexpr char kFoldedUmlaut = ':';  // after the vowel: `Muller` or `Mueller`

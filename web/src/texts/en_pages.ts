@@ -121,7 +121,7 @@ const texts = {
       unlikely_date: ({label}: Values) => `${label} is unlikely. Check the year.`,
       time_zone: ({label}: Values) => `${label} has a time zone, and may be another day in yours.`,
       swapped_date: ({label}: Values) => `A spreadsheet may have swapped day and month in ${label}.`,
-      placeholder: ({label}: Values) => `${label} seems to stand for a missing value.`,
+      placeholder: ({label}: Values) => `${label} seems to mean a missing value.`,
       hidden_character: ({label}: Values) => `${label} has a tab or another invisible character.`,
       stray_separator: ({label}: Values) => `${label} may go on in the next cell. In your file, ` +
         "put quotes around it, or remove the space after the separator.",
