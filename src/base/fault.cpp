@@ -109,6 +109,10 @@ constexpr std::array kRules{
          "The segment that the block names is wrong, missing or not due"),
     RULE(wrong_work, "3.22", blocks, never, 422,
          "The work of the block is not that of its parent plus its own difficulty"),
+    RULE(follow_up_not_allowed, "3.23", blocks, never, 422,
+         "The block is a follow-up block, but its miner may not add one here"),
+    RULE(second_limit, "3.24", blocks, never, 422,
+         "The transactions of the blocks with this time together exceed the limits of a block"),
 
     // 4 transactions
     RULE(

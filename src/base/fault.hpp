@@ -62,6 +62,8 @@ enum class Fault : std::uint8_t {
     unknown_protocol,
     wrong_segment,
     wrong_work,
+    follow_up_not_allowed,
+    second_limit,
     // 4 transactions
     unknown_wallet,
     wrong_network,

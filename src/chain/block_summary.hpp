@@ -22,7 +22,7 @@ namespace chain {
 struct BlockSummary {
     BlockToken token;
     base::NetworkId network;
-    std::int64_t gap = 0;        // seconds between the block and its parent
+    std::int64_t gap = 0;        // seconds since the parent, or kFollowUpGap
     ledger::Rules rules;         // for the next block
     ledger::Finality finality;   // from the state after the block
     RecordProof finality_proof;  // of the same record, for `ledger_root`

@@ -8,7 +8,7 @@ namespace chain {
 
 Draft draft_block(const ValidBlockPtr& parent, const std::vector<std::string>& entries,
                   base::Time time, const base::KeyId& miner, ledger::ValidationCache& cache) {
-    JOT_ASSERT(time > parent->header().iat);
+    JOT_ASSERT(time >= earliest_time(*parent));
     // The miner signs these roots, and nothing computes them a second time.  So they must not come
     // from a page that was damaged after its last check.
     ledger::check_files_again(parent->state, cache);
@@ -30,6 +30,12 @@ Draft draft_block(const ValidBlockPtr& parent, const std::vector<std::string>& e
     if (const auto due = due_segment(*parent)) draft.header.segment = due->id;
     draft.execution = std::make_shared<const ExecutionResult>(std::move(*executed));
     return draft;
+}
+
+void make_follow_up(Draft& draft) {
+    JOT_ASSERT(!draft.is_follow_up);
+    draft.header.work -= static_cast<std::uint64_t>(draft.header.difficulty - 1);
+    draft.is_follow_up = true;
 }
 
 std::string draft_protected_header(const base::KeyId& miner) {

@@ -3,6 +3,7 @@
 #include "chain/prepared_entries.hpp"
 #include "chain/valid_block.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/usage.hpp"
 
 namespace chain {
 
@@ -18,8 +19,7 @@ base::RuleResult<ledger::Receipt> apply_entry(const std::string& entry, const ba
                                               ledger::ValidationCache& cache) {
     if (const auto* tx = cache.transactions.find(id))
         return ledger::apply_tx(ledger::VerifiedTx{*tx}, context, changes, cache);
-    const auto header = jose::peek_header(entry);
-    if (header && header->typ == jose::Typ::vote && jose::parse_jws(entry)) {
+    if (ledger::is_vote_token(entry) && jose::parse_jws(entry)) {
         const auto vote = ledger::parse_vote(entry);
         if (!vote) return vote.error();
         return apply_vote(*vote, parent, changes, cache);
@@ -63,16 +63,21 @@ base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Tim
         parent->network, parent->height().next(), time,
         params,          parent->state,           next_difficulty(header_parent(*parent), params)};
     ledger::Overlay changes{&parent->state};
-    ledger::activate_planned_rules(changes, context.height);
+    ledger::activate_planned_rules(changes, context.height, time);
     ExecutionResult result;
     if (on_fault == OnFault::stop) result.receipts.reserve(entries.size());
     BlockSpace space{params};
+    const auto usage_before = ledger::read_usage(changes, time);
+    auto usage = usage_before;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const auto in_entry = [&](const Refusal& why) {
             const std::string entry = "entry " + std::to_string(i);
             return Refusal{why.fault, why.detail.empty() ? entry : why.detail + " (" + entry + ")"};
         };
-        if (on_fault == OnFault::skip && !space.add(entries[i], result)) break;
+        if (on_fault == OnFault::skip &&
+            (!space.add(entries[i], result) ||
+             (!usage.has_room(params) && !ledger::is_vote_token(entries[i]))))
+            break;
         const auto id = prepared ? prepared->id(i) : base::EntryId{base::sha256(entries[i])};
         const auto tx = prepared ? prepared->take(i, parent->state, cache) : std::nullopt;
         auto receipt = tx ? ledger::apply_tx(*tx, context, changes, cache)
@@ -81,9 +86,13 @@ base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Tim
         if (!receipt) return in_entry(receipt.error());
         result.gas += receipt->gas;
         if (result.gas > params.block_gas_max) return in_entry(Fault::block_gas);
+        if (has_follow_ups(parent->rules) && ledger::is_transaction(*receipt))
+            usage.add_transaction(entries[i].size(), receipt->gas);
+        if (usage.exceeds(params)) return in_entry(Fault::second_limit);
         result.applied.push_back(i);
         result.receipts.push_back(std::move(*receipt));
     }
+    if (usage != usage_before) ledger::write_usage(changes, usage);
     ledger::update_witnesses(changes, context.height, params);
     result.receipts_root = receipts_root_of(result.receipts);
     result.state = parent->state.with(changes.diff());

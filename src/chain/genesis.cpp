@@ -24,13 +24,13 @@ std::vector<base::KeyId> first_witnesses(const GenesisOptions& options) {
     return {keys.begin(), keys.end()};
 }
 
-ledger::State genesis_state(const GenesisOptions& options, std::int64_t version) {
+ledger::State genesis_state(const GenesisOptions& options) {
     const ledger::State empty;
     ledger::Overlay changes{&empty};
     const auto added = ledger::add_wallet(changes, options.founder, options.founder_name,
                                           {"admin", "miner", "witness"});
     JOT_ASSERT(added.has_value());
-    ledger::write_rules(changes, {version, options.params});
+    ledger::write_rules(changes, {options.version, options.params});
     ledger::write_first_finality(changes, first_witnesses(options),
                                  options.params.checkpoint_interval);
     return empty.with(changes.diff());
@@ -50,8 +50,10 @@ base::RuleResult<std::vector<base::KeyId>> parse_witnesses(const Json& value) {
     return keys;
 }
 
-Header make_genesis_header(const GenesisOptions& options, std::int64_t version) {
-    const auto state = genesis_state(options, version);
+}  // namespace
+
+Header genesis_header(const GenesisOptions& options) {
+    const auto state = genesis_state(options);
     Header header;
     header.iat = options.time;
     header.difficulty = options.difficulty;
@@ -67,15 +69,9 @@ Header make_genesis_header(const GenesisOptions& options, std::int64_t version) 
                                                              {"name", options.founder_name}})},
                                    {"name", options.name},
                                    {"params", to_json(options.params)},
-                                   {"protocol_version", version},
+                                   {"protocol_version", options.version},
                                    {"witnesses", std::move(witnesses)}});
     return header;
-}
-
-}  // namespace
-
-Header genesis_header(const GenesisOptions& options) {
-    return make_genesis_header(options, ledger::highest_protocol_version());
 }
 
 base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
@@ -114,8 +110,9 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
     const auto witnesses = parse_witnesses(*network->find("witnesses"));
     if (!witnesses) return witnesses.error();
     const GenesisOptions options{
-        *name, *founder_name, *key, *params, token.header.difficulty, token.header.iat, *witnesses};
-    Header expected = make_genesis_header(options, *version);
+        *name,      *founder_name, *key, *params, token.header.difficulty, token.header.iat,
+        *witnesses, *version};
+    Header expected = genesis_header(options);
     expected.nonce = token.header.nonce;
     if (payload(expected) != token.jws.payload || !block.entries.empty())
         return Refusal{
@@ -124,7 +121,7 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
     if (!base::meets_difficulty(token.work_hash, token.header.difficulty))
         return Refusal{Fault::no_work, "block 0"};
     if (!cache.verifier.verify(token.jws, *key)) return Refusal{Fault::block_signature, "block 0"};
-    const auto state = genesis_state(options, *version);
+    const auto state = genesis_state(options);
     auto summary = summary_of_state(token, state);
     summary.network = token.id;
     summary.miner_wallet = {key->id().hash};

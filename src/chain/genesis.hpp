@@ -18,6 +18,7 @@ struct GenesisOptions {
     base::Time time;
     /// Keys of the other first witnesses, whose wallets block 2 must register.
     std::vector<base::KeyId> witnesses = {};
+    std::int64_t version = 1;  // of the protocol
 };
 
 /// Returns the header of block 0, without the nonce.

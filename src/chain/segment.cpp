@@ -39,6 +39,15 @@ HashedBlocks hash_up_to(const Block& block, const ValidBlock* parent,
     return {next.next(), std::move(hasher)};
 }
 
+/// A leader can add many blocks per second, but must not make segments end sooner by that.  The
+/// condition on the time always holds in protocol version 1.
+bool has_enough_blocks(const Header& last, base::Height first, const ValidBlock* parent,
+                       std::int64_t blocks) {
+    if (last.height.value - first.value + 1 < blocks) return false;
+    return blocks == 1 ||
+           last.iat.seconds - parent->summary_at(first).header().iat.seconds + 1 >= blocks;
+}
+
 }  // namespace
 
 SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
@@ -53,7 +62,7 @@ SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
     position.bytes += bytes_of(block);
     if (block.token.header.segment) ++position.named;
     if (position.bytes >= params.segment_bytes_max ||
-        height.value - position.first.value + 1 >= params.segment_blocks_max)
+        has_enough_blocks(block.token.header, position.first, parent, params.segment_blocks_max))
         position.complete_id =
             hash_up_to(block, parent, position).hasher.id(segment_name(position.number));
     else if (position.bytes / kHashStepBytes > steps_before)

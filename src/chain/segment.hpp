@@ -44,8 +44,9 @@ using base::segment_name;
 using base::segment_number;
 
 /// Returns the position of a block.  `parent` is null for block 0.  A segment ends with the block
-/// that brings it to `segment_bytes_max` bytes or `segment_blocks_max` blocks.  This function
-/// can read earlier blocks of the segment, and then throws as the archive does.
+/// that brings it to `segment_bytes_max` bytes or to `segment_blocks_max` blocks and as many
+/// seconds.  This function can read earlier blocks of the segment, and then throws as the archive
+/// does.
 SegmentPosition segment_position(const Block& block, const ValidBlock* parent,
                                  const ledger::Params& params);
 

@@ -160,11 +160,11 @@ ProvenSnapshot::Blocks ProvenSnapshot::blocks(const ledger::State& state) const 
     auto last = summary_of_state(token(), state);
     const auto& oldest = offer_.earlier.front().token.header;
     MerkleList history{offer_.peaks, static_cast<std::uint64_t>(oldest.height.value)};
-    auto previous_time = oldest.iat;
+    auto previous = oldest;
     const auto complete = [&](BlockSummary& block) {
         block.network = offer_.proof.network;
-        block.gap = block.header().iat.seconds - previous_time.seconds;
-        previous_time = block.header().iat;
+        block.gap = gap_of(previous.work, previous.iat, block.header());
+        previous = block.header();
         block.last_transaction = block.height();  // an upper bound, which only miners use
         block.miner_wallet = owner_of_key(state, block.miner());
         block.segments.is_known = false;

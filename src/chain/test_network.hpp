@@ -27,12 +27,13 @@ inline base::Json note(const std::string& text) {
 /// registered.  The first free `seq` of the founder is 5.
 class TestNetwork {
   public:
-    explicit TestNetwork(ledger::Params params = {}) {
+    explicit TestNetwork(ledger::Params params = {}, std::int64_t version = 1) {
         for (const char* name : {"founder", "alice", "bob", "carol", "dave"})
             signers_[name] = test_keys::signer(name);
         // The blocks follow each other in this interval, so the difficulty stays at 256.
         params.interval_seconds = 1;
-        const GenesisOptions options{"test", "founder", key("founder"), params, 256, {kStart}};
+        const GenesisOptions options{"test",   "founder", key("founder"), params, 256,
+                                     {kStart}, {},        version};
         chain = testnet::create_network(
             options, signer("founder"), {note_payload(1, false), note_payload(1, true)},
             {{&signer("alice"), "alice", {"miner"}}, {&signer("bob"), "bob", {}}}, cache);
@@ -84,6 +85,13 @@ class TestNetwork {
         const base::Time time{parent->header().iat.seconds + after};
         auto draft = draft_block(parent, entries, time, key(who).id(), cache);
         return make_block(draft.header, draft.entries, who);
+    }
+    /// Does the same for a follow-up block, without checking that one is allowed.
+    Block follow_up_on(const ValidBlockPtr& parent, const std::vector<std::string>& entries = {},
+                       const std::string& who = "founder") {
+        auto draft = draft_block(parent, entries, earliest_time(*parent), key(who).id(), cache);
+        make_follow_up(draft);
+        return testnet::make_block(draft, signer(who));
     }
     /// Returns a valid vote for this checkpoint.
     std::string vote(const std::string& who, const ValidBlock& target) {

@@ -25,23 +25,37 @@ namespace {
 
 /// Rules 3.05 to 3.08 and 3.22.
 base::RuleResult<void> validate_work(const HeaderParent& parent, const BlockToken& block,
-                                     const ledger::Params& params, bool params_known) {
+                                     const ledger::Rules& rules, bool rules_known) {
     const Header& header = block.header;
     if (header.prev != parent.id) return Fault::unknown_parent;
     if (header.height != parent.height.next()) return Fault::wrong_height;
-    if (params_known && header.difficulty != next_difficulty(parent, params))
+    if (rules_known && header.difficulty != next_difficulty(parent, rules.params))
         return Fault::wrong_difficulty;
-    if (header.work != parent.work + static_cast<std::uint64_t>(header.difficulty))
+    const bool follows_up =
+        (!rules_known || has_follow_ups(rules)) && is_follow_up(parent.work, header);
+    if (!follows_up && header.work != parent.work + static_cast<std::uint64_t>(header.difficulty))
         return Fault::wrong_work;
-    if (!base::meets_difficulty(block.work_hash, header.difficulty)) return Fault::no_work;
+    if (!base::meets_difficulty(block.work_hash, attempts_needed(header, follows_up)))
+        return Fault::no_work;
     return {};
 }
 
 /// Rules 3.12 and 3.13.
 base::RuleResult<void> validate_time(const HeaderParent& parent, const Header& header,
-                                     const ledger::Params& params, base::Time now) {
-    if (header.iat <= parent.iat) return Fault::time_not_after_parent;
-    if (header.iat.seconds > now.seconds + params.future_seconds_max) return Fault::time_in_future;
+                                     const ledger::Rules& rules, bool rules_known, base::Time now) {
+    if (header.iat <
+        earliest_time(header.height, parent.iat, !rules_known || has_follow_ups(rules)))
+        return Fault::time_not_after_parent;
+    if (header.iat.seconds > now.seconds + rules.params.future_seconds_max)
+        return Fault::time_in_future;
+    return {};
+}
+
+/// Rule 3.23.  `is_allowed` says whether the leader may extend the parent.
+base::RuleResult<void> validate_follow_up(const HeaderParent& parent, const BlockToken& block,
+                                          bool is_allowed) {
+    if (is_follow_up(parent.work, block.header) && (!is_allowed || block.jws.kid != parent.miner))
+        return Fault::follow_up_not_allowed;
     return {};
 }
 
@@ -95,7 +109,7 @@ ValidBlockPtr make_valid_block(const ValidBlockPtr& parent, Block block, Executi
     const auto time = block.token.header.iat;
     auto summary = summary_of_state(block.token, executed.state);
     summary.network = parent->network;
-    summary.gap = time.seconds - parent->header().iat.seconds;
+    summary.gap = gap_of(parent->work(), parent->header().iat, block.token.header);
     summary.last_transaction = std::ranges::any_of(executed.receipts, ledger::is_transaction)
                                    ? summary.height()
                                    : parent->last_transaction;
@@ -168,26 +182,32 @@ HeaderParent header_parent(const HeaderParent& before, const BlockToken& token) 
             header.height,
             header.iat,
             header.difficulty,
-            header.iat.seconds - before.iat.seconds,
-            header.work};
+            gap_of(before.work, before.iat, header),
+            header.work,
+            token.jws.kid};
 }
 
 HeaderParent header_parent(const BlockSummary& block) {
     const auto& header = block.header();
-    return {block.id(), block.height(), header.iat, header.difficulty, block.gap, header.work};
+    return {block.id(), block.height(), header.iat,   header.difficulty,
+            block.gap,  header.work,    block.miner()};
 }
 
 std::int64_t next_difficulty(const HeaderParent& parent, const ledger::Params& params) {
+    if (parent.gap == kFollowUpGap) return std::max(parent.difficulty, params.difficulty_min);
     return next_difficulty(parent.height.next(), parent.difficulty, parent.gap, params);
 }
 
 base::RuleResult<void> validate_header(const HeaderParent& parent, const BlockToken& block,
-                                       const ledger::Params& params, base::Time now,
-                                       bool params_known) {
-    const auto entries_max = params_known ? params.block_entries_max : ledger::kBlockEntriesCeiling;
+                                       const ledger::Rules& rules, base::Time now,
+                                       bool rules_known) {
+    const auto entries_max =
+        rules_known ? rules.params.block_entries_max : ledger::kBlockEntriesCeiling;
     if (block.header.entries_count > entries_max) return Fault::block_too_large;
-    if (const auto valid = validate_work(parent, block, params, params_known); !valid) return valid;
-    return validate_time(parent, block.header, params, now);
+    if (const auto valid = validate_work(parent, block, rules, rules_known); !valid) return valid;
+    if (const auto valid = validate_time(parent, block.header, rules, rules_known, now); !valid)
+        return valid;
+    return validate_follow_up(parent, block, is_within_lease(block.header.height));
 }
 
 base::RuleResult<std::shared_ptr<const ledger::Wallet>> may_mine_next(
@@ -211,11 +231,10 @@ base::RuleResult<std::shared_ptr<const ledger::Wallet>> may_mine_next(
 
 base::RuleResult<void> validate_signed_header(const ValidBlock& parent, const BlockToken& block,
                                               base::Time now, ledger::ValidationCache& cache) {
-    if (const auto valid = validate_header(header_parent(parent), block, parent.params(), now);
-        !valid)
-        return valid;
+    const auto before = header_parent(parent);
+    if (const auto valid = validate_header(before, block, parent.rules, now); !valid) return valid;
     if (const auto miner = validate_signature(parent, block, cache); !miner) return miner.error();
-    return {};
+    return validate_follow_up(before, block, allows_follow_up(parent));
 }
 
 bool may_pass_later(Fault fault) { return base::rule(fault).retry == base::Retry::block; }
@@ -240,11 +259,15 @@ base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Bloc
             {Fault::unknown_protocol, "protocol version " + std::to_string(parent->rules.version)});
     const auto header_before = header_parent(*parent);
     if (const auto valid = validate_size(block, params); !valid) return in_block(valid.error());
-    if (const auto valid = validate_work(header_before, block.token, params, true); !valid)
+    if (const auto valid = validate_work(header_before, block.token, parent->rules, true); !valid)
         return in_block(valid.error());
     const auto miner = validate_signature(*parent, block.token, cache);
     if (!miner) return in_block(miner.error());
-    if (const auto valid = validate_time(header_before, header, params, now); !valid)
+    if (const auto valid = validate_time(header_before, header, parent->rules, true, now); !valid)
+        return in_block(valid.error());
+    if (const auto valid =
+            validate_follow_up(header_before, block.token, allows_follow_up(*parent));
+        !valid)
         return in_block(valid.error());
     if (const auto valid = validate_entries(block); !valid) return in_block(valid.error());
     auto executed = validate_execution(parent, block, earlier, cache);

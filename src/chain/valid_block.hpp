@@ -8,6 +8,7 @@
 
 #include "chain/archive.hpp"
 #include "chain/finality.hpp"
+#include "chain/follow_up.hpp"
 #include "chain/recent_entries.hpp"
 
 namespace chain {
@@ -79,8 +80,9 @@ struct HeaderParent {
     base::Height height;
     base::Time iat;
     std::int64_t difficulty = 0;
-    std::int64_t gap = 0;  // seconds between the block and its parent
+    std::int64_t gap = 0;  // see BlockSummary
     base::uint128 work = 0;
+    base::KeyId miner = {};
 };
 HeaderParent header_parent(const BlockSummary& block);
 /// The same for a block of which only the token is known.  `before` is its parent.
@@ -90,15 +92,15 @@ HeaderParent header_parent(const HeaderParent& before, const BlockToken& token);
 std::int64_t next_difficulty(const HeaderParent& parent, const ledger::Params& params);
 
 /// Checks rules 3.05 to 3.08, 3.12, 3.13 and 3.22, which do not need the parent's state, and
-/// rule 3.01 for the number of entries.
+/// rule 3.01 for the number of entries.  Of rule 3.23, it checks the miner and the lease.
 ///
-/// Pass `params_known` = false if the parameters may have changed since `params`.  Then the
-/// difficulty is not checked, but the work must still meet the difficulty that the header states.
-/// The number of entries is compared with the limit of the protocol.
+/// Pass `rules_known` = false if the rules may have changed since `rules`.  Then the difficulty is
+/// not checked, but the work must still meet the difficulty that the header states.  The number of
+/// entries is compared with the limit of the protocol, and follow-up blocks are allowed.
 base::RuleResult<void> validate_header(const HeaderParent& parent, const BlockToken& block,
-                                       const ledger::Params& params, base::Time now,
-                                       bool params_known = true);
-/// Also checks that a miner has signed the header, which needs the state of the parent.
+                                       const ledger::Rules& rules, base::Time now,
+                                       bool rules_known = true);
+/// Also checks what needs the state of the parent: the miner's signature, and all of rule 3.23.
 base::RuleResult<void> validate_signed_header(const ValidBlock& parent, const BlockToken& block,
                                               base::Time now, ledger::ValidationCache& cache);
 

@@ -67,6 +67,7 @@ void Driver::receive(wire::SwarmEvent event) {
 
 std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from) {
     send_due_gossip();
+    if (held_draft_) request_draft(*held_draft_);
     const auto received = scheduler_.pop(from, host_.steady_ms());
     if (!received) return std::nullopt;
     const auto peer = received->peer;
@@ -101,10 +102,23 @@ void Driver::send_due_gossip() {
 
 std::optional<std::int64_t> Driver::wait_ms() {
     const auto now_ms = host_.steady_ms();
-    const auto message = scheduler_.wait_ms(now_ms);
-    if (!engine_.has_gossip()) return message;
-    const auto gossip = std::max<std::int64_t>(next_gossip_ms_ - now_ms, 0);
-    return std::min(message.value_or(gossip), gossip);
+    auto wait = scheduler_.wait_ms(now_ms);
+    const auto wake_at = [&](std::int64_t time_ms) {
+        const auto left = std::max<std::int64_t>(time_ms - now_ms, 0);
+        wait = std::min(wait.value_or(left), left);
+    };
+    if (engine_.has_gossip()) wake_at(next_gossip_ms_);
+    if (held_draft_) wake_at(pace_.due_ms(pace_ms_));
+    return wait;
+}
+
+void Driver::request_draft(RequestDraft request) {
+    pace_ms_ = request.pace_ms;
+    held_draft_.reset();
+    if (pace_ms_ > 0 && host_.steady_ms() < pace_.due_ms(pace_ms_))
+        held_draft_ = request;
+    else
+        host_.apply(request);
 }
 
 void Driver::apply(Effects effects) {
@@ -113,6 +127,12 @@ void Driver::apply(Effects effects) {
         if (!host_.may_continue()) return;
         std::visit(base::Overloaded{
                        [this](SignVote& vote) { votes_.push_back(host_.sign(vote)); },
+                       [this](RequestDraft& request) { request_draft(request); },
+                       [this](StartMining& start) {
+                           if (start.draft.is_follow_up)
+                               pace_.add_block(pace_ms_, host_.steady_ms());
+                           host_.apply(std::move(start));
+                       },
                        [this](SetPeerWallet& change) {
                            scheduler_.set_wallet(change.peer, change.wallet);
                            host_.apply(change);

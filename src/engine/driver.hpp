@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/consensus/follow_up_pace.hpp"
 #include "engine/engine.hpp"
 #include "wire/swarm.hpp"
 
@@ -83,10 +84,12 @@ class Driver {
         Work work;
     };
     /// Handles the message that the Scheduler chooses.  Returns nullopt if all must wait.
-    /// In both cases, it sends a batch of new transactions that is due.
+    /// In both cases, it first sends new transactions and requests a follow-up block, if due.
     std::optional<MessageReport> handle_message(Scheduler::From from = Scheduler::From::anyone);
     /// Returns the milliseconds until `handle_message` has work, or nullopt if nothing waits.
     std::optional<std::int64_t> wait_ms();
+    /// Returns true if something other than a message waits for its time.
+    [[nodiscard]] bool has_timer() const { return engine_.has_gossip() || held_draft_.has_value(); }
     [[nodiscard]] const Engine& engine() const { return engine_; }
     [[nodiscard]] const Scheduler& scheduler() const { return scheduler_; }
 
@@ -98,11 +101,16 @@ class Driver {
     /// Executes the block that the last step has forwarded, if any, and adds the cost to `work`.
     void execute_forwarded_block(Work& work);
     void send_due_gossip();
+    /// Passes the request on, or holds it until the pace allows the block.
+    void request_draft(RequestDraft request);
 
     Engine engine_;
     Scheduler scheduler_;
     Host& host_;
     std::int64_t next_gossip_ms_ = 0;
+    FollowUpPace pace_;
+    std::int64_t pace_ms_ = 0;  // of the last request
+    std::optional<RequestDraft> held_draft_;
     std::vector<std::string> votes_;  // signed, but not yet given to the engine
 };
 

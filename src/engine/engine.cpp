@@ -65,11 +65,12 @@ Effects Engine::step(Event event, base::Time now, std::optional<std::int64_t> up
     dispatch(std::move(event));
 
     downloads_.add_downloaded_blocks();
+    block_gossip_.continue_early_heads();
     if (chain_.tip()->id() != old_tip) connections_.update_wallets();
     downloads_.send_requests();
     outbox_.work().signatures += cache_.verifier.count() - signatures;
     outbox_.work().failed_gas = transactions_.take_failed_gas();
-    voting_.request_votes();
+    voting_.request_votes(mining_.judge_leader().vetoes_follow_ups());
     mining_.update();
     if (auto change = clock_.take_change()) outbox_.log(std::move(*change));
     publish_view();

@@ -211,6 +211,7 @@ struct RequestDraft {
     bool new_tip = false;               // true: the miner has nothing useful to do until then
     std::int64_t gas = 0;               // of the transactions that the draft could contain
     std::int64_t interval_seconds = 0;  // between blocks
+    std::int64_t pace_ms = 0;           // for a follow-up block: see FollowUpPace
 };
 /// Search for a nonce for this draft instead of the previous one.
 struct StartMining {

@@ -48,6 +48,14 @@ enum class WitnessStatus {
     waits_for_height,  // it does not vote until the chain is higher than its last vote
 };
 
+/// A miner that has failed as the leader in the last hour: see LeaderFailures.
+struct FailedLeader {
+    base::WalletId wallet;
+    std::int64_t failures = 0;
+    bool has_equivocated = false;  // it has signed two follow-up blocks with the same parent
+    bool is_distrusted = false;    // this node prefers other leaders
+};
+
 /// A snapshot of the engine.  It is immutable, so all threads may read it.
 struct View {
     base::Time now;               // when the snapshot was made
@@ -96,6 +104,10 @@ struct View {
     WitnessStatus witness = WitnessStatus::none;
     base::Height last_voted_height;       // of the last checkpoint for which this node voted
     std::vector<base::WalletId> awaited;  // see VoteRecovery::awaited
+
+    std::optional<base::WalletId> leader;  // who may extend the tip with a follow-up block
+    bool is_leader_late = false;           // see LeaderWatch
+    std::vector<FailedLeader> failed_leaders;
 
     std::optional<base::KeyId> miner;  // the key with which this node mines
     bool may_mine = false;             // the rules allow this node to sign the next block

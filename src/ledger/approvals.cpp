@@ -8,6 +8,7 @@
 #include "ledger/actions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
+#include "ledger/protocol.hpp"
 
 namespace ledger {
 
@@ -23,31 +24,66 @@ constexpr base::Height kFirstApprovalHeight{3};
 RecordKey change_key(const std::string& id) { return {"changes", id}; }
 RecordKey open_key(const WalletId& admin) { return {"open_changes", base::text(admin)}; }
 
+template <class Id>
+Json ids_to_json(const std::vector<Id>& ids) {
+    Json::Array texts;
+    for (const auto& id : ids) texts.emplace_back(base::text(id));
+    return texts;
+}
+
+/// A missing list is empty.
+template <class Id>
+std::vector<Id> ids_from_json(const Json* list) {
+    std::vector<Id> ids;
+    if (list == nullptr) return ids;
+    for (const Json& text : *list->array()) ids.push_back(*base::id_from_text<Id>(*text.string()));
+    return ids;
+}
+
 Json to_json(const Change& change) {
-    Json::Array approvals;
-    for (const auto& id : change.approvals) approvals.emplace_back(base::text(id));
-    return Json::object({{"actions", change.actions},
-                         {"approvals", std::move(approvals)},
-                         {"height", change.height.value},
-                         {"iat", change.iat.seconds},
-                         {"proposer", base::text(change.proposer)}});
+    auto json = Json::object({{"actions", change.actions},
+                              {"approvals", ids_to_json(change.approvals)},
+                              {"height", change.height.value},
+                              {"iat", change.iat.seconds},
+                              {"proposer", base::text(change.proposer)}});
+    if (!change.admins.empty()) json.set("admins", ids_to_json(change.admins));
+    if (!change.keys.empty()) json.set("keys", ids_to_json(change.keys));
+    return json;
 }
 
 std::optional<Change> find_change(const contract::RecordView& state, const std::string& id) {
     const auto record = state.get(change_key(id));
     if (!record) return std::nullopt;
     const auto json = *base::parse_json(*record);
-    const auto wallet = [](const Json& text) {
-        return *base::id_from_text<WalletId>(*text.string());
-    };
-    Change change{*json.find("actions")->array(),
-                  {},
+    return Change{*json.find("actions")->array(),
+                  ids_from_json<WalletId>(json.find("approvals")),
                   {*json.find("height")->integer()},
                   {*json.find("iat")->integer()},
-                  wallet(*json.find("proposer"))};
-    for (const Json& approval : *json.find("approvals")->array())
-        change.approvals.push_back(wallet(approval));
-    return change;
+                  *base::id_from_text<WalletId>(*json.find("proposer")->string()),
+                  ids_from_json<WalletId>(json.find("admins")),
+                  ids_from_json<base::KeyId>(json.find("keys"))};
+}
+
+/// Returns the current key of a wallet, unless it is the first one, whose thumbprint is the id.
+std::optional<base::KeyId> later_key(const contract::RecordView& state, const WalletId& wallet) {
+    const auto key = find_wallet(state, wallet)->key.id();
+    return key.hash == wallet.hash ? std::nullopt : std::optional{key};
+}
+
+/// Returns false if the sender's approval was in the change before.  From version 2 on, it also
+/// removes the approvals that no longer count, so that the record has a limited size.
+bool add_approval(Change& change, const WalletId& sender, const contract::RecordView& state,
+                  std::int64_t version) {
+    if (version >= 2) change.approvals = valid_approvals(change, state, version);
+    const auto at = std::ranges::lower_bound(change.approvals, sender);
+    const bool is_new = at == change.approvals.end() || *at != sender;
+    if (is_new) change.approvals.insert(at, sender);
+    if (version < 2) return is_new;
+    change.keys.clear();
+    for (const auto& admin : change.approvals)
+        if (const auto key = later_key(state, admin)) change.keys.push_back(*key);
+    std::ranges::sort(change.keys);
+    return is_new;
 }
 
 /// The ids of an admin's open changes, oldest first.
@@ -88,18 +124,19 @@ base::RuleResult<void> apply_all(const Json::Array& actions, const TxContext& co
 }
 
 /// Returns true if more than half of the current admins have approved.
-bool is_approved(const Change& change, const std::vector<WalletId>& admins) {
-    const auto count = std::ranges::count_if(change.approvals, [&](const WalletId& id) {
-        return std::ranges::binary_search(admins, id);
-    });
-    return static_cast<std::size_t>(count) >= approvals_needed(admins.size());
+bool is_approved(const Change& change, const contract::RecordView& state, std::int64_t version) {
+    return valid_approvals(change, state, version).size() >=
+           approvals_needed(wallets_with_role(state, "admin").size());
 }
 
 /// Returns true if the change is old, and no admin but its proposer has sent a transaction since.
-bool are_others_absent(const Change& change, const std::vector<WalletId>& admins,
-                       const TxContext& context, const contract::RecordView& state) {
+bool are_others_absent(const Change& change, const TxContext& context,
+                       const contract::RecordView& state, std::int64_t version) {
+    const auto admins = wallets_with_role(state, "admin");
+    // A new admin has not had the whole time to object.
+    if (version >= 2 && !std::ranges::includes(change.admins, admins)) return false;
     return context.time.seconds - change.iat.seconds >= kAbsenceSeconds &&
-           std::ranges::all_of(admins, [&](const WalletId& admin) {
+           std::ranges::all_of(version >= 2 ? change.admins : admins, [&](const WalletId& admin) {
                return admin == change.proposer ||
                       last_seq(state, admin).height <= change.height.value;
            });
@@ -120,6 +157,17 @@ base::RuleResult<std::pair<std::string, Change>> open_change(const Json& argumen
 }
 
 }  // namespace
+
+std::vector<WalletId> valid_approvals(const Change& change, const contract::RecordView& state,
+                                      std::int64_t version) {
+    auto approvals = wallets_with_role(state, "admin");
+    std::erase_if(approvals, [&](const WalletId& admin) {
+        if (!std::ranges::binary_search(change.approvals, admin)) return true;
+        const auto key = version >= 2 ? later_key(state, admin) : std::nullopt;
+        return key && !std::ranges::binary_search(change.keys, *key);
+    });
+    return approvals;
+}
 
 std::optional<Change> find_open_change(const contract::RecordView& state, const std::string& id,
                                        base::Time time) {
@@ -164,12 +212,14 @@ base::RuleResult<void> propose_change(const Json& arguments, const TxContext& co
     if (!context.is_only_action)
         return Refusal{Fault::bad_arguments, "it must be the only action of its transaction"};
 
-    Change change{
-        *actions->array(), {context.sender}, context.height, context.time, context.sender};
+    const auto version = rules_at(context.before, context.height).version;
+    Change change{*actions->array(), {}, context.height, context.time, context.sender};
+    if (version >= 2) change.admins = wallets_with_role(changes, "admin");
+    add_approval(change, context.sender, changes, version);
     Overlay attempt{&changes};
     if (const auto applied = apply_all(change.actions, context, attempt, cache); !applied)
         return applied;
-    if (is_approved(change, wallets_with_role(changes, "admin"))) {
+    if (is_approved(change, changes, version)) {
         changes.apply(attempt.diff());
         return {};
     }
@@ -194,14 +244,12 @@ base::RuleResult<void> approve_change(const Json& arguments, const TxContext& co
     if (!context.is_only_action)
         return Refusal{Fault::bad_arguments, "it must be the only action of its transaction"};
     auto& [id, change] = *found;
-    const auto admins = wallets_with_role(changes, "admin");
-    const auto at = std::ranges::lower_bound(change.approvals, context.sender);
-    const bool is_first = at == change.approvals.end() || *at != context.sender;
-    if (is_first) change.approvals.insert(at, context.sender);
+    const auto version = rules_at(context.before, context.height).version;
+    const bool is_first = add_approval(change, context.sender, changes, version);
     const bool alone = !is_first && context.sender == change.proposer &&
-                       are_others_absent(change, admins, context, changes);
-    if (!is_first && !alone && !is_approved(change, admins)) return Fault::approved_before;
-    if (!alone && !is_approved(change, admins)) {
+                       are_others_absent(change, context, changes, version);
+    if (!alone && !is_approved(change, changes, version)) {
+        if (!is_first) return Fault::approved_before;
         changes.put(change_key(id), to_json(change));
         return {};
     }

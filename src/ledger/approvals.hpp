@@ -25,7 +25,18 @@ struct Change {
     base::Height height;                    // of the block that contains the proposal
     base::Time iat;                         // of that block
     base::WalletId proposer;
+
+    // From protocol version 2 on.  Both lists are sorted.
+    std::vector<base::WalletId> admins = {};  // at the proposal
+    /// The keys that have signed approvals, unless they are the first key of their wallet.
+    std::vector<base::KeyId> keys = {};
 };
+
+/// Returns the wallets whose approvals count under this protocol version, sorted: those that are
+/// admins.  From version 2 on, an approval ends when its key is replaced, because a thief may have
+/// signed it.
+std::vector<base::WalletId> valid_approvals(const Change& change, const contract::RecordView& state,
+                                            std::int64_t version);
 
 /// The number of approvals that a change needs.
 constexpr std::size_t approvals_needed(std::size_t admins) { return admins / 2 + 1; }
@@ -50,6 +61,7 @@ base::RuleResult<void> propose_change(const base::Json& arguments, const TxConte
 ///
 /// An admin who has left must not block the others.  So after kAbsenceSeconds the proposer
 /// can approve a change again, and apply it alone, if no other admin has sent a transaction since.
+/// From version 2 on, this includes the admins who have left since, and no admin may be new.
 base::RuleResult<void> approve_change(const base::Json& arguments, const TxContext& context,
                                       Overlay& changes, ValidationCache& cache);
 /// The action `withdraw_change` {`change`}, for the admin who proposed it.

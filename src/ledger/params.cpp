@@ -70,7 +70,7 @@ static_assert(kTxGas + kTokenByteGas * kTokenBytes + 4'000 + 2 * kRegisterFuncti
                   limits_of("tx_gas_max").min,
               "the lowest tx_gas_max must allow the largest token, even if it proposes a function");
 static_assert(limits_of("tx_gas_max").min <= limits_of("block_gas_max").min);
-static_assert(kTokenBytes * 3 / 4 + bytes_of_ids(kAdminsMax) + 512 <= kRecordBytesCeiling &&
+static_assert(kTokenBytes * 3 / 4 + bytes_of_ids(3 * kAdminsMax) + 512 <= kRecordBytesCeiling &&
                   bytes_of_ids(kMinersMax) + 512 <= kRecordBytesCeiling &&
                   bytes_of_ids(3 * kWitnessesMax) + 512 <= kRecordBytesCeiling,
               "no record of the protocol may be longer than the longest one of a contract");

@@ -29,6 +29,13 @@ Json rules_to_json(const Rules& rules) {
     return Json::object({{"params", to_json(rules.params)}, {"protocol_version", rules.version}});
 }
 
+void write_plan(Overlay& changes, const Plan& plan) {
+    auto record = rules_to_json(plan.rules);
+    record.set("from", plan.from.value);
+    if (plan.not_before) record.set("not_before", plan.not_before->seconds);
+    changes.put(kNext, record);
+}
+
 /// Checkpoints and segments are counted from block 0, so these parameters can never change.
 bool keeps_fixed_params(const Params& before, const Params& after) {
     return before.checkpoint_interval == after.checkpoint_interval &&
@@ -38,32 +45,39 @@ bool keeps_fixed_params(const Params& before, const Params& after) {
 
 }  // namespace
 
+std::optional<Plan> read_plan(const contract::RecordView& state) {
+    const auto text = state.get(kNext);
+    if (!text) return std::nullopt;
+    const auto record = *base::parse_json(*text);
+    Plan plan{read_rules(record), {*record.find("from")->integer()}, std::nullopt};
+    if (const auto* time = record.find("not_before")) plan.not_before = {*time->integer()};
+    return plan;
+}
+
 Rules rules_at(const contract::RecordView& state, base::Height height) {
-    if (const auto planned = state.get(kNext)) {
-        const auto record = *base::parse_json(*planned);
-        if (*record.find("from")->integer() <= height.value) return read_rules(record);
-    }
+    if (const auto plan = read_plan(state); plan && plan->applies_to(height)) return plan->rules;
     return read_rules(*base::parse_json(*state.get(kNow)));
 }
 
 base::Height rules_known_up_to(const contract::RecordView& state, base::Height height) {
     const base::Height last{height.value + kNoticeBlocks};
-    const auto planned = state.get(kNext);
-    if (!planned) return last;
-    const auto from = *base::parse_json(*planned)->find("from")->integer();
+    const auto plan = read_plan(state);
     // Rules that apply from the next block on are the ones that `rules_at` returns.
-    return from <= height.value + 1 ? last : base::Height{std::min(last.value, from - 1)};
+    if (!plan || plan->applies_to(height.next())) return last;
+    return std::clamp(base::Height{plan->from.value - 1}, height.next(), last);
 }
 
 void write_rules(Overlay& changes, const Rules& rules) { changes.put(kNow, rules_to_json(rules)); }
 
-void activate_planned_rules(Overlay& changes, base::Height height) {
-    const auto planned = changes.get(kNext);
-    if (!planned) return;
-    const auto record = *base::parse_json(*planned);
-    if (*record.find("from")->integer() != height.value) return;
-    write_rules(changes, read_rules(record));
-    changes.erase(kNext);
+void activate_planned_rules(Overlay& changes, base::Height height, base::Time time) {
+    const auto plan = read_plan(changes);
+    if (!plan) return;
+    if (plan->applies_to(height)) {
+        write_rules(changes, plan->rules);
+        changes.erase(kNext);
+    } else if (plan->not_before && *plan->not_before <= time) {
+        write_plan(changes, {plan->rules, std::max(plan->from, height.next()), std::nullopt});
+    }
 }
 
 namespace {
@@ -123,9 +137,12 @@ base::RuleResult<void> set_params(const Json& arguments, const TxContext& contex
     const auto planned = next ? read_rules(*base::parse_json(*next)) : now;
     const auto rules = change_rules(*arguments.find("changes"), now, planned, context.difficulty);
     if (!rules) return rules.error();
-    auto record = rules_to_json(*rules);
-    record.set("from", context.height.value + *after);
-    changes.put(kNext, record);
+    Plan plan{*rules, {context.height.value + *after}, std::nullopt};
+    // A miner can date its blocks ahead, but must not shorten the notice by that.
+    if (now.version >= 2)
+        plan.not_before = {context.time.seconds + *after * now.params.interval_seconds +
+                           now.params.future_seconds_max};
+    write_plan(changes, plan);
     return {};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <optional>
 
 #include "ledger/apply.hpp"
 
@@ -11,6 +12,20 @@ struct Rules {
     std::int64_t version = 1;  // see protocol_version.hpp
     Params params;
 };
+
+/// The record `params/next`.
+struct Plan {
+    Rules rules;
+    base::Height from;  // the first block to which the rules can apply
+    /// From version 2 on, the notice is also a time, because a leader can add blocks quickly.  The
+    /// rules apply only after a block with this time, which removes the member.
+    std::optional<base::Time> not_before;
+
+    [[nodiscard]] bool applies_to(base::Height height) const {
+        return !not_before && from <= height;
+    }
+};
+std::optional<Plan> read_plan(const contract::RecordView& state);
 
 /// Returns the rules for a block at `height` whose parent has this state: the record `params/now`,
 /// or `params/next` if that applies from this height on.
@@ -25,7 +40,7 @@ base::Height rules_known_up_to(const contract::RecordView& state, base::Height h
 void write_rules(Overlay& changes, const Rules& rules);
 /// Call this before the entries of a block are applied.  Moves `params/next` to `params/now` if
 /// that record applies from this height on.
-void activate_planned_rules(Overlay& changes, base::Height height);
+void activate_planned_rules(Overlay& changes, base::Height height, base::Time time);
 
 /// The action `set_params` {`after`, `changes`} writes `params/next`.  `changes` names only what
 /// changes, so that a change that was proposed long ago does not revert later ones.  See

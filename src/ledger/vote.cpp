@@ -57,6 +57,11 @@ base::RuleResult<Vote> parse_vote(std::string_view token) {
         *finality};
 }
 
+bool is_vote_token(std::string_view token) {
+    const auto header = jose::peek_header(token);
+    return header && header->typ == jose::Typ::vote;
+}
+
 std::string vote_payload(const base::NetworkId& network, const Checkpoint& source,
                          const Checkpoint& target, const base::Hash& finality) {
     auto to = to_json(target);

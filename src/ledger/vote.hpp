@@ -34,6 +34,9 @@ struct Vote {
 /// vote has only one text.
 base::RuleResult<Vote> parse_vote(std::string_view token);
 
+/// Returns true if the header of the token says that it is a vote.
+bool is_vote_token(std::string_view token);
+
 /// Returns the payload that a witness signs.
 std::string vote_payload(const base::NetworkId& network, const Checkpoint& source,
                          const Checkpoint& target, const base::Hash& finality);

@@ -415,7 +415,10 @@ void Loop::apply(const engine::ShareFile& file) {
 
 void Loop::apply(engine::StartMining what) {
     if (!std::exchange(has_mined_, true)) log_kernel_choice(miner::kernel_choice(), node_.log);
-    miner_.start(jobs_.add(std::move(what.draft)));
+    if (!what.draft.is_follow_up) return miner_.start(jobs_.add(std::move(what.draft)));
+    // The search takes less time than waking a thread with a low priority.
+    miner_.pause();
+    node_.queue.push(miner::find_nonce(jobs_.add(std::move(what.draft))));
 }
 
 void Loop::apply(const engine::StopMining&) {

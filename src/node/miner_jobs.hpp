@@ -22,7 +22,7 @@ class MinerJobs {
         if (!drafts_.empty() && drafts_.begin()->second.parent != draft.parent) drafts_.clear();
         if (drafts_.size() >= kDraftsMax) drafts_.erase(drafts_.begin());
         const miner::Job job{next_++, chain::draft_protected_header(draft.miner),
-                             chain::payload_before_nonce(draft.header), draft.header.difficulty};
+                             chain::payload_before_nonce(draft.header), draft.attempts()};
         drafts_.emplace(job.number, std::move(draft));
         return job;
     }

@@ -51,6 +51,9 @@ class GenesisBuilder {
         chain::GenesisOptions genesis{options.name, options.founder,    signer_.key(),
                                       {},           kGenesisDifficulty, {now().seconds - 2}};
         genesis.witnesses = options.first_witnesses;
+        genesis.version = options.protocol_version;
+        // Full blocks are too slow for a vote on each, but follow-up blocks are not.
+        if (genesis.version >= 2) genesis.params.checkpoint_interval = 1;
         genesis.params.interval_seconds = options.interval_seconds;
         genesis.params.miner_spacing = options.miner_spacing;
         genesis.params.private_keep_seconds = options.private_keep_seconds;

@@ -10,6 +10,7 @@
 #include "base/id.hpp"
 #include "jose/jws.hpp"
 #include "ledger/params.hpp"
+#include "ledger/protocol_version.hpp"
 #include "store/data_dir.hpp"
 
 namespace setup {
@@ -31,6 +32,7 @@ struct NewNetwork {
     std::int64_t miner_spacing = 1;
     std::int64_t private_keep_seconds = ledger::Params{}.private_keep_seconds;
     std::int64_t segment_blocks = ledger::Params{}.segment_blocks_max;
+    std::int64_t protocol_version = ledger::highest_protocol_version();
 };
 
 /// Throws UsageError if the data directory belongs to a network, even if it has lost its genesis

@@ -115,7 +115,7 @@ void Node::announce(const chain::ValidBlock& block) {
 
 void Node::handle(engine::Event event) {
     if (up()) driver_->handle(std::move(event));
-    if (!up() || !driver_->engine().has_gossip()) return;
+    if (!up() || !driver_->has_timer()) return;
     sleep_until(net_.now() + *driver_->wait_ms() * slowdown);
 }
 
@@ -158,6 +158,8 @@ void Node::handle_messages() {
     while (up()) {
         if (busy_until_us_ / 1'000 > time) return sleep_until(busy_until_us_ / 1'000);
         const auto report = driver_->handle_message();
+        if (draft_request_ && draft_request_->new_tip) allow_draft();
+        if (!up()) return;
         if (!report) {
             if (const auto wait = driver_->wait_ms()) sleep_until((steady_ms() + *wait) * slowdown);
             return;

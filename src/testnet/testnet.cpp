@@ -62,20 +62,22 @@ std::string sign_vote(jose::Signer& witness, const chain::ValidBlock& target) {
 }
 
 std::string make_block_token(const chain::Header& header, const base::KeyId& miner,
-                             jose::Signer& signer, bool has_work) {
+                             jose::Signer& signer, bool has_work, bool is_follow_up) {
+    const auto attempts = chain::attempts_needed(header, is_follow_up);
     // Only the end of the nonce changes between two attempts, so the rest is encoded once.
     const auto front = chain::payload_before_nonce(header);
     const auto padded = front + std::string((3 - front.size() % 3) % 3, 'A');
     const auto fixed = chain::draft_protected_header(miner) + base::base64url(padded);
     for (std::int64_t n = 100'000'000;; ++n) {
         const auto input = fixed + base::base64url("AAAAAAA" + std::to_string(n) + "\"}");
-        if (base::meets_difficulty(base::sha256(input), header.difficulty) == has_work)
+        if (base::meets_difficulty(base::sha256(input), attempts) == has_work)
             return jose::sign_input(signer, input);
     }
 }
 
 chain::Block make_block(const chain::Draft& draft, jose::Signer& signer) {
-    auto token = chain::parse_block_token(make_block_token(draft.header, draft.miner, signer));
+    auto token = chain::parse_block_token(
+        make_block_token(draft.header, draft.miner, signer, true, draft.is_follow_up));
     JOT_ASSERT(token.has_value());
     return {std::move(*token), draft.entries};
 }

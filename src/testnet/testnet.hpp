@@ -46,7 +46,7 @@ std::string sign_vote(jose::Signer& witness, const chain::ValidBlock& target);
 /// that does not have the key `miner`, and `has_work` = false for a nonce that does not meet the
 /// difficulty.
 std::string make_block_token(const chain::Header& header, const base::KeyId& miner,
-                             jose::Signer& signer, bool has_work = true);
+                             jose::Signer& signer, bool has_work = true, bool is_follow_up = false);
 /// Finds a nonce for the draft and signs it.
 chain::Block make_block(const chain::Draft& draft, jose::Signer& signer);
 /// Makes block 0 and validates it.  Requires: `founder` has the key `options.founder`.

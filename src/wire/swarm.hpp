@@ -51,6 +51,7 @@ struct PeerUp {
     bool has_snapshot = false;  // it said so in the handshake
     /// The peer understands `new_block` and `new_block_entries`.
     bool knows_new_block = false;
+    std::int64_t protocol_version = 1;  // the highest that its program implements, as it says
 };
 struct PeerDown {
     PeerId peer;

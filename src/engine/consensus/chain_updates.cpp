@@ -69,7 +69,7 @@ void ChainUpdates::on(BlockMined event) {
 void ChainUpdates::on(const VoteSigned& event) {
     const auto added = add_vote(event.token);
     if (!added) return outbox_.remember_refusal(added.error(), "our own vote");
-    connections_.send_ids({base::EntryId{base::sha256(event.token)}});
+    connections_.send_own_vote(event.token);
 }
 
 void ChainUpdates::on(BlockRestored event) {
@@ -117,6 +117,7 @@ base::RuleResult<void> ChainUpdates::add_single_block(chain::Block block, bool f
     for (const auto& receipt : (*added)->receipts)
         if (const auto vote = chain_.votes().find(receipt.id); vote != chain_.votes().end())
             voting_.vote_seen(vote->second.vote);
+    if (!from_disk) mining_.block_added(**added);
     detached_.parent_added(id);
     const auto early = early_votes_.take(id);
     early_votes_.remove_up_to(chain_.final()->height());

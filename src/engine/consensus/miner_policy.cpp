@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "engine/consensus/follow_up_pace.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
 #include "ledger/protocol_version.hpp"
+#include "ledger/usage.hpp"
 
 namespace engine {
 
@@ -37,37 +39,85 @@ void MinerPolicy::tip_changed(const chain::ValidBlock& common, const chain::Vali
     if (key_) turns_.tip_changed(common, tip, *key_, now);
 }
 
-bool MinerPolicy::clock_allows_block(const chain::ValidBlock& tip, base::Time now) const {
+std::optional<base::Time> MinerPolicy::block_time(const chain::ValidBlock& tip,
+                                                  const Situation& situation,
+                                                  base::Time now) const {
+    if (situation.role == Role::leads) return follow_up_time(tip, situation, now);
     // With a low difficulty, one miner finds more than one block per second.  It waits for its
     // clock, otherwise the time of its chain would run ahead.  After a block of another miner it
     // continues at once, because that miner's clock may be right and ours slow.
-    const auto ahead = tip.miner() == *key_ ? 0 : tip.params().future_seconds_max;
-    return tip.header().iat.seconds < now.seconds + ahead;
+    const base::Time latest{now.seconds + tip.params().future_seconds_max};
+    if (tip.miner() == *key_ && !chain::is_follow_up(tip) && tip.header().iat >= now)
+        return std::nullopt;
+    if (chain::earliest_time(tip) > latest) return std::nullopt;
+    return std::min(std::max(next_block_time(tip, now), situation.time_needed), latest);
+}
+
+std::optional<base::Time> MinerPolicy::follow_up_time(const chain::ValidBlock& tip,
+                                                      const Situation& situation,
+                                                      base::Time now) const {
+    const auto& params = tip.params();
+    const auto time = std::max({now, situation.time_needed, tip.header().iat});
+    const auto ahead = time.seconds - now.seconds;
+    if (ahead > params.future_seconds_max) return std::nullopt;
+    const bool is_allowed = time >= chain::earliest_time(tip);
+    if (is_allowed &&
+        (situation.pending_gas == 0 || ledger::read_usage(tip.state, time).has_room(params)))
+        return time;
+    if (ahead < params.future_seconds_max &&
+        (ahead < kLeaderAheadSeconds || time_raised_at_ != now))
+        return base::Time{time.seconds + 1};
+    // The transactions must wait for the next second, but the votes need not.
+    return is_allowed && situation.finality_pending ? std::optional{time} : std::nullopt;
+}
+
+bool is_empty_block_due(const chain::ValidBlock& tip, base::Time now) {
+    if (now.seconds >= tip.header().iat.seconds + kIdleSeconds) return true;
+    // Otherwise, new parameters would take hours to apply in a network without transactions.
+    const auto plan = ledger::read_plan(tip.state);
+    if (!plan || plan->from.value > tip.height().value + ledger::kNoticeBlocks) return false;
+    return plan->from > tip.height().next() || (plan->not_before && *plan->not_before <= now);
+}
+
+/// A checkpoint becomes final only if its votes are in the chain before the next checkpoint.
+bool MinerPolicy::waits_for_votes(const chain::ValidBlock& tip, const Situation& situation,
+                                  base::Time now) const {
+    // While witnesses are missing, transactions should still enter blocks soon.
+    const bool is_stalled =
+        tip.height().value - tip.finality.justified.value > chain::follow_up_window(tip.params());
+    const auto seconds = now.seconds - tip_changed_at_.seconds;
+    return situation.awaits_votes && seconds >= 0 && seconds < (is_stalled ? 1 : kVoteSeconds);
+}
+
+bool MinerPolicy::is_full_block_due(const chain::ValidBlock& tip, const Situation& situation,
+                                    base::Time now) const {
+    // A leader must not be able to delay its competitors with further blocks.
+    if (situation.role == Role::competes && chain::is_follow_up(tip)) return true;
+    if (waits_for_votes(tip, situation, now)) return false;
+    if (chain::is_follow_up(tip)) return true;
+    if (situation.has_peers && turns_.must_wait(now)) return false;
+    // Nobody waits for empty blocks.  Without the pause, all miners of a network with a low
+    // difficulty would find one at the same moment, each its own.
+    return situation.pending_gas > 0 || now.seconds >= tip_changed_at_.seconds + kEmptySeconds;
 }
 
 bool MinerPolicy::wants_block(const chain::ValidBlock& tip, const Situation& situation,
                               base::Time now, ledger::ValidationCache& cache) {
     if (!key_ || situation.is_paused || situation.is_catching_up || situation.clock_is_wrong ||
-        !ledger::supports_protocol(tip.rules.version))
+        situation.role == Role::follows || !ledger::supports_protocol(tip.rules.version))
         return false;
-    if (situation.has_peers && turns_.must_wait(now)) return false;
-    if (situation.pending_gas == 0) {
-        const bool is_idle = now.seconds < tip.header().iat.seconds + kIdleSeconds;
-        // Otherwise, new parameters would take hours to apply in a network without transactions.
-        const bool is_change_near = ledger::rules_known_up_to(tip.state, tip.height()).value <
-                                    tip.height().value + ledger::kNoticeBlocks;
-        if (!situation.finality_pending && !is_change_near && is_idle) return false;
-        // Nobody waits for these blocks.  Without the pause, all miners of a network with a low
-        // difficulty would find one at the same moment, each its own.
-        if (now.seconds < tip_changed_at_.seconds + kEmptySeconds) return false;
-    }
+    if (situation.pending_gas == 0 && !situation.finality_pending && !is_empty_block_due(tip, now))
+        return false;
+    if (situation.role == Role::leads ? waits_for_votes(tip, situation, now)
+                                      : !is_full_block_due(tip, situation, now))
+        return false;
     const auto& allowed = permission(tip, now, cache);
     return allowed.may_sign && (situation.has_peers || alone_ || allowed.is_only_miner);
 }
 
 bool MinerPolicy::may_draft(const chain::ValidBlock& tip, const Situation& situation,
                             base::Time now, ledger::ValidationCache& cache) {
-    return wants_block(tip, situation, now, cache) && clock_allows_block(tip, now);
+    return wants_block(tip, situation, now, cache) && block_time(tip, situation, now).has_value();
 }
 
 MinerPolicy::Decision MinerPolicy::decide(const chain::ValidBlock& tip, const Situation& situation,
@@ -77,13 +127,15 @@ MinerPolicy::Decision MinerPolicy::decide(const chain::ValidBlock& tip, const Si
         searching_on_.reset();
         return was_mining ? Decision{StopMining{}} : Decision{};
     }
-    if (!clock_allows_block(tip, now)) return {};
+    if (!block_time(tip, situation, now)) return {};
     const auto& params = tip.params();
-    const bool new_tip = searching_on_ != tip.id();
+    const bool leads = situation.role == Role::leads;
+    const bool new_tip = searching_on_ != tip.id() || leads != drafted_follow_up_;
     const bool is_old = now.seconds >= drafted_at_.seconds + params.interval_seconds;
-    if (!new_tip && !is_old && drafted_ == situation.revision) return {};
+    // A second draft of a follow-up block could become a second block with the same parent.
+    if (!new_tip && !is_old && (leads || drafted_ == situation.revision)) return {};
     return RequestDraft{new_tip, std::min(situation.pending_gas, params.block_gas_max),
-                        params.interval_seconds};
+                        params.interval_seconds, leads ? FollowUpPace::interval_ms(params) : 0};
 }
 
 chain::Draft MinerPolicy::draft(const chain::ValidBlockPtr& tip,
@@ -95,7 +147,13 @@ chain::Draft MinerPolicy::draft(const chain::ValidBlockPtr& tip,
     searching_on_ = tip->id();
     drafted_ = is_complete ? std::optional{situation.revision} : std::nullopt;
     drafted_at_ = now;
-    return chain::draft_block(tip, entries, next_block_time(*tip, now), *key_, cache);
+    drafted_follow_up_ = situation.role == Role::leads;
+    const auto time = block_time(*tip, situation, now).value_or(next_block_time(*tip, now));
+    auto draft = chain::draft_block(tip, entries, time, *key_, cache);
+    if (!drafted_follow_up_) return draft;
+    if (time > std::max({now, situation.time_needed, tip->header().iat})) time_raised_at_ = now;
+    chain::make_follow_up(draft);
+    return draft;
 }
 
 namespace {

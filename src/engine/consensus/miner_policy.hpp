@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "chain/chain.hpp"
+#include "engine/consensus/leadership.hpp"
 #include "engine/consensus/miner_turns.hpp"
 #include "engine/event.hpp"
 
@@ -17,6 +18,9 @@ namespace engine {
 inline constexpr std::int64_t kEmptySeconds = 1;       // before a block without transactions
 inline constexpr std::int64_t kIdleSeconds = 600;      // between two blocks of an idle network
 inline constexpr std::int64_t kStalledBlocks = 1'024;  // without a newly justified checkpoint
+inline constexpr std::int64_t kVoteSeconds = 2;        // for which a miner waits at a checkpoint
+/// A leader can raise the time of its blocks this far above its clock, and once per second beyond.
+inline constexpr std::int64_t kLeaderAheadSeconds = 3;
 
 /// Decides when this node mines, and on which draft.
 ///
@@ -24,6 +28,9 @@ inline constexpr std::int64_t kStalledBlocks = 1'024;  // without a newly justif
 /// mines while a transaction is pending, and while votes could make something final.  Otherwise it
 /// mines one empty block every ten minutes, which shows that the network is alive.  This is a
 /// policy: the consensus rules accept a valid block at any time.
+///
+/// In protocol version 2, the leader makes these blocks as follow-up blocks.  Other miners search
+/// only if there is no leader, or if it has failed.
 class MinerPolicy {
   public:
     /// Without a key it never mines.  `alone`: mine without peers too.
@@ -39,6 +46,9 @@ class MinerPolicy {
         /// Changes when a transaction or a vote arrives.
         std::pair<std::uint64_t, std::size_t> revision{};
         bool is_paused = false;
+        Role role = Role::no_leader;
+        bool awaits_votes = false;    // the tip is a checkpoint that votes can still justify
+        base::Time time_needed = {};  // see Pool::time_needed
     };
     using Decision = std::variant<std::monostate, StopMining, RequestDraft>;
     /// `monostate` means that everything goes on as it is.
@@ -73,7 +83,17 @@ class MinerPolicy {
   private:
     [[nodiscard]] bool wants_block(const chain::ValidBlock& tip, const Situation& situation,
                                    base::Time now, ledger::ValidationCache& cache);
-    [[nodiscard]] bool clock_allows_block(const chain::ValidBlock& tip, base::Time now) const;
+    [[nodiscard]] bool is_full_block_due(const chain::ValidBlock& tip, const Situation& situation,
+                                         base::Time now) const;
+    [[nodiscard]] bool waits_for_votes(const chain::ValidBlock& tip, const Situation& situation,
+                                       base::Time now) const;
+    /// Returns the `iat` of the next block, or nullopt if the miner must wait for its clock.
+    [[nodiscard]] std::optional<base::Time> block_time(const chain::ValidBlock& tip,
+                                                       const Situation& situation,
+                                                       base::Time now) const;
+    [[nodiscard]] std::optional<base::Time> follow_up_time(const chain::ValidBlock& tip,
+                                                           const Situation& situation,
+                                                           base::Time now) const;
 
     std::optional<base::KeyId> key_;
     bool alone_;
@@ -85,7 +105,13 @@ class MinerPolicy {
     /// The revision of the last draft.  Nullopt if there was no time for all transactions.
     std::optional<std::pair<std::uint64_t, std::size_t>> drafted_;
     base::Time drafted_at_;
+    bool drafted_follow_up_ = false;
+    base::Time time_raised_at_;  // when a follow-up block last got a time above the clock
 };
+
+/// Returns true if the network needs a block even without transactions and votes: it is idle, or
+/// new parameters are waiting for blocks.
+bool is_empty_block_due(const chain::ValidBlock& tip, base::Time now);
 
 /// Returns true if further blocks could make something final or add a witness.
 bool is_finality_pending(const chain::Chain& chain, const std::vector<base::KeyId>& own_witnesses,

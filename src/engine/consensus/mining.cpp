@@ -6,24 +6,44 @@
 
 namespace engine {
 
+const Leadership& Mining::judge_leader() {
+    const auto& tip = *chain_.tip();
+    situation_ = {.is_catching_up = sync_.is_catching_up(now_),
+                  .clock_is_wrong = clock_.error() != 0,
+                  .has_peers = !peers_.empty(),
+                  .finality_pending = is_finality_pending(chain_, voting_.keys(), cache_),
+                  .pending_gas = pool_.gas(),
+                  .revision = {pool_.revision(), chain_.votes().size()},
+                  // No new block can lead to a pinned one.
+                  .is_paused = pauses_.any() || chain_.missing_pin().has_value(),
+                  .awaits_votes = awaits_votes(),
+                  .time_needed = pool_.time_needed(now_)};
+    leadership_.update(!situation_.is_catching_up && !situation_.clock_is_wrong &&
+                           !situation_.is_paused,
+                       situation_.finality_pending,
+                       chain::has_follow_ups(tip.rules) && is_empty_block_due(tip, now_));
+    situation_.role = leadership_.role();
+    return leadership_;
+}
+
 void Mining::update() {
-    situation_ = read_situation();
     const auto decision = policy_.decide(*chain_.tip(), situation_, now_, cache_);
     if (const auto* stop = std::get_if<StopMining>(&decision)) outbox_.add(*stop);
     if (const auto* request = std::get_if<RequestDraft>(&decision)) outbox_.add(*request);
 }
 
 std::optional<chain::Draft> Mining::make_draft(std::int64_t gas_max) {
-    const auto situation = read_situation();
+    judge_leader();
     const auto& tip = chain_.tip();
-    if (!policy_.may_draft(*tip, situation, now_, cache_)) return std::nullopt;
+    if (!policy_.may_draft(*tip, situation_, now_, cache_)) return std::nullopt;
     auto entries = chain_.votes_for_next_block(*tip);
     std::ranges::move(pool_.transactions_for_next_block(gas_max), std::back_inserter(entries));
-    return policy_.draft(tip, entries, situation, gas_max, now_, cache_);
+    return policy_.draft(tip, entries, situation_, gas_max, now_, cache_);
 }
 
 void Mining::describe(View& view) {
     const auto& permission = policy_.permission(*chain_.tip(), now_, cache_);
+    leadership_.describe(view);
     view.miner = policy_.key();
     view.may_mine = permission.may_sign;
     view.is_only_miner = permission.is_only_miner;
@@ -32,15 +52,19 @@ void Mining::describe(View& view) {
     view.finality_pending = situation_.finality_pending;
 }
 
-MinerPolicy::Situation Mining::read_situation() const {
-    return {.is_catching_up = sync_.is_catching_up(now_),
-            .clock_is_wrong = clock_.error() != 0,
-            .has_peers = !peers_.empty(),
-            .finality_pending = is_finality_pending(chain_, voting_.keys(), cache_),
-            .pending_gas = pool_.gas(),
-            .revision = {pool_.revision(), chain_.votes().size()},
-            // No new block can lead to a pinned one.
-            .is_paused = pauses_.any() || chain_.missing_pin().has_value()};
+bool Mining::awaits_votes() const {
+    const auto& tip = *chain_.tip();
+    if (!chain::has_follow_ups(tip.rules) || newest_checkpoint(chain_).id() != tip.id() ||
+        chain_.justified()->id() == tip.id())
+        return false;
+    auto possible = chain::voters_of(tip);
+    for (const auto& [id, valid] : chain_.votes())
+        if (valid.vote.target.height >= tip.height() && valid.vote.target.id != tip.id())
+            std::erase(possible, valid.vote.jws.kid);
+    for (const auto& voter : voting_.voters())
+        if (const auto& last = voter.last_vote(); last && last->target > tip.height())
+            std::erase(possible, voter.key());
+    return ledger::two_thirds(possible.size(), chain::voters_of(tip).size());
 }
 
 }  // namespace engine

@@ -22,21 +22,26 @@ class Mining : public Handler {
           voting_{voting},
           sync_{sync},
           clock_{clock},
-          policy_{std::move(policy)} {}
+          policy_{std::move(policy)},
+          leadership_{context, pool, policy_.key()} {}
 
+    /// Call this at the end of each step, before the votes are requested.
+    const Leadership& judge_leader();
     /// Stops the miner, or asks the node for time to make a draft.  Call this at the end of each
-    /// step, before `describe`.
+    /// step, after `judge_leader` and before `describe`.
     void update();
     /// Returns nullopt if the node no longer wants to mine.
     std::optional<chain::Draft> make_draft(std::int64_t gas_max);
     void block_mined() { policy_.block_mined(); }
+    void block_added(const chain::ValidBlock& block) { leadership_.block_added(block); }
     void tip_changed(const chain::ValidBlock& common) {
         policy_.tip_changed(common, *chain_.tip(), now_);
     }
     void describe(View& view);
 
   private:
-    [[nodiscard]] MinerPolicy::Situation read_situation() const;
+    /// Returns true if the tip is a checkpoint that is not justified, but can still become so.
+    [[nodiscard]] bool awaits_votes() const;
 
     const Peers& peers_;
     const Pool& pool_;
@@ -44,7 +49,8 @@ class Mining : public Handler {
     const Sync& sync_;
     const ClockCheck& clock_;
     MinerPolicy policy_;
-    MinerPolicy::Situation situation_;  // at the last `update`
+    Leadership leadership_;
+    MinerPolicy::Situation situation_;  // at the last `judge_leader`
 };
 
 }  // namespace engine

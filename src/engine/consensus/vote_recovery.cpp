@@ -41,6 +41,10 @@ void VoteRecovery::tick(const std::vector<Peer>& peers, const std::set<base::Wal
     // An earlier key of the wallet may have justified this checkpoint.
     const auto justified = chain.justified()->height();
     found_.target = std::max(found_.target, justified);
+    // Without any work, a leader can have collected votes up to this height, and kept them secret.
+    if (const auto& tip = *chain.tip(); chain::has_follow_ups(tip.rules))
+        found_.target = std::max(
+            found_.target, base::Height{justified.value + chain::follow_up_window(tip.params())});
     if (seconds_ < kRecoveryConnectSeconds) return;
     awaited_.clear();
     for (const auto& member : members)

@@ -13,6 +13,18 @@ bool contains(const std::vector<base::KeyId>& sorted, const base::KeyId& id) {
     return std::ranges::binary_search(sorted, id);
 }
 
+/// Returns true if more blocks than usual have followed the height `from`.
+bool has_jumped(const chain::ValidBlock& tip, base::Height from) {
+    const auto interval = tip.params().checkpoint_interval;
+    if (!chain::has_follow_ups(tip.rules)) return tip.height().value - from.value > interval;
+    // Follow-up blocks are always fast.  Blocks that have left the memory are final.
+    constexpr std::int64_t kFullBlocksMax = 4;
+    std::int64_t full_blocks = 0;
+    for (const auto* block = &tip; block && block->height() > from; block = block->parent.get())
+        if (!chain::is_follow_up(*block)) ++full_blocks;
+    return full_blocks > std::max(interval, kFullBlocksMax);
+}
+
 }  // namespace
 
 const chain::ValidBlock& newest_checkpoint(const chain::Chain& chain) {
@@ -34,7 +46,7 @@ void Voter::begin_step(const chain::ValidBlock& tip, base::Time now, std::int64_
 void Voter::tip_changed(const chain::ValidBlock& common, const chain::ValidBlock& tip) {
     const auto from = std::min(common.height(), height_before_);
     const auto& params = tip.params();
-    if (tip.height().value - from.value > params.checkpoint_interval)
+    if (has_jumped(tip, from))
         votes_from_ = {now_.seconds + kSettleIntervals * params.interval_seconds};
 }
 

@@ -26,7 +26,8 @@ void Voting::begin_step() {
     for (auto& voter : voters_) voter.begin_step(*chain_.tip(), now_, clock_guard_.jump());
 }
 
-void Voting::request_votes() {
+void Voting::request_votes(bool vetoes_follow_ups) {
+    if (vetoes_follow_ups && chain::is_follow_up(newest_checkpoint(chain_))) return;
     const bool must_wait = pauses_.any() || sync_.is_catching_up(now_);
     for (auto& voter : voters_)
         if (auto sign = voter.next_vote(chain_, must_wait, cache_)) outbox_.add(std::move(*sign));

@@ -25,7 +25,7 @@ class Voting : public Handler {
 
     void begin_step();
     /// Asks the node to sign the votes that are due.  Call this at the end of each step.
-    void request_votes();
+    void request_votes(bool vetoes_follow_ups);
     /// The chain has accepted this vote, which can be of any witness.
     void vote_seen(const ledger::Vote& vote);
     /// This vote has a valid signature, but its block is not here.

@@ -16,6 +16,7 @@
 // it lacked itself.  They have a message of their own, because `entries` must be valid tokens.
 #include "engine/gossip/block_gossip.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/work.hpp"
@@ -33,6 +34,7 @@ namespace {
 constexpr std::int64_t kRelayBytesMax = 16 << 20;
 /// The limit for the entries that follow `new_block`.  Peers request the rest after `head`.
 constexpr std::size_t kForwardedBytesMax = wire::kPushQueueBytes;
+constexpr std::size_t kEarlyHeadsMax = 32;
 
 /// Returns true if the time of this new block may show that our clock is wrong.  A miner can sign
 /// any time, so the header must be valid apart from rule 3.13.
@@ -40,8 +42,9 @@ bool may_show_clock_error(const chain::BlockToken& block, const chain::Chain& ch
                           base::Time now) {
     const auto& header = block.header;
     if (const auto parent = chain.find(header.prev))
-        return parent->contains(*chain.final()) &&
-               chain::validate_header(chain::header_parent(*parent), block, parent->params(),
+        // Follow-up blocks cost nothing, so a leader could stop all other miners with old times.
+        return !chain::is_follow_up(parent->work(), header) && parent->contains(*chain.final()) &&
+               chain::validate_header(chain::header_parent(*parent), block, parent->rules,
                                       header.iat)
                    .has_value();
     // If our clock is behind, this node refuses new blocks, so it does not know the parents of
@@ -102,15 +105,41 @@ void BlockGossip::receive(wire::PeerId from, wire::Head message) {
     if (!is_new_block(*token)) return;
     if (pauses_.stops_downloads()) return sync_.want_parents(from);
     if (!check_clock(from, *token)) return;
+    if (chain::has_follow_ups(chain_.tip()->rules) && connections_.is_member(from) &&
+        chain_.find(token->header.prev) == nullptr) {
+        if (early_heads_.size() == kEarlyHeadsMax) early_heads_.pop_front();
+        early_heads_.push_back({from, *token, message.entries});
+    }
+    begin_head(from, std::move(*token), std::move(message.entries), true);
+}
+
+void BlockGossip::continue_early_heads() {
+    const auto is_decided = [this](const EarlyHead& early) {
+        const auto& header = early.token.header;
+        return header.height <= chain_.final()->height() || chain_.find(header.prev) != nullptr;
+    };
+    while (!forwarded_ && !pauses_.stops_downloads()) {
+        const auto found = std::ranges::find_if(early_heads_, is_decided);
+        if (found == early_heads_.end()) return;
+        auto early = std::move(*found);
+        early_heads_.erase(found);
+        if (connections_.peers().contains(early.from) && is_new_block(early.token) &&
+            early.token.header.height > chain_.final()->height())
+            begin_head(early.from, std::move(early.token), std::move(early.ids), false);
+    }
+}
+
+void BlockGossip::begin_head(wire::PeerId from, chain::BlockToken token,
+                             std::vector<base::EntryId> ids, bool may_forward_block) {
     if (!has_relay_space(from)) return sync_.want_headers(from);
-    switch (begin_block(from, std::move(*token), std::move(message.entries), Relay::Claim::valid)) {
+    switch (begin_block(from, std::move(token), std::move(ids), Relay::Claim::valid)) {
         case Relay::Next::nothing: return;
         case Relay::Next::parents: return sync_.want_parents(from);
         case Relay::Next::headers: return sync_.want_headers(from);
         case Relay::Next::entries: break;
     }
     auto missing = relay_.missing(from);
-    if (missing.empty()) return complete_block(from);
+    if (missing.empty()) return complete_block(from, may_forward_block);
     if (missing.size() <= wire::kIdsMax) return outbox_.send(from, wire::Get{std::move(missing)});
     relay_.remove_peer(from);
     sync_.want_headers(from);
@@ -174,7 +203,7 @@ Relay::Next BlockGossip::begin_block(wire::PeerId from, chain::BlockToken token,
     return Relay::Next::nothing;
 }
 
-void BlockGossip::complete_block(wire::PeerId from) {
+void BlockGossip::complete_block(wire::PeerId from, bool may_forward_block) {
     const auto* announced = relay_.find(from);
     if (announced == nullptr) return;
     const bool is_next = may_forward(announced->block.token);
@@ -182,7 +211,8 @@ void BlockGossip::complete_block(wire::PeerId from) {
     auto complete = relay_.take_complete(from);
     if (!complete) return;
     if (pauses_.stops_downloads()) return sync_.want_parents(from);
-    const auto targets = is_next ? forward_targets(*complete) : std::vector<wire::PeerId>{};
+    const auto targets =
+        is_next && may_forward_block ? forward_targets(*complete) : std::vector<wire::PeerId>{};
     if (targets.empty()) return execute_block(std::move(*complete));
     const auto& block = complete->block;
     if (chain::merkle_root(block.entries) != block.token.header.entries_root)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
@@ -33,6 +34,8 @@ class BlockGossip : public Handler {
     void receive(wire::PeerId from, wire::NewBlock message);
     void receive(wire::PeerId from, wire::NewBlockEntries message);
     void on(const BlockForwarded& event);
+    /// Continues with each `head` that has arrived before its parent, if the parent is here now.
+    void continue_early_heads();
     void tick() { failed_miners_.expire(now_); }
     [[nodiscard]] bool has_forwarded_block() const { return forwarded_.has_value(); }
 
@@ -40,9 +43,20 @@ class BlockGossip : public Handler {
     /// the block of this peer as soon as it is complete.
     [[nodiscard]] bool begin_entries(wire::PeerId from);
     /// Forwards or executes the block of this peer, if no entry is missing.
-    void complete_block(wire::PeerId from);
+    void complete_block(wire::PeerId from, bool may_forward_block = true);
 
   private:
+    /// A `head` of a member whose parent is unknown.  Follow-up blocks come so quickly that the
+    /// parent is often still being completed.
+    struct EarlyHead {
+        wire::PeerId from;
+        chain::BlockToken token;
+        std::vector<base::EntryId> ids;
+    };
+
+    /// With `may_forward_block` = false, a complete block is executed in this step.
+    void begin_head(wire::PeerId from, chain::BlockToken token, std::vector<base::EntryId> ids,
+                    bool may_forward_block);
     [[nodiscard]] bool has_relay_space(wire::PeerId peer) const;
     [[nodiscard]] bool is_new_block(const chain::BlockToken& block) const;
     /// Returns true if the node may forward this block before it has executed it, and execute it
@@ -65,6 +79,7 @@ class BlockGossip : public Handler {
     ClockCheck& clock_;
     std::optional<base::KeyId> own_miner_;
     FailedMiners failed_miners_;
+    std::deque<EarlyHead> early_heads_;             // oldest first
     std::optional<Relay::Announcement> forwarded_;  // it waits for BlockForwarded
 };
 

@@ -9,15 +9,6 @@ namespace engine {
 
 using base::Fault;
 
-namespace {
-
-bool is_vote_token(const std::string& token) {
-    const auto header = jose::peek_header(token);
-    return header && header->typ == jose::Typ::vote;
-}
-
-}  // namespace
-
 void EntryGossip::receive(wire::PeerId from, const wire::Inv& message) {
     wire::Get wanted;
     for (const auto& id : message.ids)
@@ -55,7 +46,7 @@ base::RuleResult<void> EntryGossip::add_entry(const base::EntryId& id, const std
                                               wire::PeerId from,
                                               std::vector<base::EntryId>& new_votes) {
     if (pool_.find(id) != nullptr || pool_.has_failed(id, now_)) return {};
-    if (!is_vote_token(token)) return transactions_.add_from_peer(token, from);
+    if (!ledger::is_vote_token(token)) return transactions_.add_from_peer(token, from);
     const auto is_new = updates_.add_vote(token);
     if (!is_new && base::rule(is_new.fault()).retry == base::Retry::never) return is_new.error();
     if (!is_new || !*is_new) return {};

@@ -150,6 +150,18 @@ void Connections::send_ids(std::vector<base::EntryId> ids, std::optional<wire::P
     if (!ids.empty()) send_all(wire::Inv{std::move(ids)}, except);
 }
 
+void Connections::send_own_vote(const std::string& token) {
+    auto others = peers_.ready();
+    if (chain::has_follow_ups(chain_.tip()->rules)) {
+        // The leader waits for the vote, and a request would take another round trip.
+        const auto strangers =
+            std::ranges::stable_partition(others, [this](auto peer) { return is_member(peer); });
+        outbox_.send_each({others.begin(), strangers.begin()}, wire::Entries{{token}});
+        others.erase(others.begin(), strangers.begin());
+    }
+    outbox_.send_each(others, wire::Inv{{base::EntryId{base::sha256(token)}}});
+}
+
 /// A peer with another head could refuse a transaction that depends on our last block.  No budget
 /// pays for pushed bytes, so only a few strangers get them.
 std::vector<wire::PeerId> Connections::push_targets(const base::BlockId& head) const {
@@ -171,12 +183,14 @@ void Connections::describe(View& view) {
         auto& best = wallet ? of_members : of_strangers;
         best = std::max(best, hello.height);
     }
-    // Nobody has proved these heights.  A chain that continues ours has at most one block per
-    // second.
+    // Nobody has proved these heights.  A chain that continues ours has a limited number of blocks
+    // per second.
     const auto& tip = *chain_.tip();
     const auto seconds =
         clock_now().seconds + tip.params().future_seconds_max - tip.header().iat.seconds;
-    const base::Height possible{tip.height().value + std::max<std::int64_t>(seconds, 0)};
+    const auto blocks =
+        chain::has_follow_ups(tip.rules) ? (seconds + 1) * chain::kBlocksPerSecondMax : seconds;
+    const base::Height possible{tip.height().value + std::max<std::int64_t>(blocks, 0)};
     view.best_peer_height = std::min(view.members.empty() ? of_strangers : of_members, possible);
     view.peers_stuck_since =
         progress_.update(view.ready_peers > 0 ? std::optional{view.best_peer_height} : std::nullopt,

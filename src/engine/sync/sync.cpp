@@ -48,8 +48,8 @@ std::vector<base::BlockId> locator_of(const chain::Chain& chain) {
 
 void Sync::HeaderChain::add(const chain::BlockToken& token) {
     const auto& header = token.header;
-    const auto bytes_max =
-        header.height <= params_known_up_to ? params.block_bytes_max : ledger::kBlockBytesCeiling;
+    const auto bytes_max = header.height <= rules_known_up_to ? rules.params.block_bytes_max
+                                                              : ledger::kBlockBytesCeiling;
     last = chain::header_parent(last, token);
     missing.push_back({token.id, header.height, header.entries_count, bytes_max});
 }
@@ -116,7 +116,7 @@ base::RuleResult<Sync::HeaderChain> Sync::begin_chain(const chain::BlockToken& f
         return valid.error();
     return HeaderChain{chain::header_parent(*parent),
                        {},
-                       parent->params(),
+                       parent->rules,
                        ledger::rules_known_up_to(parent->state, parent->height()),
                        {}};
 }
@@ -152,8 +152,8 @@ Sync::HeadersResult Sync::receive_headers(wire::PeerId peer, const wire::Headers
             headers = std::move(*begun);
         }
         const auto valid =
-            chain::validate_header(headers->last, *token, headers->params, now,
-                                   token->header.height <= headers->params_known_up_to);
+            chain::validate_header(headers->last, *token, headers->rules, now,
+                                   token->header.height <= headers->rules_known_up_to);
         if (!valid) return refuse(valid.error());
         if (chain.was_refused(token->id)) return refuse(Fault::block_shape);
         headers->add(*token);

@@ -118,8 +118,8 @@ class Sync {
     struct HeaderChain {
         chain::HeaderParent last;
         std::deque<WantedBlock> missing;  // blocks to download, oldest first
-        ledger::Params params;            // after the block where it leaves our chain
-        base::Height params_known_up_to;
+        ledger::Rules rules;              // after the block where it leaves our chain
+        base::Height rules_known_up_to;
         base::Height claimed;    // the justified checkpoint that the peer claims to have
         bool has_more = false;   // the peer has further headers
         bool is_better = false;  // so its blocks are being downloaded

@@ -24,6 +24,11 @@ constexpr const char* kAllowanceUsedUp =
 constexpr const char* kTooManyFailed =
     "too many transactions of this wallet have failed; it can send again after some seconds";
 
+base::Time latest_iat_allowed(const chain::ValidBlock& tip, base::Time now) {
+    if (!chain::has_follow_ups(tip.rules)) return now;
+    return {now.seconds + std::min(kSignerAheadSeconds, tip.params().future_seconds_max / 2)};
+}
+
 /// Returns true if the transaction broke a rule that depends on its actions.
 bool is_about_actions(const Refusal& why) {
     return base::rule(why.fault).chapter == base::Chapter::actions;
@@ -38,7 +43,17 @@ Pool::Pool(chain::ValidBlockPtr tip, std::size_t transactions_max)
       transactions_max_{transactions_max} {}
 
 ledger::TxContext Pool::next_block_context(base::Time now) const {
-    return chain::next_block_context(*tip_, now);
+    return chain::next_block_context(*tip_, time_needed(now));
+}
+
+base::Time Pool::time_needed(base::Time now) const {
+    return std::clamp(latest_iat_, now, latest_iat_allowed(*tip_, now));
+}
+
+std::optional<Pool::Oldest> Pool::oldest() const {
+    if (empty()) return std::nullopt;
+    const auto& first = arrivals_.begin()->second;
+    return Oldest{first.transaction->id, first.since};
 }
 
 Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
@@ -76,6 +91,8 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     ReadRecorder recorder{state_.get()};
     ledger::Overlay attempt{&recorder};
     ++executions_;
+    if ((*tx)->iat <= latest_iat_allowed(*tip_, now))
+        latest_iat_ = std::max(time_needed(now), (*tx)->iat);
     auto receipt = ledger::apply_tx(*tx, next_block_context(now), attempt, cache);
     if (!receipt) {
         // An action of the protocol can refuse after contracts have run.
@@ -126,7 +143,7 @@ void Pool::append(PendingTransaction transaction, std::optional<RecordedExecutio
     transaction.arrival = next_arrival_;
     pending_ = pending_.put(id.hash, std::move(transaction));
     arrivals_.emplace_hint(arrivals_.end(), next_arrival_++,
-                           Arrival{find(id), std::move(execution)});
+                           Arrival{find(id), std::move(execution), now});
 }
 
 base::RuleResult<void> Pool::check_wallet_limit(const base::WalletId& wallet) const {
@@ -210,7 +227,7 @@ std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& re
     for (const auto& token : reverted)
         if (tip_->find_entry({base::sha256(token)}) == nullptr) execute(token);
     const auto block = next_block_context(now);
-    for (auto& [transaction, execution] : std::views::values(old_arrivals)) {
+    for (auto& [transaction, execution, since] : std::views::values(old_arrivals)) {
         if (tip_->find_entry(transaction->id) != nullptr) continue;
         const bool fits = has_space(transaction->token.size()) &&
                           check_wallet_limit(transaction->wallet).has_value();
@@ -218,6 +235,12 @@ std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& re
             append(*transaction, std::move(execution), now);
         else
             execute(transaction->token);
+        const auto* kept = find(transaction->id);
+        if (kept == nullptr) continue;
+        arrivals_.at(kept->arrival).since = since;
+        // Reverted transactions come first, and must not hide how long the others have waited.
+        auto& first = arrivals_.begin()->second;
+        first.since = std::min(first.since, since);
     }
     return removed;
 }
@@ -269,7 +292,11 @@ std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max)
                bytes < params.block_bytes_max / kAdminShare &&
                std::ssize(tokens) < params.block_entries_max / kAdminShare;
     });
-    const auto rest = std::views::keys(queues);
+    // If a block cannot take a transaction of each wallet, those that have waited longest go first.
+    std::map<std::uint64_t, base::WalletId> by_arrival;
+    for (const auto& [wallet, queue] : queues)
+        by_arrival.emplace(find(queue.first->second)->arrival, wallet);
+    const auto rest = std::views::values(by_arrival);
     take_in_turns({rest.begin(), rest.end()}, [] { return true; });
     return tokens;
 }

@@ -28,6 +28,9 @@ inline constexpr std::size_t kPoolMin = 10'000;
 inline constexpr std::size_t kPoolMax = kPoolBlocks * ledger::kBlockEntriesCeiling;
 inline constexpr std::size_t kPoolBytesMax = 64 << 20;  // of all tokens
 inline constexpr std::size_t kPoolWalletMax = 256;      // transactions of one wallet
+/// In protocol version 2, the pool accepts a transaction whose `iat` is this far ahead.  The clock
+/// of the leader may be behind that of the signer, and no other miner would step in at once.
+inline constexpr std::int64_t kSignerAheadSeconds = 5;
 
 /// The pending transactions of this node.  Together, in the order of their arrival, they are valid
 /// after the tip.  On a new tip, only those whose inputs have changed are executed again (see
@@ -97,6 +100,15 @@ class Pool {
     /// Returns when the pool last became non-empty, got a new tip or removed expired transactions.
     /// Requires: the pool is not empty.
     [[nodiscard]] base::Time pending_since() const { return pending_since_; }
+    /// Returns the transaction that has been pending for the longest time, and since when.
+    struct Oldest {
+        base::EntryId id;
+        base::Time since;
+    };
+    [[nodiscard]] std::optional<Oldest> oldest() const;
+    /// Returns the time that a block needs for all pending transactions, which is `now` or a little
+    /// later.
+    [[nodiscard]] base::Time time_needed(base::Time now) const;
     /// Returns the next free `seq` of each wallet that has pending transactions.
     [[nodiscard]] const ledger::Trie<std::int64_t>& next_seq_by_wallet() const { return next_seq_; }
     /// Returns how often the pool has executed a transaction.
@@ -106,6 +118,7 @@ class Pool {
     struct Arrival {
         const PendingTransaction* transaction = nullptr;  // in `pending_`
         std::optional<RecordedExecution> execution;
+        base::Time since;  // a new tip does not change it
     };
 
     /// Transactions that were accepted before are not charged to their wallet again.
@@ -149,6 +162,7 @@ class Pool {
     std::set<base::WalletId> blocked_wallets_;
     std::vector<RemovedTransaction> displaced_;
     base::Time pending_since_;
+    base::Time latest_iat_;  // of the transactions that were accepted
 };
 
 }  // namespace engine

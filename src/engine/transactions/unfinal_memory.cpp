@@ -29,7 +29,8 @@ std::int64_t estimate_bytes(const chain::ValidBlock& block) {
 
 bool is_finality_late(const chain::ValidBlock& tip, const chain::ValidBlock& final) {
     return tip.height().value - final.height().value >
-           kLateCheckpoints * tip.params().checkpoint_interval;
+           (chain::has_follow_ups(tip.rules) ? chain::follow_up_window(tip.params())
+                                             : kLateCheckpoints * tip.params().checkpoint_interval);
 }
 
 void UnfinalMemory::tip_changed(const chain::ValidBlock& common, const chain::Chain& chain) {
