@@ -25,11 +25,14 @@ foreach(name founder alice bob carol dave erin frank grace)
     file(READ ${PROJECT_SOURCE_DIR}/tests/keys/${name}.pem pem)
     string(APPEND sim_keys "    R\"(${pem})\",\n")
 endforeach()
+file(READ ${PROJECT_SOURCE_DIR}/tests/keys/witnesses.pem pems)
+string(REGEX REPLACE "(-----BEGIN[^-]*-----[^-]*-----END[^-]*-----\n)" "    R\"(\\1)\",\n" pems "${pems}")
+string(APPEND sim_keys "${pems}")
 file(CONFIGURE OUTPUT ${generated}/sim_keys.hpp CONTENT
 "#pragma once
 #include <array>
 /// PEM texts of public test keys.
-inline constexpr std::array<const char*, 8> kSimKeys{
+inline constexpr std::array<const char*, 64> kSimKeys{
 @sim_keys@};
 " @ONLY)
 add_executable(jotchain-sim sim/main.cpp)

@@ -39,8 +39,8 @@ foreach(contract campus certificates nfts proposals)
     jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
 endforeach()
 
-# Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second client validates
-# the chains of the first half.
+# Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second half has protocol
+# version 1.  The second client validates all chains.
 option(JOT_LONG_TESTS "simulate more networks and crashes" OFF)
 set(simulated ${CMAKE_BINARY_DIR}/simulated)
 set(seeds 10)
@@ -53,16 +53,18 @@ math(EXPR second_half "${seeds} + 1")
 foreach(half first second)
     set(range --seed 1 --write ${simulated})
     if(half STREQUAL second)
-        set(range --seed ${second_half})
+        set(range --seed ${second_half} --write ${simulated} --protocol-version 1)
     endif()
     jot_check(simulated_networks_${half} jotchain-sim ${range} --seeds ${seeds} --nodes 5 --hours 2 --partitions 2
         --deep-at-least 50)
 endforeach()
-set_tests_properties(simulated_networks_first PROPERTIES FIXTURES_SETUP simulated)
+set_tests_properties(simulated_networks_first simulated_networks_second PROPERTIES FIXTURES_SETUP simulated)
+math(EXPR chains "2 * ${seeds}")
 jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate_simulated.py
-    $<TARGET_FILE:jotchain> ${simulated} ${seeds})
+    $<TARGET_FILE:jotchain> ${simulated} ${chains})
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
 jot_check(sim_scenarios jotchain-sim --scenario all --seeds ${scenario_seeds})
+jot_check(sim_scenarios_version_1 jotchain-sim --scenario all --seeds ${scenario_seeds} --protocol-version 1)
 
 # Strangers attack members: one seed for each attack, or 2,000 seeds with `scripts/test --long`.
 if(JOT_LONG_TESTS)
@@ -117,7 +119,8 @@ set_tests_properties(docs_verify demo_story demo_json second_client_files readme
     replicate_records proof_eras metrics_alerts members_change finality_recover status_problems contract_dev
     simulated_networks_first sim_attacks package_mixed package_upgrades package_released PROPERTIES COST 1000)
 set_tests_properties(package_installs PROPERTIES COST 800)
-set_tests_properties(simulated_networks_second second_client_random sim_scenarios pentest_brief PROPERTIES COST 100)
+set_tests_properties(simulated_networks_second second_client_random sim_scenarios sim_scenarios_version_1
+    pentest_brief PROPERTIES COST 100)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
 # after the other.
 execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)

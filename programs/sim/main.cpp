@@ -17,7 +17,9 @@
 
 #include "contract/disclosure.hpp"
 #include "contracts.hpp"
+#include "ledger/protocol_version.hpp"
 #include "sim/attack_run.hpp"
+#include "sim/leader_scenarios.hpp"
 #include "sim/scenario.hpp"
 #include "sim/simulation.hpp"
 #include "sim_keys.hpp"
@@ -26,6 +28,8 @@
 namespace {
 
 using base::Json;
+
+constexpr std::int64_t kNodesMax = 8;  // in a simulation with random failures
 
 constexpr const char* kUsage =
     R"(Simulates networks with random failures, or a failure or attack that finality must survive.
@@ -38,6 +42,7 @@ jotchain-sim --attack NAME|all [--seed N] [--seeds COUNT]
 
   --seed N                 first seed (default: 1)
   --seeds COUNT            number of simulations, each with the next seed (default: 1)
+  --protocol-version N     version of the protocol (default: 2)
   --nodes N                number of nodes (default: 5)
   --hours N                virtual time (default: 2)
   --partitions N           how often the network splits (default: 2)
@@ -45,6 +50,7 @@ jotchain-sim --attack NAME|all [--seed N] [--seeds COUNT]
                            more blocks (default: 0)
   --interval SECONDS       `interval_seconds` of the network in a scenario
   --checkpoint BLOCKS      `checkpoint_interval` of the network in a scenario
+  --witnesses N            number of nodes in the scenario `lone_writes`, up to 64 (default: 4)
   --write DIR              write the chains to DIR/seed-N.txt, for `jotchain verify`
   --scenario NAME          run this scenario; for several or `all`, print a table of the results
   --attack NAME            simulate each seed with and without this attack of strangers, and print
@@ -106,8 +112,11 @@ sim::Participants create_participants(std::int64_t count) {
 
 struct Options {
     std::map<std::string_view, std::int64_t> numbers{
-        {"--seed", 1},       {"--seeds", 1},         {"--nodes", 5},    {"--hours", 2},
-        {"--partitions", 2}, {"--deep-at-least", 0}, {"--interval", 0}, {"--checkpoint", 0}};
+        {"--seed", 1},       {"--seeds", 1},
+        {"--nodes", 5},      {"--hours", 2},
+        {"--partitions", 2}, {"--deep-at-least", 0},
+        {"--interval", 0},   {"--checkpoint", 0},
+        {"--witnesses", 0},  {"--protocol-version", ledger::highest_protocol_version()}};
     std::map<std::string_view, std::string> texts{
         {"--attack", ""}, {"--scenario", ""}, {"--write", ""}};
 };
@@ -152,12 +161,14 @@ int run_simulations(Options& options) {
     std::int64_t with_faults = 0;
     for (std::int64_t i = 0; i < numbers["--seeds"]; ++i) {
         const sim::SimOptions one{static_cast<std::uint64_t>(numbers["--seed"] + i),
-                                  numbers["--hours"], static_cast<int>(numbers["--partitions"])};
+                                  numbers["--hours"], static_cast<int>(numbers["--partitions"]),
+                                  true, numbers["--protocol-version"]};
         const auto result = sim::simulate(one, participants);
         fmt::print("{}\n", sim::result_text(one, result));
-        print_faults(result.faults,
-                     fmt::format("jotchain-sim --seed {} --nodes {} --hours {} --partitions {}",
-                                 one.seed, numbers["--nodes"], one.hours, one.partitions));
+        print_faults(result.faults, fmt::format("jotchain-sim --seed {} --nodes {} --hours {} "
+                                                "--partitions {} --protocol-version {}",
+                                                one.seed, numbers["--nodes"], one.hours,
+                                                one.partitions, one.version));
         std::fflush(stdout);
         if (!folder.empty()) write_chain(folder, one.seed, result.chain);
         deep += result.deepest >= 2 ? 1 : 0;
@@ -186,8 +197,12 @@ bool run_seeds(const sim::Scenario& scenario, std::int64_t first, std::int64_t s
         runs.push_back(sim::run_scenario(scenario, participants, genesis, seed));
         const auto& run = runs.back();
         if (!in_table) fmt::print("{}\n", sim::run_text(scenario, seed, run));
-        print_faults(run.faults,
-                     fmt::format("jotchain-sim --scenario {} --seed {}", scenario.name, seed));
+        print_faults(
+            run.faults,
+            fmt::format(
+                "jotchain-sim --scenario {} --seed {} --protocol-version {} --checkpoint {}",
+                scenario.name, seed, scenario.genesis.version,
+                scenario.genesis.params.checkpoint_interval));
         successful = successful && run.faults.empty();
         std::fflush(stdout);
     }
@@ -220,6 +235,12 @@ int run_scenarios(Options& options) {
     bool successful = true;
     for (const auto* scenario : selected) {
         auto changed = *scenario;
+        if (const auto count = options.numbers["--witnesses"];
+            count > 0 && changed.name == "lone_writes")
+            changed = sim::scenario_of_witnesses(static_cast<std::size_t>(count));
+        if (!changed.needs_version_1)
+            changed.genesis =
+                sim::with_version(changed.genesis, options.numbers["--protocol-version"]);
         auto& params = changed.genesis.params;
         if (options.numbers["--interval"] > 0)
             params.interval_seconds = options.numbers["--interval"];
@@ -250,15 +271,17 @@ int run_attacks(Options& options) {
         return 2;
     }
     const auto participants = create_participants(sim::kAttackWallets);
-    const auto genesis =
-        sim::create_network(participants, sim::kStart, sim::attack_genesis_options());
+    const auto version = options.numbers["--protocol-version"];
+    const auto genesis = sim::create_network(
+        participants, sim::kStart, sim::with_version(sim::attack_genesis_options(), version));
     std::map<std::string, sim::AttackResult> by_attack;
     sim::AttackResult with;
     sim::AttackResult without;
     for (std::int64_t i = 0; i < options.numbers["--seeds"]; ++i) {
         const auto seed = static_cast<std::uint64_t>(options.numbers["--seed"] + i);
         const auto& attack = name == "all" ? sim::attack_of(seed) : *named;
-        const auto command = fmt::format("jotchain-sim --attack {} --seed {}", attack.name, seed);
+        const auto command = fmt::format("jotchain-sim --attack {} --seed {} --protocol-version {}",
+                                         attack.name, seed, version);
         const auto baseline = sim::run_attack(nullptr, participants, genesis, seed);
         print_faults(baseline.faults, command + " (the run without strangers)");
         without.merge(baseline);
@@ -294,11 +317,17 @@ int main(int argc, char** argv) {
         return 2;
     }
     auto& numbers = options->numbers;
-    if (numbers["--nodes"] < 2 || numbers["--nodes"] > std::int64_t{kSimKeys.size()} ||
-        numbers["--hours"] < 1 || numbers["--partitions"] > 10) {
+    if (numbers["--nodes"] < 2 || numbers["--nodes"] > kNodesMax || numbers["--hours"] < 1 ||
+        numbers["--partitions"] > 10) {
         fmt::print(stderr,
                    "--nodes must be 2 to {}, --hours at least 1, and --partitions at most 10.\n",
-                   kSimKeys.size());
+                   kNodesMax);
+        return 2;
+    }
+    if (!ledger::supports_protocol(numbers["--protocol-version"]) ||
+        numbers["--witnesses"] > std::ssize(kSimKeys)) {
+        fmt::print(stderr, "--protocol-version must be 1 to {}, and --witnesses at most {}.\n",
+                   ledger::highest_protocol_version(), kSimKeys.size());
         return 2;
     }
     try {

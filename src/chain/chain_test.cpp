@@ -248,7 +248,8 @@ TEST(Genesis, refuses_a_block_0_with_a_wrong_member) {
     EXPECT_EQ(fault([](Header& h) { h.height = {1}, h.network.reset(); }), Fault::bad_genesis);
     EXPECT_EQ(fault([](Header& h) { h.network.reset(); }), Fault::bad_genesis);
     EXPECT_EQ(fault([](Header& h) { h.state_root = base::Hash{1}; }), Fault::bad_genesis);
-    EXPECT_EQ(fault([](Header& h) { h.network->set("protocol_version", 2); }), Fault::bad_genesis);
+    EXPECT_EQ(fault([](Header& h) { h.network->set("protocol_version", 1'000); }),
+              Fault::bad_genesis);
     EXPECT_EQ(fault([](Header& h) { h.network->set("more", 2); }), Fault::bad_genesis);
     EXPECT_EQ(fault([](Header& h) { h.network->set("params", base::Json::object()); }),
               Fault::bad_genesis);

@@ -4,6 +4,7 @@
 
 #include "engine/engine_fixture.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/protocol_version.hpp"
 
 namespace engine {
 
@@ -101,20 +102,21 @@ TEST(Engine, ignores_and_later_disconnects_a_peer_that_sends_no_hello) {
 }
 
 TEST(Engine, keeps_peers_whose_blocks_have_an_unknown_protocol_version) {
-    TestNetwork net;
-    const auto from = net.chain->tip()->height().value + 1 + ledger::kNoticeBlocks;
+    const auto highest = ledger::highest_protocol_version();
+    TestNetwork net{{}, highest};
     const auto change =
         base::Json::object({{"action", "set_params"},
                             {"after", ledger::kNoticeBlocks},
-                            {"changes", base::Json::object({{"protocol_version", 2}})}});
+                            {"changes", base::Json::object({{"protocol_version", highest + 1}})}});
     ASSERT_TRUE(net.mine({net.tx("founder", 5, {change})}).has_value());
-    while (net.chain->tip()->height().value < from - 1) ASSERT_TRUE(net.mine({}).has_value());
+    while (net.chain->tip()->rules.version == highest) ASSERT_TRUE(net.mine({}).has_value());
     EngineNetwork nodes{net};
+    nodes.now = net.chain->tip()->header().iat;
     const auto node = nodes.add_node();
     nodes.restore_blocks(node, 3);
     ASSERT_EQ(nodes.view(node).tip->id(), net.chain->tip()->id());
     nodes.connect_peer(node, kPeer, strong_hello(net));
-    nodes.receive(node, kPeer, wire::Head{"a block of version 2", {}});
+    nodes.receive(node, kPeer, wire::Head{"a block of the next version", {}});
     EXPECT_TRUE(nodes.observed.disconnect_reasons.empty());
     auto other_network = strong_hello(net);
     other_network.network = {base::sha256("another")};

@@ -5,6 +5,7 @@
 
 #include "chain/test_network.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/protocol_version.hpp"
 
 namespace ledger {
 
@@ -202,10 +203,10 @@ TEST(Members, difficulty_min_cannot_be_raised_above_a_sixteenth_of_the_difficult
 }
 
 TEST(Members, refuses_blocks_with_an_unknown_protocol_version) {
-    TestNetwork net;
-    const auto from = net.chain->tip()->height().value + 1 + kNoticeBlocks;
-    mine_founder_action(net, set_params_of(Json::object({{"protocol_version", 2}})));
-    while (net.chain->tip()->height().value < from - 1) ASSERT_TRUE(net.mine({}).has_value());
+    const auto highest = highest_protocol_version();
+    TestNetwork net{{}, highest};
+    mine_founder_action(net, set_params_of(Json::object({{"protocol_version", highest + 1}})));
+    while (net.chain->tip()->rules.version == highest) ASSERT_TRUE(net.mine({}).has_value());
     EXPECT_EQ(net.mine({}).fault(), Fault::unknown_protocol);
     EXPECT_TRUE(may_pass_later(Fault::unknown_protocol));
 }

@@ -5,15 +5,18 @@
 #include <filesystem>
 
 #include "base/torrent.hpp"
+#include "chain/default_params.hpp"
 #include "chain/draft.hpp"
 #include "chain/genesis.hpp"
 #include "client/clock.hpp"
+#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/sealing.hpp"
 #include "miner/miner.hpp"
 #include "node/files/genesis_file.hpp"
 #include "node/files/restore_mark.hpp"
 #include "node/files/vote_store.hpp"
+#include "setup/param_changes.hpp"
 
 namespace setup {
 
@@ -52,13 +55,7 @@ class GenesisBuilder {
                                       {},           kGenesisDifficulty, {now().seconds - 2}};
         genesis.witnesses = options.first_witnesses;
         genesis.version = options.protocol_version;
-        // Full blocks are too slow for a vote on each, but follow-up blocks are not.
-        if (genesis.version >= 2) genesis.params.checkpoint_interval = 1;
-        genesis.params.interval_seconds = options.interval_seconds;
-        genesis.params.miner_spacing = options.miner_spacing;
-        genesis.params.private_keep_seconds = options.private_keep_seconds;
-        genesis.params.segment_blocks_max = options.segment_blocks;
-        genesis.params.difficulty_min = difficulty_min(options);
+        genesis.params = params_of(options);
         time_ = genesis.time;
         auto block = mine({{}, signer_.key().id(), chain::genesis_header(genesis), {}}, signer_);
         append(chain::validate_genesis(block, cache_), "network " + options.name);
@@ -105,6 +102,23 @@ class GenesisBuilder {
 };
 
 }  // namespace
+
+ledger::Params params_of(const NewNetwork& options) {
+    ledger::Params params;
+    params.checkpoint_interval = chain::default_checkpoint_interval(options.protocol_version);
+    params.interval_seconds = options.interval_seconds;
+    params.miner_spacing = options.miner_spacing;
+    params.private_keep_seconds = options.private_keep_seconds;
+    params.segment_blocks_max = options.segment_blocks;
+    params.difficulty_min = difficulty_min(options);
+    if (options.changes.empty()) return params;
+    auto json = ledger::to_json(params);
+    const auto changes = parse_param_changes(options.changes, json);
+    for (const auto& [name, value] : members_of(changes)) json.set(name, value);
+    const auto changed = ledger::params_from_json(json);
+    if (!changed) throw UsageError{changed.error().detail + '.'};
+    return *changed;
+}
 
 void refuse_existing_network(const std::string& home) {
     for (const char* file : {node::kGenesisFile, "blocks.log"})

@@ -43,6 +43,20 @@ TEST(NewNetwork, has_three_valid_blocks_and_is_never_overwritten) {
         client::UsageError);
 }
 
+TEST(NewNetwork, takes_parameters_from_its_version_and_from_changes) {
+    auto network = small_network();
+    EXPECT_EQ(params_of(network).checkpoint_interval, 1);
+    network.protocol_version = 1;
+    EXPECT_EQ(params_of(network).checkpoint_interval, 4);
+    network.changes = {"checkpoint_interval=2", "difficulty_min=300"};
+    EXPECT_EQ(params_of(network).checkpoint_interval, 2);
+    EXPECT_EQ(params_of(network).difficulty_min, 300);
+    for (const char* wrong : {"gap_max=1", "gap_max", "gap_max=x", "gap=3", "protocol_version=1"}) {
+        network.changes = {wrong};
+        EXPECT_THROW(params_of(network), client::UsageError) << wrong;
+    }
+}
+
 TEST(NewNetwork, is_not_written_if_nobody_would_be_an_admin) {
     const TemporaryFolder home;
     auto network = small_network();

@@ -11,27 +11,33 @@ namespace sim {
 
 namespace {
 
-chain::ValidBlockPtr find(const engine::View& view, const base::BlockId& id) {
-    const auto* block = view.blocks.find(id.hash);
+/// Its time is the earliest possible plus `delay` seconds.
+chain::Draft draft_on(const chain::ValidBlockPtr& parent, const std::vector<std::string>& entries,
+                      Node& node, ledger::ValidationCache& cache, std::int64_t delay = 0) {
+    const base::Time time{std::max(node.now(), chain::earliest_time(*parent)).seconds + delay};
+    return chain::draft_block(parent, entries, time, node.signer().key().id(), cache);
+}
+
+/// Makes a full block on `parent` with those of the entries that are valid there.
+chain::Block block_on(const chain::ValidBlockPtr& parent, const std::vector<std::string>& entries,
+                      Node& node, ledger::ValidationCache& cache) {
+    return testnet::make_block(draft_on(parent, entries, node, cache), node.signer());
+}
+
+}  // namespace
+
+chain::ValidBlockPtr find_block(const Node& node, const base::BlockId& id) {
+    const auto* block = node.view().blocks.find(id.hash);
     JOT_ASSERT(block != nullptr);
     return *block;
 }
 
-bool is_vote(const std::string& entry) {
-    const auto jws = jose::parse_jws(entry);
-    return jws && jws->typ == jose::Typ::vote;
+chain::Block vary_draft(const chain::Draft& draft, const std::vector<std::string>& entries,
+                        Node& node, ledger::ValidationCache& cache, std::int64_t delay) {
+    auto other = draft_on(find_block(node, draft.parent), entries, node, cache, delay);
+    if (draft.is_follow_up) chain::make_follow_up(other);
+    return testnet::make_block(other, node.signer());
 }
-
-/// Makes a block on `parent` with those of the entries that are valid there.  Its time is the
-/// earliest possible plus `delay` seconds.
-chain::Block block_on(const chain::ValidBlockPtr& parent, const std::vector<std::string>& entries,
-                      Node& node, ledger::ValidationCache& cache, std::int64_t delay = 0) {
-    const base::Time time{std::max(node.now().seconds, parent->header().iat.seconds + 1) + delay};
-    return testnet::make_block(
-        chain::draft_block(parent, entries, time, node.signer().key().id(), cache), node.signer());
-}
-
-}  // namespace
 
 std::vector<std::string> MaliciousAdmin::attack(Node& honest, const base::WalletId& victim) {
     const auto id = base::text(victim);
@@ -49,8 +55,9 @@ std::vector<std::string> MaliciousAdmin::attack(Node& honest, const base::Wallet
     const auto tip = honest.view().tip;
     std::vector<std::string> accepted;
     for (const auto& action :
-         {take("admin"), take("miner"), take("witness"), set_param("protocol_version", 2),
-          set_param("block_entries_max", 1), set_param("interval_seconds", 3'600),
+         {take("admin"), take("miner"), take("witness"),
+          set_param("protocol_version", tip->rules.version + 1), set_param("block_entries_max", 1),
+          set_param("interval_seconds", 3'600),
           base::Json::object({{"action", "revoke_wallet"}, {"wallet", id}}),
           testnet::set_key(victim, node_.signer(), tip->network, tip->header().iat),
           base::Json::object({{"action", "retire_function"}, {"name", "register_student"}})}) {
@@ -70,15 +77,15 @@ std::vector<std::string> MaliciousAdmin::attack(Node& honest, const base::Wallet
 
 VoteCensor::VoteCensor(Node& node) : node_{node} {
     node.on_nonce = [this](chain::Draft draft) {
-        std::erase_if(draft.entries, is_vote);
-        node_.add_mined_block(
-            block_on(find(node_.view(), draft.parent), draft.entries, node_, cache_));
+        std::erase_if(draft.entries, ledger::is_vote_token);
+        node_.add_mined_block(vary_draft(draft, draft.entries, node_, cache_));
     };
 }
 
 CheckpointForker::CheckpointForker(Node& node) : node_{node} {
     node.on_nonce = [this](const chain::Draft& draft) {
-        const auto* checkpoint = target();
+        // A competing block needs the full work.
+        const auto* checkpoint = draft.is_follow_up ? nullptr : target();
         if (checkpoint == nullptr)
             return node_.add_mined_block(testnet::make_block(draft, node_.signer()));
         last_target_ = checkpoint->height();
@@ -101,12 +108,12 @@ const chain::ValidBlock* CheckpointForker::target() const {
 
 DoubleVoter::DoubleVoter(Node& node) : node_{node} {
     node.on_nonce = [this](const chain::Draft& draft) {
-        const auto parent = find(node_.view(), draft.parent);
+        const auto parent = find_block(node_, draft.parent);
         if (draft.header.height.value % parent->params().checkpoint_interval != 0)
             return node_.add_mined_block(testnet::make_block(draft, node_.signer()));
         ++pairs_;
         // The delay makes sure that the two blocks differ.
-        auto other = block_on(parent, draft.entries, node_, cache_, 2);
+        auto other = vary_draft(draft, draft.entries, node_, cache_, 2);
         publish(testnet::make_block(draft, node_.signer()));
         publish(std::move(other));
     };
@@ -145,6 +152,7 @@ bool SecretMiner::moment_has_come() const {
 }
 
 void SecretMiner::extend_branch(const chain::Draft& draft) {
+    if (draft.is_follow_up) return;  // it has not paid for a full block
     if (has_failed()) {
         base_ = node_.view().justified;
         branch_.clear();

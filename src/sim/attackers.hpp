@@ -10,6 +10,14 @@
 
 namespace sim {
 
+/// Returns a block of the node's memory.  Requires: it is there.
+chain::ValidBlockPtr find_block(const Node& node, const base::BlockId& id);
+
+/// Makes a block of the same kind as the draft, and on the same parent, with those of the entries
+/// that are valid there.  Its time is the earliest possible plus `delay` seconds.
+chain::Block vary_draft(const chain::Draft& draft, const std::vector<std::string>& entries,
+                        Node& node, ledger::ValidationCache& cache, std::int64_t delay = 0);
+
 /// A miner that puts no votes into its blocks.
 class VoteCensor {
   public:

@@ -2,6 +2,7 @@
 #include "sim/genesis.hpp"
 
 #include "base/assert.hpp"
+#include "chain/default_params.hpp"
 #include "testnet/testnet.hpp"
 
 namespace sim {
@@ -9,6 +10,8 @@ namespace sim {
 using base::Json;
 
 namespace {
+
+constexpr std::size_t kVotingInMax = 8;
 
 /// Mines blocks at the target interval, with the votes of all witnesses, until all are voters.
 void vote_until_voters(const Participants& participants, std::size_t witnesses, chain::Chain& chain,
@@ -32,6 +35,12 @@ void vote_until_voters(const Participants& participants, std::size_t witnesses, 
 
 }  // namespace
 
+GenesisOptions with_version(GenesisOptions options, std::int64_t version) {
+    options.version = version;
+    options.params.checkpoint_interval = chain::default_checkpoint_interval(version);
+    return options;
+}
+
 Genesis create_network(const Participants& participants, std::int64_t now,
                        const GenesisOptions& options) {
     jose::Signer& founder = *participants.keys.front();
@@ -53,9 +62,13 @@ Genesis create_network(const Participants& participants, std::int64_t now,
         wallets.push_back({participants.keys[i].get(), "node " + std::to_string(i), roles});
     }
     ledger::ValidationCache cache;
-    const auto chain = testnet::create_network(
-        {"simulated", "node 0", founder.key(), params, options.difficulty, {now - 2}}, founder,
-        functions, wallets, cache);
+    chain::GenesisOptions first{"simulated", "node 0",           founder.key(),
+                                params,      options.difficulty, {now - 2}};
+    first.version = options.version;
+    // Witnesses enter the list one by one, which would take long for many.
+    for (std::size_t i = 1; options.witnesses > kVotingInMax && i < options.witnesses; ++i)
+        first.witnesses.push_back(participants.keys[i]->key().id());
+    const auto chain = testnet::create_network(first, founder, functions, wallets, cache);
 
     Genesis genesis{chain->genesis(), {}, {now}, {}};
     if (options.witnesses_vote)

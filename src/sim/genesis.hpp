@@ -21,7 +21,11 @@ struct GenesisOptions {
     std::int64_t difficulty = kDifficulty;  // of the first blocks
     std::size_t admins = 1;                 // the same for the role `admin`
     ledger::Params params = {};             // create_network replaces two of them
+    std::int64_t version = 1;               // of the protocol
 };
+
+/// Returns the options with this protocol version and its default `checkpoint_interval`.
+GenesisOptions with_version(GenesisOptions options, std::int64_t version);
 
 /// The blocks that all nodes of a simulation have at its start.  Every wallet may mine.
 struct Genesis {

@@ -7,7 +7,8 @@ namespace sim {
 
 namespace {
 
-constexpr std::int64_t kSilenceMax = 10 * kSeconds;  // then a node closes the connection
+constexpr std::int64_t kSilenceMax = 10 * kSeconds;        // then a node closes the connection
+constexpr std::int64_t kFollowUpTime = 5 * kMilliseconds;  // for a signature and a sync
 constexpr std::int64_t kDuplicateOneIn = 100;
 constexpr std::int64_t kTotalHashRate = 1'000;  // of all nodes, if no scenario changes it
 
@@ -90,14 +91,35 @@ void SimNetwork::tick(NodeIndex index) {
     schedule(kSeconds, [this, index] { tick(index); });
 }
 
+std::int64_t SimNetwork::quarters_for_nonce(NodeIndex index, std::int64_t difficulty) const {
+    const auto interval = genesis_.genesis->params().interval_seconds;
+    return std::max<std::int64_t>(1, 4 * interval * kTotalHashRate * difficulty /
+                                         (first_difficulty_ * hash_rates_[index]));
+}
+
 /// Draws the time at which the node finds the nonce.  It has a chance every quarter of a second.
 void SimNetwork::start_mining(NodeIndex index, std::uint64_t job, std::int64_t difficulty) {
-    if (hash_rates_[index] == 0) return;
-    const auto interval = genesis_.genesis->params().interval_seconds;
-    const auto mean = std::max<std::int64_t>(1, 4 * interval * kTotalHashRate * difficulty /
-                                                    (first_difficulty_ * hash_rates_[index]));
-    schedule(random_.attempts_for_one_in(mean) * kSeconds / 4,
-             [this, index, job] { nodes_[index]->finish_job(job); });
+    const auto finish = [this, index, job] { nodes_[index]->finish_job(job); };
+    if (difficulty == 0) return schedule(kFollowUpTime, finish);
+    if (hash_rates_[index] == 0 || is_impatient(index)) return;
+    schedule(random_.attempts_for_one_in(quarters_for_nonce(index, difficulty)) * kSeconds / 4,
+             finish);
+}
+
+bool SimNetwork::is_impatient(NodeIndex index) const {
+    return impatient_.contains(index) && nodes_[index]->up() &&
+           chain::has_follow_ups(nodes_[index]->view().tip->rules);
+}
+
+void SimNetwork::make_impatient(NodeIndex index) {
+    impatient_.insert(index);
+    schedule(kSeconds / 4, [this, index] {
+        make_impatient(index);
+        auto& node = *nodes_[index];
+        if (is_impatient(index) &&
+            random_.one_in(quarters_for_nonce(index, node.view().tip->header().difficulty)))
+            node.finish_draft(node.draft_full_block());
+    });
 }
 
 std::vector<std::int64_t> SimNetwork::draw_delays(NodeIndex from, NodeIndex to) {

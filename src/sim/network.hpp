@@ -56,6 +56,9 @@ class SimNetwork {
     /// Sets the hash rate of a node.  At 1,000, it finds a block of the first difficulty every
     /// `interval_seconds` on average.
     void set_hash_rate(NodeIndex index, std::int64_t rate);
+    /// Lets a node search for full blocks all the time while the network has protocol version 2.
+    /// An honest node waits for the leader.
+    void make_impatient(NodeIndex index);
     /// No longer reports contradicting votes of this node as a fault.  For attackers, and for
     /// witnesses without their `votes.json`.
     void allow_equivocation(NodeIndex index) { may_equivocate_.insert(index); }
@@ -94,6 +97,9 @@ class SimNetwork {
 
   private:
     void start_mining(NodeIndex index, std::uint64_t job, std::int64_t difficulty);
+    /// Returns the mean number of quarters of a second that the node needs for a nonce.
+    [[nodiscard]] std::int64_t quarters_for_nonce(NodeIndex index, std::int64_t difficulty) const;
+    [[nodiscard]] bool is_impatient(NodeIndex index) const;
     void tick(NodeIndex index);
     std::vector<std::int64_t> draw_delays(NodeIndex from, NodeIndex to);
 
@@ -111,6 +117,7 @@ class SimNetwork {
     std::vector<int> groups_;
     std::vector<std::int64_t> hash_rates_;
     std::set<NodeIndex> may_equivocate_;
+    std::set<NodeIndex> impatient_;
     /// By time, then in the order in which they were scheduled.
     std::map<std::pair<std::int64_t, std::uint64_t>, Action> scheduled_;
     std::uint64_t next_action_ = 0;

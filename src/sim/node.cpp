@@ -101,16 +101,37 @@ bool Node::submit_token(std::string token) {
 
 void Node::finish_job(std::uint64_t job) {
     if (!up() || !draft_ || job != job_) return;
-    auto draft = *std::exchange(draft_, std::nullopt);
+    finish_draft(*std::exchange(draft_, std::nullopt));
+}
+
+chain::Draft Node::draft_full_block() {
+    std::map<std::uint64_t, std::string> pending;
+    view_->pending.for_each([&](const base::Hash&, const engine::PendingTransaction& transaction) {
+        pending.emplace(transaction.arrival, transaction.token);
+    });
+    const auto& tip = view_->tip;
+    auto entries = driver_->engine().chain().votes_for_next_block(*tip);
+    for (auto& [arrival, token] : pending) entries.push_back(std::move(token));
+    return chain::draft_block(tip, entries, std::max(now(), chain::earliest_time(*tip)),
+                              signer_.key().id(), cache_);
+}
+
+void Node::finish_draft(chain::Draft draft) {
     ++blocks_mined_;
     if (on_nonce) return on_nonce(std::move(draft));
     add_mined_block(testnet::make_block(draft, signer_));
 }
 
 void Node::announce(const chain::ValidBlock& block) {
-    wire::Head head{block.content.token.jws.token, {}};
-    for (const auto& receipt : block.receipts) head.entries.push_back(receipt.id);
-    for (const auto& [peer, connection] : peers_) swarm_->send(peer, wire::encode(head));
+    announce_to(block.content, [](const std::string&) { return true; });
+}
+
+void Node::announce_to(const chain::Block& block,
+                       const std::function<bool(const std::string&)>& is_chosen) {
+    wire::Head head{block.token.jws.token, {}};
+    for (const auto& entry : block.entries) head.entries.push_back({base::sha256(entry)});
+    for (const auto& [peer, connection] : peers_)
+        if (is_chosen(connection.name)) swarm_->send(peer, wire::encode(head));
 }
 
 void Node::handle(engine::Event event) {
@@ -257,7 +278,7 @@ void Node::apply(const engine::StoreBlock& effect) {
 void Node::apply(engine::StartMining effect) {
     draft_ = std::move(effect.draft);
     ++job_;
-    if (on_job) on_job(job_, draft_->header.difficulty);
+    if (on_job) on_job(job_, draft_->is_follow_up ? 0 : draft_->header.difficulty);
 }
 
 std::string Node::sign(const engine::SignVote& vote) {

@@ -74,7 +74,15 @@ class Node final : public engine::Host {
     /// Sends the block's token and the ids of its entries to all peers, as if it were the new tip.
     void announce(const chain::ValidBlock& block);
 
-    /// Called when the node starts to mine another block.
+    /// Returns the draft of a full block on the tip, with all votes and pending transactions.
+    [[nodiscard]] chain::Draft draft_full_block();
+    /// Continues as if the node had found a nonce for this draft.
+    void finish_draft(chain::Draft draft);
+    /// Sends the block's token and the ids of its entries to the nodes with these names.
+    void announce_to(const chain::Block& block,
+                     const std::function<bool(const std::string&)>& is_chosen);
+
+    /// Called when the node starts to mine another block.  A follow-up block has the difficulty 0.
     std::function<void(std::uint64_t job, std::int64_t difficulty)> on_job;
     std::function<void()> on_step;                          // after every event
     std::function<void()> on_crash;                         // when it has lost power
@@ -160,6 +168,7 @@ class Node final : public engine::Host {
     std::optional<std::int64_t> effects_left_;
     std::map<wire::PeerId, Connection> peers_;
     wire::Slots slots_;
+    ledger::ValidationCache cache_;  // for `draft_full_block`
     std::int64_t busy_until_us_ = 0;
     std::optional<std::int64_t> wake_up_at_;
     std::shared_ptr<const engine::View> view_;

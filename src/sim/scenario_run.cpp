@@ -52,7 +52,7 @@ std::vector<ScenarioRun::NodeIndex> ScenarioRun::running_honest_nodes() const {
 }
 
 void ScenarioRun::schedule_submission() {
-    network_.schedule(network_.random().between(5, 15) * kSeconds, [this] {
+    network_.schedule(network_.random().between(5, 15) * submission_interval_ / 10, [this] {
         if (!submitting_) return;
         auto nodes = running_honest_nodes();
         std::erase_if(nodes, [this](NodeIndex index) {
@@ -63,12 +63,16 @@ void ScenarioRun::schedule_submission() {
         if (!nodes.empty()) {
             const auto last = static_cast<std::int64_t>(nodes.size()) - 1;
             const auto index = nodes[static_cast<std::size_t>(network_.random().between(0, last))];
-            const auto id = network_.node(index).submit(
-                participants_.actions(static_cast<int>(index), ++submitted_[index]));
-            if (id && measuring_) pending_[index].push_back({*id, network_.now()});
+            submit_as_user(index);
         }
         schedule_submission();
     });
+}
+
+void ScenarioRun::submit_as_user(NodeIndex index) {
+    const auto id = network_.node(index).submit(
+        participants_.actions(static_cast<int>(index), ++submitted_[index]));
+    if (id && measuring_) pending_[index].push_back({*id, network_.now()});
 }
 
 void ScenarioRun::on_step(NodeIndex index) {

@@ -56,6 +56,12 @@ class ScenarioRun {
     }
     /// From now on, no user submits at this node.
     void remove_users(NodeIndex index) { without_users_.insert(index); }
+    /// Sets the mean time between two transactions of users.
+    void set_submission_interval(std::int64_t interval) { submission_interval_ = interval; }
+    /// Submits a user's next transaction, and measures it if the node accepts it.
+    void submit_as_user(NodeIndex index);
+    /// Returns true if all honest nodes have the same tip, and nothing waits for a block or votes.
+    [[nodiscard]] bool is_settled() const;
     /// Submits a transaction at an honest node.  It is a fault if the node refuses it.
     void submit(NodeIndex index, const base::Json& action);
     [[nodiscard]] base::WalletId wallet_id(NodeIndex index) const;
@@ -71,7 +77,6 @@ class ScenarioRun {
     void check_end();
     void on_step(NodeIndex index);
     void submit_evidence(NodeIndex index);
-    [[nodiscard]] bool is_settled() const;
     [[nodiscard]] std::vector<NodeIndex> running_honest_nodes() const;
 
     const Participants& participants_;
@@ -84,6 +89,7 @@ class ScenarioRun {
     /// its role, see submit_evidence().
     std::set<NodeIndex> accusers_;
     std::map<NodeIndex, std::int64_t> restarted_at_;
+    std::int64_t submission_interval_ = 10 * kSeconds;
     bool submitting_ = false;
     bool measuring_ = true;
     bool finished_ = false;

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The scenarios.  All parameters have their default values: a block every 2 seconds, a checkpoint
-// every 4 blocks, and a transaction is final after about 15 seconds.
+// The scenarios.  All parameters have their default values.  In protocol version 1, that is a block
+// every 2 seconds and a checkpoint every 4 blocks, and a transaction is final after about 15
+// seconds.
+#include <algorithm>
+#include <iterator>
+
 #include "sim/attackers.hpp"
+#include "sim/leader_scenarios.hpp"
 #include "sim/scenario_run.hpp"
 
 namespace sim {
@@ -95,6 +100,7 @@ void votes_twice(ScenarioRun& run) {
 void votes_for_both(ScenarioRun& run) {
     constexpr NodeIndex kAttacker = 3;
     run.mark_attacker(kAttacker);
+    run.network().make_impatient(kAttacker);
     DoubleVoter attacker{run.network().node(kAttacker)};
     run.start();
     run.run_for(kFailure);
@@ -160,6 +166,7 @@ Node& add_attacking_miner(ScenarioRun& run, std::int64_t hash_rate) {
     for (const NodeIndex index : {0U, 1U, 2U})
         run.network().set_hash_rate(index, (1'000 - hash_rate) / 3);
     run.network().set_hash_rate(kAttacker, hash_rate);
+    run.network().make_impatient(kAttacker);
     return run.network().node(kAttacker);
 }
 
@@ -188,15 +195,13 @@ void rewritten(ScenarioRun& run) {
     run.measurements().attacks = attacker.branches();
 }
 
-}  // namespace
-
-const std::vector<Scenario>& scenarios() {
+std::vector<Scenario> witness_scenarios() {
     constexpr std::int64_t kFirstDifficulty = 128;
-    static const GenesisOptions one{1, true, kFirstDifficulty};
-    static const GenesisOptions three{3, true, kFirstDifficulty};
-    static const GenesisOptions four{4, true, kFirstDifficulty};
-    static const GenesisOptions three_admins{4, true, kFirstDifficulty, 3};
-    static const std::vector<Scenario> all{
+    const GenesisOptions one{1, true, kFirstDifficulty};
+    const GenesisOptions three{3, true, kFirstDifficulty};
+    const GenesisOptions four{4, true, kFirstDifficulty};
+    const GenesisOptions three_admins{4, true, kFirstDifficulty, 3};
+    return {
         {"two_one", "2 of 3 witnesses are separated from the third", {0, 1, 2}, three, two_one},
         {"two_two", "4 witnesses are separated, 2 on each side", {0, 1, 2, 3}, four, two_two},
         {"one_one_one", "3 witnesses are separated from each other", {0, 1, 2}, three, one_one_one},
@@ -255,6 +260,16 @@ const std::vector<Scenario>& scenarios() {
          rewritten},
         {"undisturbed", "none", {0, 1, 2}, three, undisturbed},
     };
+}
+
+}  // namespace
+
+const std::vector<Scenario>& scenarios() {
+    static const auto all = [] {
+        auto list = witness_scenarios();
+        std::ranges::move(leader_scenarios(), std::back_inserter(list));
+        return list;
+    }();
     return all;
 }
 

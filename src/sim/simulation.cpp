@@ -38,7 +38,7 @@ class Simulation {
     Simulation(const SimOptions& options, const Participants& participants)
         : options_{options},
           participants_{participants},
-          genesis_{create_network(participants, kStart)},
+          genesis_{create_network(participants, kStart, with_version({}, options.version))},
           network_{participants, genesis_, {}, options.seed},
           random_{network_.random()},
           end_{options.hours * 60 * kMinutes} {}

@@ -15,6 +15,7 @@ struct SimOptions {
     std::int64_t hours = 2;
     int partitions = 2;  // how often the network splits
     bool heals = true;   // false: the last split does not end, which is then a fault in the result
+    std::int64_t version = 1;  // of the protocol
 };
 
 /// The wallets of a simulation and what they do.  The first wallet creates the network.

@@ -125,7 +125,7 @@ base::RuleResult<void> ChainUpdates::add_single_block(chain::Block block, bool f
     for (const auto& token : early)
         if (const auto is_new = add_vote(token); is_new && *is_new)
             fresh.push_back({base::sha256(token)});
-    connections_.send_ids(std::move(fresh));
+    connections_.relay_votes(std::move(fresh));
     return {};
 }
 

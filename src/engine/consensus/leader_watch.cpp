@@ -3,18 +3,19 @@
 
 #include <algorithm>
 
+#include "ledger/usage.hpp"
+
 namespace engine {
 
 namespace {
 
 bool is_large_block(const chain::ValidBlock& block) {
-    std::int64_t bytes = 0;
     std::int64_t gas = 0;
-    for (const auto& entry : block.content.entries) bytes += std::ssize(entry);
     for (const auto& receipt : block.receipts) gas += receipt.gas;
     const auto& params = block.params();
     return block.header().entries_count >= LeaderWatch::kBusyEntries ||
-           4 * bytes >= params.block_bytes_max || 4 * gas >= params.block_gas_max;
+           4 * gas >= params.block_gas_max ||
+           (gas > 0 && !ledger::read_usage(block.state, block.header().iat).has_room(params));
 }
 
 }  // namespace

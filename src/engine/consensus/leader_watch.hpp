@@ -21,8 +21,8 @@ inline constexpr std::int64_t kPatienceSeconds = 3;
 /// A censor that fills its own blocks gains only this factor.
 class LeaderWatch {
   public:
-    /// The leader is busy for kBusySeconds after a block that has this many entries, or a quarter
-    /// of the bytes or the gas that the network allows.
+    /// The leader is busy for kBusySeconds after a block that has this many entries or a quarter
+    /// of the gas that the network allows, or that has used up the limits of its second.
     static constexpr std::int64_t kBusyEntries = 256;
     static constexpr std::int64_t kBusySeconds = 10;
     static constexpr std::int64_t kBusyFactor = 4;

@@ -34,7 +34,7 @@ void EntryGossip::receive(wire::PeerId from, wire::Entries message) {
         if (!relay_.add_entry(from, id, std::move(token)))
             return connections_.disconnect(from, Fault::block_too_large);
     }
-    connections_.send_ids(std::move(new_votes), from);
+    connections_.relay_votes(std::move(new_votes), from);
     blocks_.complete_block(from);
 }
 

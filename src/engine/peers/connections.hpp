@@ -53,9 +53,10 @@ class Connections : public Handler {
 
     void send_hello_to_all();
     void send_all(const wire::Message& message, std::optional<wire::PeerId> except = std::nullopt);
-    void send_ids(std::vector<base::EntryId> ids,
-                  std::optional<wire::PeerId> except = std::nullopt);
     void send_own_vote(const std::string& token);
+    /// Announces votes of other witnesses that the chain has just accepted.
+    void relay_votes(std::vector<base::EntryId> ids,
+                     std::optional<wire::PeerId> except = std::nullopt);
     /// The peers with this head that get tokens without a request, in the order of their ids.
     [[nodiscard]] std::vector<wire::PeerId> push_targets(const base::BlockId& head) const;
 

@@ -5,7 +5,7 @@ namespace programs {
 
 void add_network_options(Command& command, setup::NewNetwork& options) {
     command.add_number("--interval SECONDS", options.interval_seconds, {1, 3600},
-                       "intended time between two blocks");
+                       "intended time to mine a block with the full proof of work");
     command.add_number("--difficulty NUMBER", options.difficulty, {0, std::int64_t{1} << 52},
                        "lowest difficulty, with which the network starts: the expected number of "
                        "attempts to mine a block (default: what one thread of this machine does in "
@@ -17,8 +17,16 @@ void add_network_options(Command& command, setup::NewNetwork& options) {
     command.add_number(
         "--private-keep-seconds SECONDS", options.private_keep_seconds, {0, 31'536'000},
         "how long nodes keep a private value after a contract has cleared or replaced it");
-    command.add_number("--segment-blocks NUMBER", options.segment_blocks, {1, 1'000'000},
-                       "maximum number of blocks in a segment file");
+    command.add_number(
+        "--segment-blocks NUMBER", options.segment_blocks, {1, 1'000'000},
+        "number of blocks after which a segment file ends, if they took as many seconds");
+    command.add_number("--protocol-version NUMBER", options.protocol_version,
+                       {1, ledger::highest_protocol_version()},
+                       "version of the protocol. Nodes of older releases can join only with 1, in "
+                       "which a change needs many seconds to become final.");
+    command.add_list("--set NAME=VALUE", options.changes,
+                     "give this parameter another value than its default. Repeat the option for "
+                     "each parameter.");
 }
 
 }  // namespace programs

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include <charconv>
-
 #include "api/status/change_warnings.hpp"
-#include "base/nearest.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
@@ -13,6 +10,7 @@
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
+#include "setup/param_changes.hpp"
 
 namespace programs {
 
@@ -28,27 +26,6 @@ struct NetworkParamsOptions {
     std::optional<std::int64_t> protocol_version;
     std::optional<std::int64_t> private_keep_seconds;
 };
-
-/// Adds NAME=VALUE to `changes`.  `params` has the names of all parameters.
-void add_change(Json& changes, const std::string& change, const Json& params) {
-    const auto equals = std::min(change.find('='), change.size());
-    const auto name = change.substr(0, equals);
-    if (params.find(name) == nullptr) {
-        std::vector<std::string> known;
-        for (const auto& [other, value] : members_of(params)) known.push_back(other);
-        const auto meant = base::closest_match(name, known);
-        throw UsageError{"There is no parameter " + name + '.' +
-                         (meant.empty() ? " `jotchain network params` shows all parameters."
-                                        : " Did you mean " + meant + '?')};
-    }
-    std::int64_t value = 0;
-    const char* end = change.data() + change.size();
-    const auto read =
-        std::from_chars(change.data() + std::min(equals + 1, change.size()), end, value);
-    if (read.ec != std::errc{} || read.ptr != end)
-        throw UsageError{change + " is not NAME=VALUE with a whole number."};
-    changes.set(name, value);
-}
 
 /// Returns the record `params/now`.  If a change is planned, its record `params/next` is the member
 /// `next`.
@@ -80,9 +57,7 @@ void run_network_params(const NetworkParamsOptions& options) {
     const auto& common = options.common;
     const auto url = node_url(common);
     const auto record = read_params(url);
-    auto changes = Json::object();
-    for (const auto& change : options.changes)
-        add_change(changes, change, member_of(record, "params"));
+    auto changes = setup::parse_param_changes(options.changes, member_of(record, "params"));
     if (options.protocol_version) changes.set("protocol_version", *options.protocol_version);
     if (options.private_keep_seconds)
         changes.set("private_keep_seconds", *options.private_keep_seconds);

@@ -169,6 +169,8 @@ void create_and_run(SetupOptions options, const std::function<void()>& when_read
 
 void set_up_network(SetupOptions options) {
     check_node_options(options.node);
+    static_cast<void>(
+        setup::params_of(options.network));  // reports a mistake before the page opens
     const auto& common = options.node.common;
     const auto show_office = [&] {
         const auto link = find_sign_in_link(options.node);

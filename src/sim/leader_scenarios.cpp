@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+// In these scenarios, messages take up to 150 ms, and arrive once and in order, as with TCP.  Time
+// is virtual, so a limit for a wait gives the same result on every machine.
+#include "sim/leader_scenarios.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <string>
+
+#include "sim/leader_attackers.hpp"
+#include "sim/scenario_run.hpp"
+#include "testnet/testnet.hpp"
+
+namespace sim {
+
+namespace {
+
+constexpr ScenarioRun::NodeIndex kBadLeader = 4;  // it is not a witness
+constexpr std::int64_t kAbuseTime = 3 * kMinutes;
+/// A transaction is final within this time although a leader fails.  Most of it allows for bad luck
+/// in the search for a nonce, which takes 2.5 seconds on average.
+constexpr std::int64_t kReplacedWithin = 60 * kSeconds;
+
+void start_with_tcp(ScenarioRun& run) {
+    run.network().set_reliable_links(150 * kMilliseconds);
+    run.start();
+}
+
+bool has_leaders(ScenarioRun& run) {
+    return chain::has_follow_ups(run.network().node(0).view().tip->rules);
+}
+
+void expect(ScenarioRun& run, bool condition, const std::string& fault) {
+    if (!condition) run.network().checker().add_fault(fault);
+}
+
+void expect_no_failed_leader(ScenarioRun& run) {
+    expect(run, run.all_honest([](const auto& view) { return view.failed_leaders.empty(); }),
+           "An honest leader was judged to have failed.");
+}
+
+/// Starts the network, and lets it elect its first leader before anything is measured.
+void start_and_elect(ScenarioRun& run) {
+    start_with_tcp(run);
+    run.run_until("a transaction is final", [&] { return !run.measurements().to_final.empty(); });
+    run.run_until("nothing is pending", [&] { return run.is_settled(); });
+    run.measurements() = {};
+}
+
+void lone_writes(ScenarioRun& run) {
+    start_and_elect(run);
+    run.run_for(100 * kSeconds);
+    run.finish();
+    expect_no_failed_leader(run);
+}
+
+void steady_load(ScenarioRun& run) {
+    start_and_elect(run);
+    run.set_submission_interval(200 * kMilliseconds);
+    run.run_for(kMinutes);
+    run.finish();
+    expect_no_failed_leader(run);
+}
+
+/// The parameters allow about 25 transactions per second in version 2, and half of that in
+/// version 1.
+void overload(ScenarioRun& run) {
+    start_and_elect(run);
+    run.set_submission_interval(10 * kMilliseconds);
+    run.run_for(20 * kSeconds);
+    expect(run, run.network().node(0).view().pending_count > 200, "The network has kept up.");
+    run.finish();
+    expect_no_failed_leader(run);
+}
+
+/// The leader loses power up to 300 ms after a transaction was submitted at another node.
+void leader_killed(ScenarioRun& run) {
+    auto& network = run.network();
+    for (ScenarioRun::NodeIndex index = 0; index < network.size(); ++index) run.remove_users(index);
+    start_with_tcp(run);
+    for (int round = 0; round < 6; ++round) {
+        run.run_for(network.random().between(20 * kSeconds, 30 * kSeconds));
+        ScenarioRun::NodeIndex leader = 0;
+        while (run.wallet_id(leader) != network.node(0).view().tip->miner_wallet) ++leader;
+        const auto user = (leader + 1) % network.size();
+        run.submit_as_user(user);
+        run.run_for(round % 2 == 0 ? 0 : network.random().between(0, 300));
+        run.crash(leader);
+        run.run_until("the transaction is final", [&] { return run.is_settled(); });
+        run.restart(leader);
+    }
+    run.run_for(30 * kSeconds);
+    run.finish();
+    expect(run,
+           !has_leaders(run) || std::ranges::max(run.measurements().to_final) < kReplacedWithin,
+           "A dead leader was not replaced in time.");
+}
+
+/// The attacker has a fifth of the hash rate, and searches whenever it does not lead.
+void abuse_lead(ScenarioRun& run) {
+    run.mark_attacker(kBadLeader);
+    run.network().make_impatient(kBadLeader);
+    start_with_tcp(run);
+    run.run_for(kAbuseTime);
+    run.finish();
+    if (!has_leaders(run)) return;
+    expect(run, std::ranges::max(run.measurements().to_final) < kReplacedWithin,
+           "A bad leader was not replaced in time.");
+    bool is_reported = false;
+    for (ScenarioRun::NodeIndex index = 0; index < kBadLeader; ++index)
+        for (const auto& failed : run.network().node(index).view().failed_leaders)
+            is_reported = is_reported || failed.wallet == run.wallet_id(kBadLeader);
+    expect(run, is_reported, "No node reports the bad leader.");
+}
+
+void leader_censors(ScenarioRun& run) {
+    const CensoringLeader attacker{run.network().node(kBadLeader)};
+    abuse_lead(run);
+}
+
+void leader_races(ScenarioRun& run) {
+    CensoringLeader attacker{run.network().node(kBadLeader)};
+    run.network().schedule(kSeconds, [&] { attacker.race(run.network()); });
+    abuse_lead(run);
+}
+
+void leader_withholds(ScenarioRun& run) {
+    auto& node = run.network().node(kBadLeader);
+    node.on_nonce = [&node](const chain::Draft& draft) {
+        if (!draft.is_follow_up) node.add_mined_block(testnet::make_block(draft, node.signer()));
+    };
+    abuse_lead(run);
+}
+
+void leader_equivocates(ScenarioRun& run) {
+    const EquivocatingLeader attacker{run.network(), run.network().node(kBadLeader)};
+    abuse_lead(run);
+    run.measurements().attacks = attacker.pairs();
+}
+
+/// The seeds take turns: no part has two thirds, one part has them, or only one part knows the
+/// plan.
+void switch_in_split(ScenarioRun& run) {
+    const auto plan_switch = [&run] {
+        const auto changes = base::Json::object({{"protocol_version", 2}});
+        run.submit(
+            0, base::Json::object({{"action", "set_params"}, {"after", 64}, {"changes", changes}}));
+        run.run_for(30 * kSeconds);
+    };
+    const auto variant = run.seed() % 3;
+    start_with_tcp(run);
+    run.run_for(30 * kSeconds);
+    if (variant != 2) plan_switch();
+    run.split({0, 0, variant == 1 ? 0 : 1, 1});
+    if (variant == 2) plan_switch();
+    run.run_until("one part has version 2", [&] { return has_leaders(run); });
+    run.run_for(2 * kMinutes);
+    run.heal_split();
+    run.run_until("version 2 is final", [&run] {
+        return run.all_honest([](const auto& view) { return view.final->rules.version == 2; });
+    });
+    run.run_for(kMinutes);
+}
+
+constexpr std::int64_t kLeaderDifficulty = 128;
+
+}  // namespace
+
+Scenario scenario_of_witnesses(std::size_t witnesses) {
+    std::vector<std::size_t> wallets(witnesses);
+    std::iota(wallets.begin(), wallets.end(), 0U);
+    return {"lone_writes",
+            "none; a transaction about every 10 seconds",
+            wallets,
+            {witnesses, true, kLeaderDifficulty},
+            lone_writes};
+}
+
+std::vector<Scenario> leader_scenarios() {
+    const GenesisOptions four{4, true, kLeaderDifficulty};
+    auto small_blocks = four;
+    small_blocks.params.block_gas_max = 1'000'000;
+    small_blocks.params.tx_gas_max = 650'000;
+    const std::vector<std::size_t> honest{0, 1, 2, 3};
+    const std::vector<std::size_t> with_attacker{0, 1, 2, 3, kBadLeader};
+    return {
+        scenario_of_witnesses(4),
+        {"steady_load", "none; 5 transactions per second", honest, four, steady_load},
+        {"overload", "users submit more than the blocks can take", honest, small_blocks, overload},
+        {"leader_killed", "the leader loses power, six times", honest, four, leader_killed},
+        {"leader_censors", "a leader leaves out all transactions", with_attacker, four,
+         leader_censors},
+        {"leader_races", "the same, and it adds 16 blocks per second", with_attacker, four,
+         leader_races},
+        {"leader_withholds", "a leader adds no follow-up blocks", with_attacker, four,
+         leader_withholds},
+        {"leader_equivocates", "a leader sends different checkpoints to two halves of the network",
+         with_attacker, four, leader_equivocates},
+        {"switch_in_split", "version 2 begins while the network is split", honest, four,
+         switch_in_split, true},
+    };
+}
+
+}  // namespace sim
