@@ -144,9 +144,16 @@ def build_library(name):
     return str(library)
 
 
+def cache_passphrase_keys():
+    """Saves a second in each later command that opens a wallet.  All wallets must have the same passphrase."""
+    (FOLDER / "pbkdf2").mkdir()
+    ENV.update(LD_PRELOAD=build_library("cache_pbkdf2"), PBKDF2_CACHE=str(FOLDER / "pbkdf2"))
+
+
 def clock_ahead(seconds):
     """Environment variables that set the clock of a process ahead."""
-    return {**ENV, "LD_PRELOAD": build_library("skip_time"), "CLOCK_AHEAD": str(seconds)}
+    libraries = f"{build_library('skip_time')} {ENV.get('LD_PRELOAD', '')}"
+    return {**ENV, "LD_PRELOAD": libraries.strip(), "CLOCK_AHEAD": str(seconds)}
 
 
 class Node:

@@ -5,14 +5,13 @@ import json
 import shutil
 import signal
 
-from harness import ENV, FOLDER, TESTS, Node, build_library, wait_for
+from harness import FOLDER, TESTS, Node, cache_passphrase_keys, wait_for
 from homes import FOUNDER, build_final_chain, wait_until_saved, write_blocks
 from hostile import HostilePeer
 
 LAST_VOTE = 44
 ACTION = json.dumps({"action": "set_roles", "wallet": FOUNDER.kid, "give": ["registrar"], "take": []})
-(FOLDER / "pbkdf2").mkdir()
-ENV |= {"LD_PRELOAD": build_library("cache_pbkdf2"), "PBKDF2_CACHE": str(FOLDER / "pbkdf2")}
+cache_passphrase_keys()
 witness = write_blocks(Node("witness"), build_final_chain(25))
 witness.cli("wallet", "import", TESTS / "keys/founder.pem")
 wait_until_saved(witness.start(mine=False))
