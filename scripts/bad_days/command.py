@@ -17,6 +17,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--faults", type=int, default=30, metavar="N",
                         help="length of the series, from 1 to 1000; each six faults have one of each kind "
                              "(default: 30)")
+    parser.add_argument("--protocol-version", type=int, choices=(1, 2), default=2,
+                        help="version of the network (default: 2)")
     parser.add_argument("--program", type=pathlib.Path, default=ROOT / "build/dev/jotchain", metavar="PATH",
                         help="program to test (default: build/dev/jotchain)")
     options = parser.parse_args()
@@ -31,4 +33,4 @@ def main() -> int:
     options = parse_options()
     sys.argv[1:] = [str(options.program.resolve())]  # harness.py reads this when it is imported
     from .series import run_series
-    return 0 if run_series(options.seed, options.faults) else 1
+    return 0 if run_series(options.seed, options.faults, options.protocol_version) else 1

@@ -6,7 +6,7 @@ import signal
 from collections.abc import Sequence
 from typing import Any
 
-from harness import ENV, FOLDER, Node, build_library, wait_for, wait_until_idle
+from harness import FOLDER, Node, cache_passphrase_keys, clock_ahead, wait_for, wait_until_idle
 from jotchain import Client
 
 YEAR_SECONDS = 365 * 86_400
@@ -28,8 +28,7 @@ class Member:
         self._clock = FOLDER / f"{self.name}.clock"
         self._clock.touch()
         self.set_clock(0)
-        self._environment = {"LD_PRELOAD": f"{ENV['LD_PRELOAD']} {build_library('skip_time')}",
-                             "SKIPPED_SECONDS": str(self._clock), "CLOCK_AHEAD": str(-YEAR_SECONDS)}
+        self._environment = clock_ahead(-YEAR_SECONDS) | {"SKIPPED_SECONDS": str(self._clock)}
 
     def start(self, link: str | None = None) -> None:
         peers = [f"--peer=127.0.0.1:{peer.node.port}" for peer in self.peers if peer.node.port]
@@ -70,10 +69,9 @@ class Member:
         return url and Client(url, network=self.node.network, timeout_seconds=10, retry_seconds=0)
 
 
-def start_network(writer_options: Sequence[str]) -> list[Member]:
+def start_network(protocol_version: int, writer_options: Sequence[str]) -> list[Member]:
     """The options register the wallets of the writers."""
-    (FOLDER / "pbkdf2").mkdir()
-    ENV.update(LD_PRELOAD=build_library("cache_pbkdf2"), PBKDF2_CACHE=str(FOLDER / "pbkdf2"))
+    cache_passphrase_keys()
     founder, *others = members = [Member(number + 1) for number in range(MEMBERS)]
     for member in members:
         member.peers = [peer for peer in members if peer is not member]
@@ -81,7 +79,7 @@ def start_network(writer_options: Sequence[str]) -> list[Member]:
     wallets = [word for member in others
                for word in member.node.new_wallet("miner,witness" + (",reads_notes" if member.is_reader else ""))]
     founder.node.cli("network", "create", "--name", "bad-days", "--single-admin", "--interval", 1, "--difficulty", 256,
-                     *wallets, *writer_options)
+                     "--protocol-version", protocol_version, *wallets, *writer_options)
     founder.start()
     for member in others:
         member.start(founder.node.magnet)

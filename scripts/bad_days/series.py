@@ -73,12 +73,12 @@ def keep_files(members: list[Member]) -> None:
     print(f"The logs and the data directories are in {FOLDER}.")
 
 
-def run_series(seed: int, count: int) -> bool:
+def run_series(seed: int, count: int, protocol_version: int) -> bool:
     """Returns True if the network has kept its promises."""
-    print(f"Seed {seed}.", flush=True)
+    print(f"Seed {seed}, protocol version {protocol_version}.", flush=True)
     use_private_network()
     os.environ["XDG_STATE_HOME"] = str(FOLDER)  # for the files of idempotency keys
-    members = start_network(register_writers())
+    members = start_network(protocol_version, register_writers())
     writers, has_recovered = Writers(members, seed), True
     try:
         run_faults(members, writers, seed, count)
