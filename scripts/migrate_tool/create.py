@@ -7,7 +7,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from . import MigrationError, canonical_json
+from . import MigrationError, canonical_json, library
 from .import_functions import TEMPLATES
 from .members import Member
 from .new_node import Node, Program, run_node
@@ -15,7 +15,6 @@ from .plan import Plan
 
 BLOCKS_FILE = "format_0/blocks.txt"
 MEMBERS_FILE = "format_0/members.json"
-NOTICE_BLOCKS = 64  # the earliest that new parameters can apply
 
 
 def _write_file(path: Path, content: bytes) -> None:
@@ -33,18 +32,17 @@ def _sync_folder(path: Path) -> None:
     os.close(folder)
 
 
-def _set_roles_and_limits(node: Node, plan: Plan, founder: Member) -> None:
-    give_roles = {"action": "set_roles", "wallet": founder.id, "give": founder.roles, "take": []}
-    node.submit(give_roles)
-    raised = plan.find_raised_limits(node.client.request("/v1/network")["params"])
-    if not raised:
-        return
-    print(f"Raising {', '.join(raised)}, which takes {NOTICE_BLOCKS} blocks.", flush=True)
-    node.submit({"action": "set_params", "after": NOTICE_BLOCKS, "changes": raised})
-    node.confirm()
-    while node.client.record("params", "next"):
-        node.submit(give_roles)  # an idle node mines few blocks
-        node.confirm()
+def _write_genesis(plan: Plan, program: Program, founder: Member, home: Path, limits: dict[str, int]) -> Any:
+    """Returns the payload of block 0."""
+    genesis = home / "registration_blocks.txt"
+    genesis.unlink(missing_ok=True)
+    program.run(
+        "network", "create", "--home", home, "--single-admin", f"--name={plan.old.definition['name']}",
+        f"--founder={founder.name}", "--interval", plan.params["interval_seconds"],
+        "--difficulty", plan.params["difficulty_min"], "--miner-spacing", plan.params["miner_spacing"],
+        "--segment-blocks", plan.params["segment_blocks_max"],
+        *(f"--set={name}={value}" for name, value in limits.items()))
+    return library.tokens.read_token(genesis.read_text().partition("\n")[0], "block+jwt")[1]
 
 
 def _import_records(node: Node, plan: Plan, templates: dict[str, Any]) -> None:
@@ -85,18 +83,17 @@ def create_network(plan: Plan, program: Program, founder: Member, wallet: Any, w
         _write_file(home / MEMBERS_FILE, json.dumps([*map(dataclasses.asdict, plan.members)], indent=1).encode())
         (folder / "import.jot").write_text(TEMPLATES)
         templates = json.loads(program.run("contract", "build", folder / "import.jot", "--json"))
-        created = program.run(
-            "network", "create", "--home", home, "--json", "--single-admin", f"--name={plan.old.definition['name']}",
-            f"--founder={founder.name}", "--interval", plan.params["interval_seconds"],
-            "--difficulty", plan.params["difficulty_min"], "--miner-spacing", plan.params["miner_spacing"],
-            "--segment-blocks", plan.params["segment_blocks_max"])
+        defaults = _write_genesis(plan, program, founder, home, {})["network"]["params"]
+        if raised := plan.find_raised_limits(defaults):  # in a running network, they would need a notice
+            print(f"Raising {', '.join(raised)}.", flush=True)
+            _write_genesis(plan, program, founder, home, raised)
         with run_node(program, home, folder / "node.log", wallet) as node:
-            built_in = node.client.functions()
-            _set_roles_and_limits(node, plan, founder)
+            network, built_in = node.client.network_id(), node.client.functions()
+            node.submit({"action": "set_roles", "wallet": founder.id, "give": founder.roles, "take": []})
             _import_records(node, plan, {template["name"]: template for template in templates})
             _replace_functions(node, plan, built_in)
             node.wait_until_final()
             _compare_records(node, plan)
         home.rename(target)
     _sync_folder(target.parent)
-    return str(json.loads(created)["id"])
+    return str(network)
