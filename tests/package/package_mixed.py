@@ -1,35 +1,15 @@
 """A node of the last release and a new one share a network, whichever of them has created it.  Each mines and votes,
 both votes are needed for finality, and private values travel both ways.  The commands of each version use the node of
-the other.
-
-package_mixed.py PROGRAM
-
-The test takes the old program from its package, and installs nothing.  $JOT_OLD_PROGRAM names one that exists."""
-import os
-
-from releases.packages import build_old_package, run
-
+the other."""
 import harness
-
-harness.check_answer = lambda *_: None  # each version has its own OpenAPI document
-NEW, OLD = harness.JOTCHAIN, os.environ.get("JOT_OLD_PROGRAM")
-if not OLD:
-    run("dpkg-deb", "--extract", build_old_package(), harness.FOLDER / "package")
-    OLD = str(harness.FOLDER / "package/usr/bin/jotchain")
-
-
-def using(program, node):
-    """Makes the next calls of the harness run this program."""
-    harness.JOTCHAIN = program
-    return node
-
+from releases.programs import NEW, OLD, using
 
 for label, first, second in ("old", OLD, NEW), ("new", NEW, OLD):
     nodes = founder, member = harness.Node(f"{label}_founder"), harness.Node(f"{label}_member")
     registration = using(second, member).new_wallet("miner,witness,registrar,reads_students")
     using(first, founder).cli("wallet", "new")
     founder.cli("network", "create", "--name", label, "--single-admin", "--difficulty", 256, "--interval", 1,
-                *registration)
+                *registration, *(("--protocol-version", 1) if first == NEW else ()))
     founder.start()
     using(second, member).start(link=founder.magnet)
     harness.wait_for_peers(*nodes)

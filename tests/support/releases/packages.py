@@ -24,6 +24,13 @@ def build_package(sources):
     return sources / run(sources / "scripts/package").splitlines()[-1]
 
 
+def extract_old_sources(folder, *paths):
+    if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", OLD_COMMIT], capture_output=True, check=False).returncode:
+        skip(f"the history does not contain the commit {OLD_COMMIT}")
+    run("git", "-C", ROOT, "archive", "--output", f"{folder}/sources.tar", OLD_COMMIT, *paths)
+    run("tar", "-xf", "sources.tar", cwd=folder)
+
+
 def build_old_package():
     """Builds it once, and keeps it in build/package/.  $JOT_OLD_PACKAGE names a package that already exists."""
     if given := os.environ.get("JOT_OLD_PACKAGE"):
@@ -31,11 +38,8 @@ def build_old_package():
     kept = ROOT / f"build/package/{OLD_COMMIT}.deb"
     if kept.exists():
         return kept
-    if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", OLD_COMMIT], capture_output=True, check=False).returncode:
-        skip(f"the history does not contain the commit {OLD_COMMIT}")
     kept.parent.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=kept.parent) as folder:
-        run("git", "-C", ROOT, "archive", "--output", f"{folder}/sources.tar", OLD_COMMIT)
-        run("tar", "-xf", "sources.tar", cwd=folder)
+        extract_old_sources(folder)
         build_package(pathlib.Path(folder)).rename(kept)
     return kept
