@@ -140,6 +140,7 @@ expect_alert("JotchainDown", MINER)
 expect_alert("JotchainNoPeers", WITNESS)
 witness.cli("submit", course(3), "--no-wait")
 expect_alert("JotchainTransactionsWaiting", WITNESS)
+expect_alert("JotchainLeaderFails", WITNESS)
 
 # The loop thread reads the certificate when its file changes.  A pipe blocks it, as a disk does that has stopped.
 os.mkfifo(witness.home / "pipe")

@@ -35,7 +35,7 @@ def timeout():
 # After some blocks, the node names the witness.  The only witness that is left cannot lose the role.
 founder.cli("submit", student(2))
 final = founder.status()["finality"]["final"]["height"]
-wait_for("some blocks", lambda: founder.status()["height"] > final + 14, 40)
+wait_for("some blocks", lambda: founder.status()["height"] > final + 16, 40)
 output = founder.cli("finality", "recover", "lost")
 assert "64 blocks" in output, output
 assert timeout() == 100
