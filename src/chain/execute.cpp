@@ -86,9 +86,10 @@ base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Tim
         if (!receipt) return in_entry(receipt.error());
         result.gas += receipt->gas;
         if (result.gas > params.block_gas_max) return in_entry(Fault::block_gas);
-        if (has_follow_ups(parent->rules) && ledger::is_transaction(*receipt))
+        if (has_follow_ups(parent->rules) && ledger::is_transaction(*receipt)) {
             usage.add_transaction(entries[i].size(), receipt->gas);
-        if (usage.exceeds(params)) return in_entry(Fault::second_limit);
+            if (usage.exceeds(params)) return in_entry(Fault::second_limit);
+        }
         result.applied.push_back(i);
         result.receipts.push_back(std::move(*receipt));
     }

@@ -62,13 +62,13 @@ void steady_load(ScenarioRun& run) {
     expect_no_failed_leader(run);
 }
 
-/// The parameters allow about 25 transactions per second in version 2, and half of that in
+/// The parameters allow 256 transactions per second in version 2, and half of that in
 /// version 1.
 void overload(ScenarioRun& run) {
     start_and_elect(run);
-    run.set_submission_interval(10 * kMilliseconds);
-    run.run_for(20 * kSeconds);
-    expect(run, run.network().node(0).view().pending_count > 200, "The network has kept up.");
+    run.set_submission_interval(2 * kMilliseconds);
+    run.run_for(10 * kSeconds);
+    expect(run, run.network().node(0).view().pending_count > 512, "The network has kept up.");
     run.finish();
     expect_no_failed_leader(run);
 }
@@ -179,8 +179,7 @@ Scenario scenario_of_witnesses(std::size_t witnesses) {
 std::vector<Scenario> leader_scenarios() {
     const GenesisOptions four{4, true, kLeaderDifficulty};
     auto small_blocks = four;
-    small_blocks.params.block_gas_max = 1'000'000;
-    small_blocks.params.tx_gas_max = 650'000;
+    small_blocks.params.block_entries_max = 256;
     const std::vector<std::size_t> honest{0, 1, 2, 3};
     const std::vector<std::size_t> with_attacker{0, 1, 2, 3, kBadLeader};
     return {

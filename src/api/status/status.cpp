@@ -61,7 +61,7 @@ std::string witness_state(const engine::View& view) {
         case engine::WitnessStatus::waits_for_height:
             return "does not vote until its chain is higher than block " +
                    std::to_string(view.last_voted_height.value) +
-                   ", because it has voted for another block of that height";
+                   ", because it may have voted for other blocks up to that height";
     }
     std::unreachable();
 }

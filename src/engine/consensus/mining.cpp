@@ -6,6 +6,23 @@
 
 namespace engine {
 
+namespace {
+
+/// Returns true while a witness that has recovered its votes must leave out the next block.  An
+/// idle network would need hours for these blocks, and the next failure of a witness would delay
+/// users.
+bool must_pass_skipped_heights(const Voting& voting, const chain::Chain& chain) {
+    const auto& recovery = voting.recovery();
+    return recovery && recovery->state() == VoteRecovery::State::done &&
+           chain::has_follow_ups(chain.tip()->rules) &&
+           chain.tip()->height() <= recovery->found().target &&
+           std::ranges::any_of(voting.voters(), [&](const Voter& voter) {
+               return voter.status(chain) != WitnessStatus::not_active;
+           });
+}
+
+}  // namespace
+
 const Leadership& Mining::judge_leader() {
     const auto& tip = *chain_.tip();
     situation_ = {.is_catching_up = sync_.is_catching_up(now_),
@@ -23,6 +40,10 @@ const Leadership& Mining::judge_leader() {
                        situation_.finality_pending,
                        chain::has_follow_ups(tip.rules) && is_empty_block_due(tip, now_));
     situation_.role = leadership_.role();
+    if (must_pass_skipped_heights(voting_, chain_)) {
+        situation_.finality_pending = true;
+        if (situation_.role == Role::follows) situation_.role = Role::competes;
+    }
     return leadership_;
 }
 

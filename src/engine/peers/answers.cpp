@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <tuple>
 
 #include "engine/consensus/known_blocks.hpp"
 
@@ -28,10 +29,14 @@ base::Height first_wanted_height(const wire::GetHeaders& question, const chain::
     return {1};
 }
 
-std::string token_at(const chain::ValidBlock& tip, base::Height height, Work& work) {
-    if (const auto* block = tip.ancestor(height)) return block->token.jws.token;
+/// Returns the token of a block, and the protocol version of the next one.
+std::pair<std::string, std::int64_t> token_at(const chain::ValidBlock& tip, base::Height height,
+                                              Work& work) {
+    if (const auto* block = tip.ancestor(height))
+        return {block->token.jws.token, block->rules.version};
     ++work.archive_reads;
-    return tip.summary_at(height).token.jws.token;
+    const auto block = tip.summary_at(height);
+    return {block.token.jws.token, block.rules.version};
 }
 
 /// Returns an empty string if the archive does not have the block, or cannot read it.
@@ -130,8 +135,18 @@ wire::Headers answer(const wire::GetHeaders& question, const chain::Chain& chain
         // A peer counts a fault if it gets headers, but not their blocks.
         if (is_before_snapshot(chain, height)) return {};
         std::size_t bytes = 0;
-        for (; height <= tip.height() && answer.tokens.size() < wire::kHeadersMax; ++height.value) {
-            auto token = token_at(tip, height, work);
+        // The answer ends with its protocol version.  An older program would refuse all of it, and
+        // never learn that it needs an update.
+        const base::Height parent{height.value - 1};
+        const bool has_switched = tip.rules.version != chain.genesis()->rules.version;
+        const auto version = has_switched && !is_before_snapshot(chain, parent)
+                                 ? token_at(tip, parent, work).second
+                                 : tip.rules.version;
+        for (auto next_version = version; height <= tip.height() && next_version == version &&
+                                          answer.tokens.size() < wire::kHeadersMax;
+             ++height.value) {
+            std::string token;
+            std::tie(token, next_version) = token_at(tip, height, work);
             if ((bytes += token.size() + 8) > wire::kLinesBytesMax) break;
             answer.tokens.push_back(std::move(token));
         }
