@@ -20,6 +20,7 @@
 #include "api/records/proofs.hpp"
 #include "api/respond.hpp"
 #include "api/status/health.hpp"
+#include "api/status/protocol_switch.hpp"
 #include "api/status/status.hpp"
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
@@ -161,22 +162,22 @@ Outcome get_status(const NodeRequest& request) {
     return document(status_document(request.view, request.info));
 }
 
+Outcome get_switch_warnings(const NodeRequest& request) {
+    const auto json = base::parse_json(request.http.body);
+    const auto* actions =
+        json && base::has_members(*json, {"actions"}) ? json->find("actions")->array() : nullptr;
+    if (actions == nullptr || actions->size() > ledger::kActionsMax)
+        return bad_request(R"(The body must be {"actions":[ACTION,…]}, with at most 64 actions.)");
+    return document(
+        Json::object({{"warnings", warn_of_switch(*actions, request.view, request.info)}}));
+}
+
 Outcome get_chain(const NodeRequest& request) { return document(chain_document(request.view)); }
 
 Outcome get_events(const NodeRequest& request) {
     auto wanted = parse_event_request(request.http.query);
     if (!wanted) return bad_request(wanted.error());
     return std::move(*wanted);
-}
-
-Response answer_transaction(const engine::View& view, const base::EntryId& id,
-                            std::optional<chain::EntryPosition> position) {
-    auto found = transaction_document(view, id, position);
-    if (found.is_null()) return not_found("This node knows no transaction with this id.");
-    if (const Json* token = found.find("token"))
-        if (auto copies = copies_of(view, *token->string()))
-            found.set("private", std::move(*copies));
-    return document(found);
 }
 
 Outcome get_transaction(const NodeRequest& request) {
@@ -306,6 +307,8 @@ constexpr std::array kEndpoints{
              "Returns a transaction and its status."},
     Endpoint{"POST", "/v1/dry-run", ask_worker<WorkerRequest::dry_run>, anyone,
              "Says what a transaction would change.", "application/json"},
+    Endpoint{"POST", "/v1/protocol-check", get_switch_warnings, anyone,
+             "Says what stands against a change of the protocol version.", "application/json"},
     Endpoint{"POST", "/v1/import/{action}", check_import, signed_in,
              "Reads a spreadsheet, and says what its rows would change.",
              "application/octet-stream"},

@@ -37,7 +37,8 @@ struct SharedState {
         : connections{static_cast<std::int64_t>(connections_per_address)} {}
 
     const TlsIdentity identity;
-    bool releases_messages = false;  // see SwarmOptions
+    bool releases_messages = false;     // see SwarmOptions
+    std::int64_t protocol_version = 1;  // see SwarmOptions
     base::TorrentId genesis;
     std::string node_id;
     wire::SwarmSink sink;

@@ -106,6 +106,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
         ours["v"] = kVersion;
         ours["snapshot"] = state_->has_snapshot ? 1 : 0;
         ours["new_block"] = 1;
+        ours["protocol"] = state_->protocol_version;
         ours["net"] = std::string{base::view(state_->genesis.hash)};
         ours["node"] = state_->node_id;
     }
@@ -163,6 +164,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
     bool has_timer_ = false;      // it will call send_queue()
     std::string node_;            // the id that the peer claims
     std::int64_t snapshot_ = -1;  // from the handshake; older programs do not send it
+    std::int64_t protocol_version_ = 1;
     std::optional<TlsConnection> tls_;
     wire::MessageStream stream_;
     std::size_t reported_bytes_ = 0;  // in the last MessageProgress
@@ -196,6 +198,9 @@ bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
     node_ = node;
     snapshot_ = theirs.dict_find_int_value("snapshot", -1);
     knows_new_block_ = theirs.dict_find_int_value("new_block", 0) == 1;
+    // The API shows this number, so it must fit into JSON.
+    protocol_version_ =
+        std::clamp<std::int64_t>(theirs.dict_find_int_value("protocol", 1), 1, 1'000'000);
     last_received_ = last_progress_ = Clock::now();
     tls_.emplace(state_->identity, connection_.is_outgoing());
     write_frame();
@@ -228,7 +233,8 @@ void GossipPeer::go_up() {
     const std::string address = text(listening);
     {
         const std::scoped_lock lock{state_->mutex};
-        state_->stats[id_] = {id_, base::hex(node_), address, connection_.is_outgoing(), 0, 0};
+        state_->stats[id_] = {id_, base::hex(node_), address, connection_.is_outgoing(), 0,
+                              0,   protocol_version_};
         state_->endpoints[id_] = listening;
         state_->lost.erase(listening);
     }
@@ -236,7 +242,7 @@ void GossipPeer::go_up() {
     state_->send_event(wire::PeerUp{id_, address, node_, connection_.is_outgoing(),
                                     address_group_of(connection_.remote().address()),
                                     tls_->peer_key_hash(), snapshot_ >= 0, snapshot_ > 0,
-                                    knows_new_block_});
+                                    knows_new_block_, protocol_version_});
 }
 
 void GossipPeer::go_down(bool reconnect) {

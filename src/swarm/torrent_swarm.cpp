@@ -68,6 +68,7 @@ TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::mo
     state->genesis = options.genesis;
     state->node_id = options.node_id;
     state->releases_messages = options.releases_messages;
+    state->protocol_version = options.protocol_version;
     state->sink = std::move(sink);
     session = open_session(options);
     classes.emplace(*session);

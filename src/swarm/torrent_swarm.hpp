@@ -29,6 +29,7 @@ struct SwarmOptions {
     /// Searches the local network while no address that was passed to `connect` answers.  Has no
     /// effect if `listen` is a loopback address.
     bool local_search = false;
+    std::int64_t protocol_version = 1;  // the highest that this program implements
 };
 
 struct PeerStats {
@@ -38,6 +39,7 @@ struct PeerStats {
     bool outgoing = false;
     std::int64_t bytes_in = 0;  // of gossip messages
     std::int64_t bytes_out = 0;
+    std::int64_t protocol_version = 1;  // see wire::PeerUp
 };
 
 struct TorrentStats {

@@ -171,6 +171,7 @@ std::size_t connected_nodes(const Node& node) {
 
 TEST_F(TorrentSwarmTest, a_node_joins_with_the_genesis_id_and_one_address) {
     Node joiner{id, "joiner"};
+    joiner.options.protocol_version = 7;
     const auto begin = steady_clock::now();
     join(joiner);
     RecordProperty("join_ms", static_cast<int>((steady_clock::now() - begin) / 1ms));
@@ -181,6 +182,8 @@ TEST_F(TorrentSwarmTest, a_node_joins_with_the_genesis_id_and_one_address) {
     EXPECT_EQ(up.address, founder.address());
     EXPECT_TRUE(up.outgoing);
     EXPECT_EQ(up.tls_key, founder.swarm->tls_key());
+    EXPECT_EQ(up.protocol_version, 1);
+    EXPECT_EQ(founder.all<wire::PeerUp>().at(0).protocol_version, 7);
     const auto back = founder.all<wire::PeerUp>().at(0);
     EXPECT_FALSE(back.outgoing);
     EXPECT_EQ(back.address, joiner.address());

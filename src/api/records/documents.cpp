@@ -8,7 +8,9 @@
 #include "api/functions/functions.hpp"
 #include "api/records/lost.hpp"
 #include "api/records/old_blocks.hpp"
+#include "api/records/transaction_wait.hpp"
 #include "api/request.hpp"
+#include "chain/follow_up.hpp"
 #include "chain/genesis.hpp"
 
 namespace api {
@@ -24,19 +26,6 @@ std::string decimal(base::uint128 number) {
     for (; digits.empty() || number > 0; number /= 10)
         digits += static_cast<char>('0' + static_cast<int>(number % 10));
     return {digits.rbegin(), digits.rend()};
-}
-
-/// Whether no other wallet may mine, or the block is final, or another member has it: as the miner
-/// of this block or of the tip, or by its own word.  Otherwise the block may exist only on this
-/// node, and another one may replace it.  What strangers claim does not count.
-bool is_shared(const engine::View& view, const chain::ExecutedBlock& block) {
-    if (view.is_only_miner || block.height() <= view.final->height()) return true;
-    if (block.content.token.jws.kid != view.miner || view.tip->content.token.jws.kid != view.miner)
-        return true;
-    return std::ranges::any_of(view.members, [&](const auto& member) {
-        const auto* head = view.blocks.find(member.second.head.hash);
-        return head != nullptr && (*head)->contains(block);
-    });
 }
 
 }  // namespace
@@ -88,6 +77,7 @@ Json block_document(const chain::ExecutedBlock& block) {
                           {"token", block.content.entries[i]}}));
     auto document = Json::object({{"difficulty", header.difficulty},
                                   {"entries", std::move(entries)},
+                                  {"follow_up", chain::is_follow_up(block)},
                                   {"hash", base::hex(block.content.token.work_hash)},
                                   {"height", header.height.value},
                                   {"iat", header.iat.seconds},
@@ -121,6 +111,7 @@ Json blocks_document(const chain::ValidBlock& tip, base::Height from, std::int64
             Json::object({{"entries", static_cast<std::int64_t>(block->content.entries.size())},
                           {"events", Json::Array(events.begin(), events.end())},
                           {"failed", failed},
+                          {"follow_up", chain::is_follow_up(*block)},
                           {"hash", base::hex(block->content.token.work_hash)},
                           {"height", block->height().value},
                           {"iat", block->header().iat.seconds},

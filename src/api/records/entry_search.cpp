@@ -5,8 +5,11 @@
 #include <ranges>
 
 #include "api/handler_checks.hpp"
+#include "api/json_response.hpp"
 #include "api/problems.hpp"
+#include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
+#include "api/records/private_values.hpp"
 #include "api/respond.hpp"
 
 namespace api {
@@ -97,6 +100,20 @@ Outcome search_by_seq(const engine::View& view, std::string_view name, const Ent
 }
 
 }  // namespace
+
+bool is_in_memory(const engine::View& view, const base::EntryId& id) {
+    return view.tip->find_entry(id) != nullptr || is_unmined(view, id);
+}
+
+Response answer_transaction(const engine::View& view, const base::EntryId& id,
+                            std::optional<chain::EntryPosition> position) {
+    auto found = transaction_document(view, id, position);
+    if (found.is_null()) return not_found("This node knows no transaction with this id.");
+    if (const auto* token = found.find("token"))
+        if (auto copies = copies_of(view, *token->string()))
+            found.set("private", std::move(*copies));
+    return json_response(found);
+}
 
 Outcome search_entry(const NodeRequest& request, const EntryAnswer& answer) {
     const auto& view = request.view;

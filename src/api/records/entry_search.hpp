@@ -11,6 +11,13 @@ namespace api {
 using EntryAnswer = std::function<Response(const engine::View&, const base::EntryId&,
                                            std::optional<chain::EntryPosition>)>;
 
+/// Whether the entry is pending, lost, or in a recent block of the best chain.
+bool is_in_memory(const engine::View& view, const base::EntryId& id);
+
+/// The EntryAnswer of `GET /v1/transactions/{transaction}`.
+Response answer_transaction(const engine::View& view, const base::EntryId& id,
+                            std::optional<chain::EntryPosition> position);
+
 /// Searches for the entry whose id is `transaction` in the path: in memory, in the block that the
 /// parameter `height` names, and in the read model.  WALLET@SEQ in place of the id names the
 /// pending or mined transaction with this number.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/records/refusal_search.hpp"
 
+#include <algorithm>
+
 namespace api {
 
 bool RefusalSearch::run(const chain::ValidBlock& tip, base::Time oldest,
@@ -33,8 +35,10 @@ std::optional<RefusalSearch::Note> RefusalSearch::find_note(const chain::ValidBl
     if (const auto known = notes_.find(height); known != notes_.end()) return known->second;
     const auto* block = height < first_with_receipts(tip) ? nullptr : blocks.read(height);
     if (block == nullptr) return std::nullopt;
-    Note note{block->header().iat, block->receipts.size(),
-              tip.summary_at({height.value - 1}).last_transaction};
+    Note note{
+        block->header().iat,
+        static_cast<std::size_t>(std::ranges::count_if(block->receipts, ledger::is_transaction)),
+        tip.summary_at({height.value - 1}).last_transaction};
     for (const auto& receipt : block->receipts)
         if (receipt.status != contract::Status::applied) note.refused.insert(receipt.sender);
     if (height <= tip.finality.final) notes_.emplace(height, note);

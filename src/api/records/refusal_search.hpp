@@ -25,8 +25,8 @@ class RefusalSearch {
   private:
     struct Note {
         base::Time time;
-        std::size_t receipts = 0;
-        base::Height previous;  // of the next lower block with a transaction, or 0
+        std::size_t receipts = 0;  // of transactions
+        base::Height previous;     // of the next lower block with a transaction, or 0
         std::set<base::WalletId> refused = {};
     };
     std::optional<Note> find_note(const chain::ValidBlock& tip, base::Height height,

@@ -12,6 +12,7 @@
 #include "api/records/lost.hpp"
 #include "api/respond.hpp"
 #include "api/status/change_warnings.hpp"
+#include "api/status/protocol_switch.hpp"
 #include "chain/next_block.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
@@ -58,7 +59,8 @@ class AttentionLists {
         return items;
     }
 
-    Json::Array list_changes(ledger::ValidationCache& cache, KeyReplacements& replacements) {
+    Json::Array list_changes(ledger::ValidationCache& cache, KeyReplacements& replacements,
+                             const NodeInfo& info) {
         std::multimap<base::Time, std::pair<std::string, ledger::Change>> by_time;
         for (const auto& record : context_.before.collection("changes"))
             if (auto change =
@@ -70,7 +72,10 @@ class AttentionLists {
         for (const auto& [id, change] : by_time | std::views::values) {
             if (!reserve_item(items)) break;
             auto& item = items.emplace_back(describe_change(id, change));
-            item.set("warnings", warn_of_change(id, change, *view_.tip, replacements, blocks));
+            auto warnings = warn_of_change(id, change, *view_.tip, replacements, blocks);
+            std::ranges::move(warn_of_switch(change.actions, view_, info),
+                              std::back_inserter(warnings));
+            item.set("warnings", std::move(warnings));
             if (wallet_) try_approval(id, item, cache);
         }
         return items;
@@ -147,10 +152,12 @@ class AttentionLists {
 
     [[nodiscard]] Json describe_change(const std::string& id, const ledger::Change& change) const {
         const auto admins = ledger::wallets_with_role(context_.before, "admin");
+        const auto valid =
+            ledger::valid_approvals(change, context_.before, view_.tip->rules.version);
         Json::Array approved;
         Json::Array others;
         for (const auto& admin : admins) {
-            auto& list = std::ranges::binary_search(change.approvals, admin) ? approved : others;
+            auto& list = std::ranges::binary_search(valid, admin) ? approved : others;
             list.push_back(describe_wallet(admin));
         }
         const auto needed = static_cast<std::int64_t>(ledger::approvals_needed(admins.size()));
@@ -189,7 +196,8 @@ class AttentionLists {
 
 Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
                           Json::Array join_requests, ledger::ValidationCache& cache,
-                          RefusalSearch& refusals, KeyReplacements& replacements) {
+                          RefusalSearch& refusals, KeyReplacements& replacements,
+                          const NodeInfo& info) {
     std::optional<ledger::Wallet> wallet;
     if (const auto id = query_value(query, "wallet")) {
         auto found = find_named_wallet(view.tip->state, *id);
@@ -198,7 +206,7 @@ Response answer_attention(std::string_view query, const engine::View& view, base
     }
     AttentionLists lists{view, now, std::move(wallet)};
     auto answer = Json::object({{"height", view.tip->height().value}});
-    answer.set("changes", lists.list_changes(cache, replacements));
+    answer.set("changes", lists.list_changes(cache, replacements, info));
     answer.set("join_requests", std::move(join_requests));
     answer.set("refused", lists.list_refused(refusals));
     answer.set("waiting", lists.list_waiting());

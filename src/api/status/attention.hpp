@@ -5,6 +5,7 @@
 #include "api/records/refusal_search.hpp"
 #include "api/request.hpp"
 #include "api/status/key_replacements.hpp"
+#include "api/status/node_info.hpp"
 #include "engine/view.hpp"
 
 namespace api {
@@ -12,6 +13,7 @@ namespace api {
 /// Answers GET /v1/attention.  It does not need the read model.
 Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
                           base::Json::Array join_requests, ledger::ValidationCache& cache,
-                          RefusalSearch& refusals, KeyReplacements& replacements);
+                          RefusalSearch& refusals, KeyReplacements& replacements,
+                          const NodeInfo& info = {});
 
 }  // namespace api

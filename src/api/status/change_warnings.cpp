@@ -15,22 +15,13 @@ using base::Json;
 
 namespace {
 
-Json make_warning(const char* code, const std::string& message, bool forbids_approval = false) {
-    return Json::object(
-        {{"code", code}, {"forbids_approval", forbids_approval}, {"message", message}});
-}
-
-const std::int64_t* find_parameter(const Json& owner, const char* list, const char* name) {
-    const Json* parameters = owner.find(list);
-    const Json* value = parameters == nullptr ? nullptr : parameters->find(name);
-    return value == nullptr ? nullptr : value->integer();
-}
-
 Json warn_of_protocol(std::int64_t version) {
     if (version <= ledger::highest_protocol_version())
         return make_warning(
             "protocol_version",
-            "Nodes whose program does not support this version then accept no more blocks.");
+            fmt::format("The network cannot go back from protocol version {}. A node whose program "
+                        "does not support it stops at the switch, until it is upgraded.",
+                        version));
     return make_warning(
         "unsupported_protocol",
         fmt::format("This program supports only protocol version {} and earlier ones, so its node "
@@ -50,7 +41,7 @@ std::int64_t find_highest_timeout(const ledger::State& state) {
     return highest;
 }
 
-/// The approval of a wallet still counts after its key was replaced, perhaps because of a theft.
+/// In version 1, an approval still counts after its key was replaced, perhaps because of a theft.
 Json warn_of_key(const ledger::Wallet& admin, bool is_certain) {
     auto warning = make_warning(
         is_certain ? "replaced_key" : "possibly_replaced_key",
@@ -62,6 +53,29 @@ Json warn_of_key(const ledger::Wallet& admin, bool is_certain) {
                                  "this change"));
     warning.set("wallet", base::text(admin.id));
     return warning;
+}
+
+Json warn_of_ended_approval(const ledger::Wallet& admin) {
+    auto warning = make_warning(
+        "ended_approval", fmt::format("The approval of {} no longer counts, because the key of "
+                                      "this wallet was replaced. This admin can approve again.",
+                                      admin.name));
+    warning.set("wallet", base::text(admin.id));
+    return warning;
+}
+
+/// Whether the proposer can apply the change alone if nobody else sends a transaction.  See
+/// ledger::approve_change.
+bool is_proposer_alone(const ledger::Change& change, const chain::ValidBlock& tip,
+                       const std::vector<base::WalletId>& admins) {
+    const auto is_absent = [&](const base::WalletId& admin) {
+        return admin == change.proposer ||
+               ledger::last_seq(tip.state, admin).height <= change.height.value;
+    };
+    if (!std::ranges::binary_search(admins, change.proposer)) return false;
+    if (tip.rules.version < 2) return std::ranges::all_of(admins, is_absent);
+    return std::ranges::includes(change.admins, admins) &&
+           std::ranges::all_of(change.admins, is_absent);
 }
 
 Json warn_of_absence(const ledger::Change& change, const ledger::State& state) {
@@ -79,6 +93,17 @@ Json warn_of_absence(const ledger::Change& change, const ledger::State& state) {
 
 }  // namespace
 
+Json make_warning(const char* code, const std::string& message, bool forbids_approval) {
+    return Json::object(
+        {{"code", code}, {"forbids_approval", forbids_approval}, {"message", message}});
+}
+
+const std::int64_t* find_parameter(const Json& owner, const char* list, const char* name) {
+    const Json* parameters = owner.find(list);
+    const Json* value = parameters == nullptr ? nullptr : parameters->find(name);
+    return value == nullptr ? nullptr : value->integer();
+}
+
 Json::Array warn_of_parameters(const Json::Array& actions, std::int64_t timeout_blocks) {
     Json::Array warnings;
     for (const Json& action : actions) {
@@ -87,7 +112,8 @@ Json::Array warn_of_parameters(const Json::Array& actions, std::int64_t timeout_
             warnings.push_back(make_warning("lower_finality_timeout",
                                             std::string{"This lowers finality_timeout_blocks. "} +
                                                 kRecoveryWarning));
-        if (const auto* version = find_parameter(action, "changes", "protocol_version"))
+        if (const auto* version = find_parameter(action, "changes", "protocol_version");
+            version != nullptr && *version > 1)
             warnings.push_back(warn_of_protocol(*version));
     }
     return warnings;
@@ -98,20 +124,19 @@ Json::Array warn_of_change(const std::string& id, const ledger::Change& change,
                            LimitedBlocks& blocks) {
     auto warnings = warn_of_parameters(change.actions, find_highest_timeout(tip.state));
     const auto admins = ledger::wallets_with_role(tip.state, "admin");
+    const auto valid = ledger::valid_approvals(change, tip.state, tip.rules.version);
     for (const auto& approver : change.approvals) {
         const auto wallet = ledger::find_wallet(tip.state, approver);
         const bool has_first_key = base::text(wallet->key.id()) == base::text(approver);
         if (has_first_key || !std::ranges::binary_search(admins, approver)) continue;
+        if (!std::ranges::binary_search(valid, approver))
+            warnings.push_back(warn_of_ended_approval(*wallet));
+        if (tip.rules.version >= 2) continue;
         const auto replaced = replacements.find(id, change.height, tip, blocks);
         if (!replaced || replaced->contains(approver))
             warnings.push_back(warn_of_key(*wallet, replaced.has_value()));
     }
-    const auto is_absent = [&](const base::WalletId& admin) {
-        return admin == change.proposer ||
-               ledger::last_seq(tip.state, admin).height <= change.height.value;
-    };
-    if (std::ranges::binary_search(admins, change.proposer) &&
-        std::ranges::all_of(admins, is_absent))
+    if (is_proposer_alone(change, tip, admins))
         warnings.push_back(warn_of_absence(change, tip.state));
     return warnings;
 }

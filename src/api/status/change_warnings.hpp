@@ -16,6 +16,11 @@ inline constexpr const char* kRecoveryWarning =
     "Also, proofs of later records will need a new pin: the id of the network will not be enough "
     "to verify them.";
 
+base::Json make_warning(const char* code, const std::string& message,
+                        bool forbids_approval = false);
+/// Returns the number `name` in the object `list` of an action or a record, or null.
+const std::int64_t* find_parameter(const base::Json& owner, const char* list, const char* name);
+
 /// Returns the warnings about the parameters that the actions set.  `timeout_blocks` is the highest
 /// current or planned `finality_timeout_blocks`.  The actions need not be valid.
 base::Json::Array warn_of_parameters(const base::Json::Array& actions, std::int64_t timeout_blocks);

@@ -15,7 +15,8 @@ struct PeerInfo {
     std::string address;
     std::string node;  // hex
     bool outgoing = false;
-    std::uint64_t connection = 0;  // wire::PeerId
+    std::uint64_t connection = 0;       // wire::PeerId
+    std::int64_t protocol_version = 1;  // the highest that its program implements, as it says
 };
 
 struct TorrentInfo {

@@ -3,7 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "base/json.hpp"
+#include "api/status/protocol_switch.hpp"
+#include "api/status/time_text.hpp"
 #include "ledger/protocol_version.hpp"
 
 namespace api {
@@ -17,16 +18,13 @@ std::string protocol_advice(const chain::ValidBlock& tip) {
             "records, but accepts no transactions. Install a newer version of jotchain and restart "
             "the node. It then catches up by itself.",
             tip.height().value, tip.rules.version, highest);
-    const auto record = tip.state.get({"params", "next"});
-    if (!record) return {};
-    const auto planned = *base::parse_json(*record);
-    const auto version = *planned.find("protocol_version")->integer();
-    if (ledger::supports_protocol(version)) return {};
+    const auto plan = ledger::read_plan(tip.state);
+    if (!plan || ledger::supports_protocol(plan->rules.version)) return {};
     return fmt::format(
-        "Install a newer version of jotchain before block {}. From that block on, the network uses "
-        "protocol version {}, and this program supports only versions up to {}. Otherwise the node "
-        "stops there.",
-        *planned.find("from")->integer(), version, highest);
+        "Install a newer version of jotchain before {}. The network uses protocol version {} {}, "
+        "and this program supports only versions up to {}. Otherwise the node stops there.",
+        plan->not_before ? utc_text(*plan->not_before) : fmt::format("block {}", plan->from.value),
+        plan->rules.version, describe_start(plan->from, plan->not_before), highest);
 }
 
 }  // namespace api

@@ -67,14 +67,39 @@ std::string witness_state(const engine::View& view) {
 }
 
 Json peer_document(const PeerInfo& peer, const engine::View& view) {
-    auto document =
-        Json::object({{"address", peer.address}, {"node", peer.node}, {"outgoing", peer.outgoing}});
+    auto document = Json::object({{"address", peer.address},
+                                  {"node", peer.node},
+                                  {"outgoing", peer.outgoing},
+                                  {"protocol_version", peer.protocol_version}});
     const auto member = view.members.find({peer.connection});
     if (member == view.members.end()) return document;
     document.set("wallet", base::text(member->second.wallet));
     if (const auto wallet = ledger::find_wallet(view.tip->state, member->second.wallet))
         document.set("name", wallet->name);
     return document;
+}
+
+Json leader_document(const base::WalletId& id, const engine::View& view) {
+    auto document = Json::object({{"wallet", base::text(id)}});
+    if (const auto wallet = ledger::find_wallet(view.tip->state, id))
+        document.set("name", wallet->name);
+    return document;
+}
+
+void add_leaders(Json& status, const engine::View& view) {
+    if (view.leader) {
+        auto leader = leader_document(*view.leader, view);
+        leader.set("late", view.is_leader_late);
+        status.set("leader", std::move(leader));
+    }
+    Json::Array failed;
+    for (const auto& leader : view.failed_leaders) {
+        auto& item = failed.emplace_back(leader_document(leader.wallet, view));
+        item.set("distrusted", leader.is_distrusted);
+        item.set("equivocated", leader.has_equivocated);
+        item.set("failures", leader.failures);
+    }
+    status.set("failed_leaders", std::move(failed));
 }
 
 }  // namespace
@@ -147,6 +172,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"network", view.genesis->id().hex()},
          {"open_changes", std::ssize(ledger::find_open_changes(view.tip->state, view.now))},
          {"peers", std::move(peers)},
+         {"protocol_version", view.tip->rules.version},
          {"started", info.started.seconds},
          {"ledger_root", base::hex(view.tip->state.ledger_root())},
          {"state_root", base::hex(view.tip->state.state_root())},
@@ -156,6 +182,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"version", info.version},
          {"pending", static_cast<std::int64_t>(view.pending_count)},
          {"wallet", info.wallet}});
+    add_leaders(document, view);
     if (!info.tls.fingerprint.empty())
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},
                                           {"fingerprint", info.tls.fingerprint},

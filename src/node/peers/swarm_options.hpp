@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "ledger/protocol_version.hpp"
 #include "node/options.hpp"
 #include "swarm/torrent_swarm.hpp"
 
@@ -25,6 +26,7 @@ inline swarm::SwarmOptions swarm_options(const Options& options, const base::Tor
     to.upnp = options.upnp;
     to.upload_limit = options.upload_limit;
     to.download_limit = options.download_limit;
+    to.protocol_version = ledger::highest_protocol_version();
     return to;
 }
 

@@ -34,7 +34,8 @@ api::TorrentInfo torrent_info(const swarm::TorrentStats& t) {
 
 void describe_swarm(api::NodeInfo& info, const swarm::SwarmStats& stats) {
     for (const auto& peer : stats.peers)
-        info.peers.push_back({peer.address, peer.node, peer.outgoing, peer.peer.value});
+        info.peers.push_back(
+            {peer.address, peer.node, peer.outgoing, peer.peer.value, peer.protocol_version});
     for (const auto& torrent : stats.torrents) info.torrents.push_back(torrent_info(torrent));
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/api_server.hpp"
 
+#include "api/records/transaction_wait.hpp"
+
 namespace node {
 
 using base::Json;
@@ -76,7 +78,9 @@ void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (lists_ != nullptr) lists_->follow(view);
     if (observer_) replication_ = observer_(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
+    const bool may_end_waits = is_open() && api::may_end_waits(*view_.get(), *view);
     view_.set(std::move(view));
+    if (may_end_waits) http_->update_waits();
 }
 
 void ApiServer::publish(api::NodeInfo info) {

@@ -16,9 +16,11 @@
 namespace node {
 
 ApiServices::ApiServices(const std::string& home, std::int64_t rate,
-                         const base::Latest<engine::View>& view, const logging::Logger& log)
+                         const base::Latest<engine::View>& view,
+                         const base::Latest<api::NodeInfo>& info, const logging::Logger& log)
     : path_{home + "/join_requests.txt"},
       view_{view},
+      info_{info},
       log_{log},
       join_requests_{load_join_requests(),
                      [this](const std::string& text) { save_join_requests(text); }},
@@ -73,7 +75,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
             return api::answer_dry_run(request.body, tip, now, wallet::random_bytes, cache_);
         case attention:
             return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,
-                                         replacements_);
+                                         replacements_, *info_.get());
         case list_join_requests:
             return api::json_response(base::Json::object({{"join_requests", list()}}));
         case add_join_request:

@@ -7,6 +7,7 @@
 #include "api/functions/function_catalog.hpp"
 #include "api/records/refusal_search.hpp"
 #include "api/status/key_replacements.hpp"
+#include "api/status/node_info.hpp"
 #include "base/latest.hpp"
 #include "engine/view.hpp"
 #include "log/logger.hpp"
@@ -20,7 +21,7 @@ class ApiServices {
   public:
     /// See ApiWorker for `rate`.
     ApiServices(const std::string& home, std::int64_t rate, const base::Latest<engine::View>& view,
-                const logging::Logger& log);
+                const base::Latest<api::NodeInfo>& info, const logging::Logger& log);
 
     std::shared_ptr<const api::Response> describe(const api::FunctionRequest& request);
     /// Returns at once.  Requires: the table of endpoints allows the request.
@@ -36,6 +37,7 @@ class ApiServices {
 
     const std::string path_;
     const base::Latest<engine::View>& view_;
+    const base::Latest<api::NodeInfo>& info_;
     const logging::Logger& log_;
     std::atomic<std::uint64_t> join_revision_ = 0;
     std::mutex catalog_mutex_;

@@ -12,6 +12,8 @@
 #include "api/access/credentials.hpp"
 #include "api/access/limits.hpp"
 #include "api/access/same_origin.hpp"
+#include "api/handler_checks.hpp"
+#include "api/records/entry_search.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
 #include "api/status/health.hpp"
@@ -32,6 +34,7 @@
 #include "node/serving/page.hpp"
 #include "node/serving/shared_responses.hpp"
 #include "node/serving/table_jobs.hpp"
+#include "node/serving/transaction_waits.hpp"
 
 namespace node {
 
@@ -39,6 +42,8 @@ namespace {
 
 constexpr std::int64_t kScrapesPerSecond = 10;  // for each metrics token
 constexpr std::int64_t kScrapesBurst = 50;
+
+using OnAnswer = std::function<void(engine::Answer)>;
 
 }  // namespace
 
@@ -56,7 +61,9 @@ struct HttpApi::Impl {
     base::Buckets scrapes{kScrapesPerSecond, kScrapesBurst};  // guarded by mutex
     MetricsTokens metrics_tokens{options.home};
     SharedResponses responses;
-    ApiServices services{options.home, options.rate, view, log};
+    ApiServices services{options.home, options.rate, view, info, log};
+    // The answer to a submission can arrive after the API has closed.
+    std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(view);
     EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
     Logins logins{options.home, options.api_key, options.rate};
@@ -94,13 +101,51 @@ struct HttpApi::Impl {
     }
 
     ~Impl() {
+        waits->stop();
         tables.stop();
         if (options.lists != nullptr) options.lists->stop_answering();
     }
 
     void handle(api::Request request, const http::Respond& respond) {
         if (auto response = admit(request)) return respond(std::move(*response));
-        dispatch(request, respond);
+        const auto wait = api::parse_wait(request);
+        if (!wait) return respond(api::bad_request(wait.error()));
+        if (!*wait) return dispatch(request, respond);
+        const auto [goal, seconds, id] = **wait;
+        const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
+        TransactionWaits::Waiter waiter{
+            id.value_or(base::EntryId{}), goal, deadline, request.client, respond, {}};
+        if (id) return wait_for_transaction(request, std::move(waiter));
+        dispatch(request, respond, wait_if_accepted(std::move(waiter)));
+    }
+
+    /// A transaction that is not in memory may be about to arrive, or be in an old block.  The
+    /// search for it can take seconds, so the request waits meanwhile.
+    void wait_for_transaction(const api::Request& request, TransactionWaits::Waiter waiter) {
+        const auto id = waiter.id;
+        const auto respond = waiter.respond;
+        waiter.respond_if_unknown = [this, request, respond] {
+            if (auto error = api::catch_unreadable([&] { dispatch(request, respond); }))
+                respond(std::move(*error));
+        };
+        const auto ticket = waits->add(std::move(waiter));
+        if (!ticket || api::is_in_memory(*view.get(), id)) return;
+        dispatch(request, [&view = view, waits = waits, id, ticket, respond](http::Reply found) {
+            const bool is_answer = found->status == 200 || found->status == 400;
+            if (!is_answer || api::is_in_memory(*view.get(), id)) return;
+            respond(std::move(found));
+            waits->cancel(*ticket);
+        });
+    }
+
+    [[nodiscard]] OnAnswer wait_if_accepted(TransactionWaits::Waiter waiter) const {
+        return [waits = waits, waiter = std::move(waiter)](engine::Answer answer) mutable {
+            const auto* accepted = std::get_if<engine::Acceptance>(&answer);
+            if (accepted == nullptr) return answer_with(waiter.respond)(std::move(answer));
+            waiter.id = accepted->id;
+            waiter.respond_if_unknown = std::bind_front(answer_with(waiter.respond), answer);
+            waits->add(std::move(waiter));
+        };
     }
 
     /// Checks the header as `handle` does, so only a member can make the node keep a large body.
@@ -148,7 +193,9 @@ struct HttpApi::Impl {
         dispatch(request, respond);
     }
 
-    void dispatch(const api::Request& request, const http::Respond& respond) {
+    /// If the request is a command, `on_answer` can take over the answer of the engine.
+    void dispatch(const api::Request& request, const http::Respond& respond,
+                  OnAnswer on_answer = {}) {
         const auto now = view.get();
         const std::string target = request.path + '?' + request.query;
         const bool shared = api::depends_only_on_state(request);
@@ -165,7 +212,8 @@ struct HttpApi::Impl {
                                  : http::Reply{too_many_responses()});
                 },
                 [&](api::Command& command) {
-                    if (!queue.push(ApiCommand{std::move(command), answer_with(respond)}))
+                    if (!on_answer) on_answer = answer_with(respond);
+                    if (!queue.push(ApiCommand{std::move(command), std::move(on_answer)}))
                         respond(busy());
                 },
                 [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
@@ -245,7 +293,7 @@ struct HttpApi::Impl {
 
     /// The response may explain why a contract failed.  For this, the source of the contract is
     /// compiled, which would take too long for the thread of the engine.
-    static std::function<void(engine::Answer)> answer_with(const http::Respond& respond) {
+    static OnAnswer answer_with(const http::Respond& respond) {
         return [respond](engine::Answer answer) {
             respond(http::Reply{std::function<api::Response()>{[answer = std::move(answer)] {
                 return api::answer_if_readable([&] { return api::to_response(answer); });
@@ -343,6 +391,7 @@ HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const base::Latest<e
     : impl_{
           std::make_unique<Impl>(std::move(options), queue, view, info, metrics, log, heartbeat)} {}
 HttpApi::~HttpApi() = default;
+void HttpApi::update_waits() { impl_->waits->update(); }
 int HttpApi::port() const { return impl_->server.port(); }
 
 std::vector<std::string> HttpApi::addresses() const {

@@ -46,6 +46,8 @@ class HttpApi {
             const base::Latest<api::NodeInfo>& info, Metrics& metrics, const logging::Logger& log,
             const Heartbeat& heartbeat);
     ~HttpApi();
+    /// Answers the requests whose transactions have reached their goal in the latest view.
+    void update_waits();
     [[nodiscard]] int port() const;
     /// ADDRESS:PORT for each address of this machine at which the API is available.
     [[nodiscard]] std::vector<std::string> addresses() const;

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/serving/transaction_waits.hpp"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "api/records/entry_search.hpp"
+#include "api/records/old_blocks.hpp"
+
+namespace node {
+
+namespace {
+
+void answer_waiter(const TransactionWaits::Waiter& waiter,
+                   const std::shared_ptr<const engine::View>& view) {
+    if (!api::is_in_memory(*view, waiter.id)) return waiter.respond_if_unknown();
+    waiter.respond(http::Reply{std::function<api::Response()>{[view, id = waiter.id] {
+        const auto* position = view->tip->find_entry(id);
+        return api::answer_if_readable([&] {
+            return api::answer_transaction(
+                *view, id, position == nullptr ? std::nullopt : std::optional{*position});
+        });
+    }}});
+}
+
+}  // namespace
+
+TransactionWaits::TransactionWaits(const base::Latest<engine::View>& view)
+    : view_{view}, thread_{[this](const std::stop_token& stop) { expire_waits(stop); }} {}
+
+bool TransactionWaits::has_slot(const std::string& client) const {
+    const auto own = std::ranges::count_if(
+        waiters_, [&](const auto& entry) { return entry.second.client == client; });
+    return waiters_.size() < kWaitsMax && std::cmp_less(own, kWaitsPerAddressMax);
+}
+
+std::optional<TransactionWaits::Ticket> TransactionWaits::add(Waiter waiter) {
+    std::unique_lock lock{mutex_};
+    // The view is read under the lock, so `update` finds the waiter for each later one.
+    const auto view = view_.get();
+    if (view == nullptr) return std::nullopt;  // the API has closed, and with it the connection
+    if (is_stopped_ || !has_slot(waiter.client) ||
+        api::is_wait_over(*view, waiter.id, waiter.goal)) {
+        lock.unlock();
+        answer_waiter(waiter, view);
+        return std::nullopt;
+    }
+    if (waiter.deadline < next_expiry_) {
+        next_expiry_ = waiter.deadline;
+        has_earlier_expiry_.notify_one();
+    }
+    waiters_.emplace(next_ticket_, std::move(waiter));
+    return next_ticket_++;
+}
+
+void TransactionWaits::cancel(Ticket ticket) {
+    const std::scoped_lock lock{mutex_};
+    waiters_.erase(ticket);
+}
+
+void TransactionWaits::update() {
+    answer_if([](const engine::View& view, const Waiter& waiter) {
+        return api::is_wait_over(view, waiter.id, waiter.goal);
+    });
+}
+
+void TransactionWaits::stop() {
+    {
+        const std::scoped_lock lock{mutex_};
+        is_stopped_ = true;
+    }
+    thread_ = {};
+    answer_if([](const engine::View&, const Waiter&) { return true; });
+}
+
+void TransactionWaits::answer_if(
+    const std::function<bool(const engine::View&, const Waiter&)>& is_over) {
+    std::vector<Waiter> due;
+    std::unique_lock lock{mutex_};
+    if (waiters_.empty()) return;
+    const auto view = view_.get();
+    for (auto at = waiters_.begin(); at != waiters_.end();) {
+        if (is_over(*view, at->second))
+            due.push_back(std::move(waiters_.extract(at++).mapped()));
+        else
+            ++at;
+    }
+    lock.unlock();
+    for (const auto& waiter : due) answer_waiter(waiter, view);
+}
+
+void TransactionWaits::expire_waits(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "waits");
+    while (!stop.stop_requested()) {
+        std::unique_lock lock{mutex_};
+        next_expiry_ = Time::max();
+        for (const auto& [ticket, waiter] : waiters_)
+            next_expiry_ = std::min(next_expiry_, waiter.deadline);
+        const auto expiry = next_expiry_;
+        const auto is_earlier = [&] { return next_expiry_ < expiry; };
+        if (expiry == Time::max())
+            has_earlier_expiry_.wait(lock, stop, is_earlier);
+        else
+            has_earlier_expiry_.wait_until(lock, stop, expiry, is_earlier);
+        lock.unlock();
+        answer_if([now = Time::clock::now()](const engine::View&, const Waiter& waiter) {
+            return waiter.deadline <= now;
+        });
+    }
+}
+
+}  // namespace node
