@@ -15,6 +15,7 @@
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "client/members.hpp"
+#include "client/rule_changes.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
 
@@ -99,7 +100,21 @@ OpenChanges::OpenChanges(std::string url)
         if (auto change = read_change(id, record); is_open(change))
             changes_.push_back(std::move(change));
     for (const auto& change : changes_) check_against_proposal(url_, change);
+    // The node knows which approvals still count.
+    for (auto& change : changes_)
+        if (const Json* listed = find_in_attention(change)) {
+            change.approvals.clear();
+            for (const Json& admin : list_of(*listed, "approvals"))
+                change.approvals.push_back(text_of(admin, "wallet"));
+        }
     std::ranges::stable_sort(changes_, {}, &Change::proposed);
+}
+
+const Json* OpenChanges::find_in_attention(const Change& change) const {
+    if (!attention_) attention_ = get(url_, "/v1/attention");
+    for (const Json& listed : list_of(*attention_, "changes"))
+        if (text_of(listed, "id") == change.id) return &listed;
+    return nullptr;
 }
 
 const Change* OpenChanges::find(const std::string& id) const {
@@ -201,20 +216,18 @@ void OpenChanges::describe_set_params(const Json& action,
     const auto all = get(url_, "/v1/state/params");
     const Json* planned = all.find("next");
     const Json& rules = planned == nullptr ? member_of(all, "now") : *planned;
-    const auto after = number_of(action, "after");
+    const auto notice = describe_notice(member_of(all, "now"), number_of(action, "after"));
     for (const auto& [name, value] : members_of(member_of(action, "changes"))) {
         const Json& before = name == "protocol_version"
                                  ? member_of(rules, name)
                                  : member_of(member_of(rules, "params"), name);
-        sentences.push_back(fmt::format("Change {} from {} to {}, {} blocks after the approval.",
-                                        name, base::write_json(before), base::write_json(value),
-                                        after));
+        sentences.push_back(fmt::format("Change {} from {} to {}, {} after the approval.", name,
+                                        base::write_json(before), base::write_json(value), notice));
     }
     if (planned != nullptr)
-        sentences.push_back(fmt::format(
-            "The other changes of parameters that are planned for block {} then apply at the same "
-            "time as these, not earlier.",
-            number_of(*planned, "from")));
+        sentences.push_back("The other changes of parameters that are planned " +
+                            describe_plan_start(*planned) +
+                            " then apply at the same time as these, not earlier.");
 }
 
 void OpenChanges::describe_action(const Json& action, ChangedRoles& changed,
@@ -255,15 +268,15 @@ std::vector<std::string> OpenChanges::describe(const Change& change) const {
 // The node may be older than this program or belong to the proposer.  So the warnings that follow
 // from the actions are also computed here.
 Json::Array OpenChanges::list_warnings(const Change& change) const {
-    if (!attention_) attention_ = get(url_, "/v1/attention");
     Json::Array warnings;
-    for (const Json& listed : list_of(*attention_, "changes"))
-        if (text_of(listed, "id") == change.id && listed.find("warnings") != nullptr)
-            warnings = list_of(listed, "warnings");
+    if (const Json* listed = find_in_attention(change); listed && listed->find("warnings"))
+        warnings = list_of(*listed, "warnings");
     const auto timeout =
         number_of(member_of(get(url_, "/v1/network"), "params"), "finality_timeout_blocks");
-    for (Json& own : api::warn_of_parameters(change.actions, timeout))
-        if (std::ranges::find(warnings, own) == warnings.end()) warnings.push_back(std::move(own));
+    for (const auto& others : {api::warn_of_parameters(change.actions, timeout),
+                               request_switch_warnings(url_, change.actions)})
+        for (const Json& other : others)
+            if (std::ranges::count(warnings, other) == 0) warnings.push_back(other);
     return warnings;
 }
 

@@ -17,7 +17,7 @@ struct Change {
     std::string id;  // of the transaction that proposed it
     base::Json::Array actions;
     std::string proposer;                // id of a wallet
-    std::vector<std::string> approvals;  // ids of the wallets that have approved, with the proposer
+    std::vector<std::string> approvals;  // ids of the admins whose approvals count
     base::Time proposed;                 // time of its block
     base::Height height;                 // of its block
 };
@@ -58,6 +58,8 @@ class OpenChanges {
     /// The roles of wallets after the earlier actions of a change.
     using ChangedRoles = std::map<std::string, std::vector<std::string>>;
 
+    /// Returns null if `GET /v1/attention` does not list the change.
+    [[nodiscard]] const base::Json* find_in_attention(const Change& change) const;
     [[nodiscard]] std::ptrdiff_t count_wallets(const std::string& name) const;
     /// The name and the id.  An admin must see whether a change concerns the right wallet, and
     /// anyone can choose the name of another one.

@@ -8,6 +8,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
+#include "client/transaction_polls.hpp"
 #include "ledger/witnesses.hpp"
 
 namespace client {
@@ -84,13 +85,11 @@ class FinalityProgress {
     steady_clock::time_point since_ = steady_clock::now();
 };
 
-}  // namespace
-
-Json wait_for_block(const std::string& url, const std::string& id, int seconds) {
-    const auto begin = steady_clock::now();
+Json wait_for_shared_block(const std::string& url, const std::string& id, api::WaitGoal goal,
+                           int seconds) {
     std::optional<std::int64_t> height;  // of a block that only this node has
-    while (steady_clock::now() - begin < std::chrono::seconds{seconds}) {
-        const auto found = ask_about(id, [&] { return get(url, "/v1/transactions/" + id); });
+    for (TransactionPolls polls{id, goal, seconds}; polls.has_time();) {
+        const auto found = ask_about(id, [&] { return get(url, polls.next_path()); });
         check_not_lost(found);
         height.reset();
         if (in_block(found)) {
@@ -101,7 +100,6 @@ Json wait_for_block(const std::string& url, const std::string& id, int seconds) 
             }
             height = number_of(found, "height");
         }
-        std::this_thread::sleep_for(100ms);
     }
     const auto time = std::to_string(seconds) + " s";
     if (height)
@@ -114,20 +112,29 @@ Json wait_for_block(const std::string& url, const std::string& id, int seconds) 
                        "` shows when it is in a block."};
 }
 
+}  // namespace
+
+Json wait_for_block(const std::string& url, const std::string& id, int seconds) {
+    return wait_for_shared_block(url, id, api::WaitGoal::block, seconds);
+}
+
+Json wait_until_saved(const std::string& url, const std::string& id, int seconds) {
+    return wait_for_shared_block(url, id, api::WaitGoal::saved, seconds);
+}
+
 Json wait_until_final(const std::string& url, Json found, int seconds,
                       const std::function<void(std::string_view)>& report) {
-    const auto begin = steady_clock::now();
     const auto id = text_of(found, "id");
+    TransactionPolls polls{id, api::WaitGoal::final, seconds};
     FinalityProgress progress;
     while (!flag_of(found, "final")) {
-        if (steady_clock::now() - begin >= std::chrono::seconds{seconds})
+        if (!polls.has_time())
             throw RefusedError{"The transaction is not final after " + std::to_string(seconds) +
                                " s. See `jotchain status` and `jotchain tx " + id + "`."};
         if (report) progress.update(ask_about(id, [&] { return get(url, "/v1/status"); }), report);
-        std::this_thread::sleep_for(200ms);
         const auto hint =
-            in_block(found) ? "?height=" + std::to_string(number_of(found, "height")) : "";
-        auto next = ask_about(id, [&] { return find(url, "/v1/transactions/" + id + hint); });
+            in_block(found) ? "&height=" + std::to_string(number_of(found, "height")) : "";
+        auto next = ask_about(id, [&] { return find(url, polls.next_path() + hint); });
         if (!next) throw_unconfirmed(id, "The node no longer knows the transaction.");
         check_not_lost(*next);
         if (in_block(*next)) check_applied(*next);

@@ -51,6 +51,10 @@ Submission submit_or_propose(jose::Signer& signer, const std::string& url,
 /// the transaction, if it was lost, or after this time.
 base::Json wait_for_block(const std::string& url, const std::string& id, int seconds);
 
+/// Does the same, but in a network with fast finality it waits until the transaction is final.
+/// If that takes longer than 2 s, the block is enough.
+base::Json wait_until_saved(const std::string& url, const std::string& id, int seconds);
+
 /// Waits until the block of the transaction is final.  `found` is the result of `wait_for_block`.
 /// Tells `report`, if given, what delays it.  Throws RefusedError as `wait_for_block` does.
 base::Json wait_until_final(const std::string& url, base::Json found, int seconds,

@@ -206,6 +206,7 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
         signer,
         journal_};
     sender.send(unsaved, progress);
+    is_final_ = sender.wait_if_finality_is_fast();
 }
 
 void Import::wait_until_all_final() {

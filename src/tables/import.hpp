@@ -46,6 +46,9 @@ class Import {
     /// Saves the new and corrected rows.  Requires: `check` was called with the same wallet.
     void send(jose::Signer& signer, const RowProgress& progress);
     void wait_until_all_final();
+    /// Whether the rows were final when `send` returned.  It waits for that unless finality is
+    /// late.
+    [[nodiscard]] bool is_final() const { return is_final_; }
 
     [[nodiscard]] const ImportColumns& columns() const { return columns_; }
     /// Has one row for each row of data in the file.
@@ -67,6 +70,7 @@ class Import {
     const ImportColumns& columns_;
     ImportJournal journal_;
     std::vector<ImportRow> rows_;
+    bool is_final_ = false;
     std::int64_t seq_ = 0;  // the wallet's next number when the check began
 };
 

@@ -2,13 +2,12 @@
 #include "tables/row_sender.hpp"
 
 #include <algorithm>
-#include <chrono>
-#include <thread>
 #include <utility>
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
+#include "client/transaction_polls.hpp"
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
 #include "log/notes.hpp"
@@ -81,17 +80,14 @@ bool RowSender::submit_next() {
 }
 
 Json RowSender::wait_for_result(const std::string& id) const {
-    const auto deadline =
-        std::chrono::steady_clock::now() + std::chrono::seconds{settings_.wait_seconds};
-    for (;;) {
-        auto found = get(settings_.url, "/v1/transactions/" + id);
+    for (TransactionPolls polls{id, api::WaitGoal::block, settings_.wait_seconds};;) {
+        auto found = get(settings_.url, polls.next_path());
         const auto status = text_of(found, "status");
         if (status == "lost" || (status == "in_block" && flag_of(found, "shared"))) return found;
-        if (std::chrono::steady_clock::now() > deadline)
+        if (!polls.has_time())
             throw RefusedError{"No block that other members have contains the rows after " +
                                std::to_string(settings_.wait_seconds) +
                                " s. `jotchain status` shows why."};
-        std::this_thread::sleep_for(std::chrono::milliseconds{100});
     }
 }
 
@@ -104,7 +100,27 @@ RowList RowSender::await(const Submission& sent) {
         return is_lost ? sent.rows : remove_failed_row(sent.rows, found);
     }
     for (auto* row : sent.rows) row->receipt.height = number_of(found, "height");
+    last_saved_ = sent.id;
+    if (!flag_of(found, "final"))
+        unfinal_blocks_[text_of(found, "block")] =
+            sent.id + "?height=" + std::to_string(number_of(found, "height"));
     return {};
+}
+
+bool RowSender::wait_if_finality_is_fast() const {
+    if (last_saved_.empty()) return false;
+    try {
+        TransactionPolls polls{last_saved_, api::WaitGoal::saved, settings_.wait_seconds};
+        if (!flag_of(get(settings_.url, polls.next_path()), "final")) return false;
+        // A reorganisation could have changed the results of the rows.
+        return std::ranges::all_of(unfinal_blocks_, [&](const auto& block) {
+            const auto& [id, transaction] = block;
+            const auto found = get(settings_.url, "/v1/transactions/" + transaction);
+            return flag_of(found, "final") && text_of(found, "block") == id;
+        });
+    } catch (const std::runtime_error&) {
+        return false;  // The rows are in blocks, so the import has succeeded.
+    }
 }
 
 RowList RowSender::remove_failed_row(RowList rows, const Json& answer) {

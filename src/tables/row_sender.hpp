@@ -2,6 +2,7 @@
 #pragma once
 #include <deque>
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ class RowSender {
 
     /// Returns when each row is faulty or in a block.  Throws RefusedError and ConnectionError.
     void send(const RowList& rows, const RowProgress& progress);
+    /// Waits as client::wait_until_saved does.  Returns true if all rows that were sent are final.
+    [[nodiscard]] bool wait_if_finality_is_fast() const;
 
   private:
     struct Submission {
@@ -54,6 +57,9 @@ class RowSender {
     std::int64_t gas_max_ = 0;
     std::deque<ImportRow*> queue_;
     std::vector<Submission> pending_;
+    std::string last_saved_;  // id of a transaction
+    /// For the id of each block that was not final yet: how to ask for one of its transactions.
+    std::map<std::string, std::string> unfinal_blocks_;
 };
 
 }  // namespace tables

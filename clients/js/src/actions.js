@@ -33,7 +33,10 @@ export const registerFunction = (token) => ({action: "register_function", token}
 /** @param {string} name */
 export const retireFunction = (name) => ({action: "retire_function", name});
 
-/** @param {Record<string, number>} changes @param {number} after a number of blocks */
+/**
+ * @param {Record<string, number>} changes
+ * @param {number} after a number of blocks; from protocol version 2 on, also of block intervals
+ */
 export const setParams = (changes, after = 64) => ({action: "set_params", changes, after});
 
 /** The id of its transaction becomes the id of the change. @param {Action[]} actions */

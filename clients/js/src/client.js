@@ -173,6 +173,16 @@ export class Client {
     return followTransaction(this.transport, id, options);
   }
 
+  /**
+   * Submits the actions, and returns the transaction with its receipt as `follow` does.
+   * @param {T.Action | T.Action[]} actions @param {T.SubmitOptions & T.FollowOptions} options
+   * @returns {Promise<T.Transaction & {proposed?: true}>}
+   */
+  async submitAndFollow(actions, options = {}) {
+    const {id, proposed} = await this.submit(actions, options);
+    return {...await this.follow(id, options), ...proposed && {proposed}};
+  }
+
   #requireSession() {
     if (!this.#session) throw new SignedOutError("Nobody is signed in. Call `signIn` first.");
     return this.#session;

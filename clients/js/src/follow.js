@@ -6,6 +6,11 @@ import {sleep} from "./time.js";
 import {apiPath} from "./transport.js";
 
 const POLL_SECONDS = 0.4;
+const WAIT_SECONDS = 2;
+/** A browser has only six connections to a node, so further calls poll. */
+const WAITING_REQUESTS_MAX = 2;
+/** @type {WeakMap<Transport, number>} */
+const waitingRequests = new WeakMap();
 
 /** A refusal counts only at the end, because a reorganisation can change the result.
  * @param {Transaction} transaction @param {FollowOptions["until"]} until */
@@ -18,28 +23,53 @@ function isComplete({id, status, reason, final, shared, failure, receipt}, until
 }
 
 /**
- * Polls instead of using events, because a browser has only six connections to a node.
+ * @param {Transport} transport @param {string} id
+ * @param {{wait?: string, timeout: number}} query @param {AbortSignal} [signal]
+ * @returns {Promise<Transaction>}
+ */
+async function requestTransaction(transport, id, query, signal) {
+  const count = (change = 0) => {
+    waitingRequests.set(transport, (waitingRequests.get(transport) ?? 0) + change);
+    return waitingRequests.get(transport) ?? 0;
+  };
+  const waits = query.wait && count() < WAITING_REQUESTS_MAX ? 1 : 0;
+  count(waits);
+  try {
+    return await transport.request(apiPath("transactions", id),
+      {query: waits ? query : {}, signal, retrySeconds: 0});
+  } finally {
+    count(-waits);
+  }
+}
+
+/**
+ * The node delays its answer until the transaction has the state.  An older one answers at once.
  * @param {Transport} transport @param {string} id @param {FollowOptions} options
  */
 export async function followTransaction(transport, id, options) {
   const {until, timeoutSeconds = 600, onChange, signal} = options;
   const deadline = Date.now() + 1000 * timeoutSeconds;
   let previous, cause;
+  // With `onChange`, the requests wait for one state after the other.
+  let wait = onChange ? undefined : until === "block" ? until : "final";
   do {
+    const begun = Date.now(), waited = wait;
+    const timeout = Math.max(0, Math.min(WAIT_SECONDS, Math.floor((deadline - begun) / 1000)));
     try {
-      /** @type {Transaction} */
-      const found = await transport.request(apiPath("transactions", id), {signal, retrySeconds: 0});
+      const found = await requestTransaction(transport, id, {wait, timeout}, signal);
       const state = [found.status, found.block, found.shared, found.final, found.private].join();
       if (state !== previous) onChange?.(found);
       previous = state;
       if (isComplete(found, until)) return found;
+      if (onChange) wait = found.shared ? "final" : "block";
     } catch (error) {
       if (error instanceof ApiError && error.code === "not_indexed")
         throw new UnconfirmedError(id, error);
       if (!isTemporary(error)) throw error;
       cause = error;
     }
-    await sleep(POLL_SECONDS, signal);
+    if (wait === waited)
+      await sleep(Math.max(0, POLL_SECONDS - (Date.now() - begun) / 1000), signal);
   } while (Date.now() < deadline);
   throw new UnconfirmedError(id, cause);
 }

@@ -171,6 +171,7 @@ export interface OpenChange {
 }
 export interface ChangeWarning {
   code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number;
+  wallets?: string[];
 }
 export interface Attention {
   height: number; truncated?: boolean; changes: OpenChange[];

@@ -116,6 +116,10 @@ class Client:
         Raises RefusedError, LostError or UnconfirmedError."""
         return follow_transaction(self.transport, transaction_id, until, timeout_seconds)
 
+    def submit_and_follow(self, *actions, until="final", timeout_seconds=600, **options):
+        """Submits the actions with the options of `submit`, and returns the transaction as `follow` does."""
+        return self.follow(self.submit(*actions, **options)["id"], until=until, timeout_seconds=timeout_seconds)
+
     def create_proof(self, *records, transaction=None, disclose=(), at=None, start=None):
         """Returns a proof of final records (COLLECTION/KEY) or of a receipt.  `disclose` lists private members."""
         wallet = self._require_session().wallet

@@ -12,6 +12,7 @@ from .transport import api_path
 
 ACTIONS_MAX = 64
 POLL_SECONDS = 0.2
+WAIT_SECONDS = 2
 PROTOCOL_ACTIONS = {"approve_change", "evidence", "propose_change", "register_function", "register_wallet",
                     "restore_wallet", "retire_function", "revoke_wallet", "set_key", "set_params", "set_roles",
                     "withdraw_change"}
@@ -80,10 +81,14 @@ def _is_complete(transaction, until):
 
 
 def follow_transaction(transport, transaction_id, until, timeout_seconds):
+    """The node delays its answer until the transaction has the state.  An older one answers at once."""
     deadline, cause = time.monotonic() + timeout_seconds, None
     while True:
+        begun = time.monotonic()
+        query = {"wait": "block" if until == "block" else "final",
+                 "timeout": int(max(0, min(WAIT_SECONDS, deadline - begun)))}
         try:
-            transaction = transport.request(api_path("transactions", transaction_id), retry=False)
+            transaction = transport.request(api_path("transactions", transaction_id), query, retry=False)
             if _is_complete(transaction, until):
                 return transaction
         except JotchainError as error:
@@ -94,4 +99,4 @@ def follow_transaction(transport, transaction_id, until, timeout_seconds):
             cause = error
         if time.monotonic() >= deadline:
             raise UnconfirmedError(transaction_id) from cause
-        time.sleep(POLL_SECONDS)
+        time.sleep(max(0, begun + POLL_SECONDS - time.monotonic()))

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/cli/submit_actions.hpp"
 
-#include <fmt/core.h>
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
 #include "client/client.hpp"
 #include "client/open_changes.hpp"
+#include "client/rule_changes.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -55,7 +56,7 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
     const auto elapsed = [begin] {
         return std::to_string((steady_clock::now() - begin) / 1s) + " s";
     };
-    auto found = wait_for_block(url, id, options.block_seconds);
+    auto found = wait_until_saved(url, id, options.block_seconds);
     if (!common.json) {
         print("in block " + std::to_string(number_of(found, "height")) + " after " + elapsed());
         for (const Json& event : list_of(member_of(found, "receipt"), "events"))
@@ -63,17 +64,19 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
         if (submitted.answer.find("private"))
             print(describe_private_copies(found.find("private") ? found : submitted.answer));
     }
-    if (options.final) {
+    if (options.final)
         found = wait_until_final(url, found, options.final_seconds, common.json ? nullptr : print);
-        if (!common.json) print("final after " + elapsed());
-    }
-    if (submitted.is_proposal) return report_change(url, id, "Proposed.", common.json);
+    // Scripts read the last line of stdout, so only --final adds one.
+    if (!common.json && flag_of(found, "final"))
+        (options.final ? print : print_error)("final after " + elapsed());
+    if (submitted.is_proposal)
+        return report_change(url, id, "Proposed.", common.json, options.shown_warnings);
     if (common.json) print_json(found);
     return true;
 }
 
 bool report_change(const std::string& url, const std::string& id, const std::string& done,
-                   bool json) {
+                   bool json, const Json::Array& shown) {
     const OpenChanges changes{url};
     const auto* open = changes.find(id);
     if (json) {
@@ -85,17 +88,18 @@ bool report_change(const std::string& url, const std::string& id, const std::str
         }
         print_json(result);
     } else {
-        if (open != nullptr && open->approvals.size() == 1) {  // the proposer has not read it yet
+        // The proposer has not read it yet.
+        if (open != nullptr && open->approvals == std::vector{open->proposer}) {
             for (const auto& sentence : changes.describe(*open)) print("  " + sentence);
             for (const Json& warning : changes.list_warnings(*open))
-                if (warning.find("wallet") == nullptr) print(format_warning(warning));
+                if (warning.find("wallet") == nullptr && std::ranges::count(shown, warning) == 0)
+                    print(format_warning(warning));
         }
         print(done + ' ' +
               (open == nullptr ? "The change was applied." : changes.describe_approvals(*open)));
         const auto rules = get(url, "/v1/state/params");
         if (const Json* next = rules.find("next"); open == nullptr && next != nullptr)
-            print(fmt::format("New parameters of the network apply from block {} on.",
-                              number_of(*next, "from")));
+            print("New parameters of the network apply " + describe_plan_start(*next) + '.');
     }
     return open == nullptr;
 }

@@ -13,8 +13,9 @@ namespace programs {
 struct WaitOptions {
     bool no_wait = false;
     int block_seconds = 60;  // until it is in a block
-    bool final = false;      // wait until the block is final, too
+    bool final = false;      // wait for finality even if it is late
     int final_seconds = 600;
+    base::Json::Array shown_warnings = {};  // which the report of a proposal does not repeat
 };
 
 /// Submits the actions, waits as the options say, and prints the result.  Returns true if they were
@@ -29,8 +30,9 @@ bool submit_actions(const client::CommonOptions& common, std::vector<base::Json>
 
 /// Tells the user whether the change was applied by now, or who must still approve it.  With
 /// `json`, prints {"applied", "id"}, and also "approvals" and "needed" if it is open.  `done` says
-/// what has just happened, for example "Proposed.".  Returns true if it was applied.
+/// what has just happened, for example "Proposed.".  It leaves out the warnings in `shown`. Returns
+/// true if it was applied.
 bool report_change(const std::string& url, const std::string& id, const std::string& done,
-                   bool json);
+                   bool json, const base::Json::Array& shown = {});
 
 }  // namespace programs

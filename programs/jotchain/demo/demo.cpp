@@ -138,6 +138,7 @@ class Demo {
     void create_network() {
         step(2, "Generate JWT tokens for function and wallet registration");
         const auto& home = peers_[0].home;
+        // With a spacing of 2, the miners take turns, and each block has the full proof of work.
         const auto output =
             programs::run({"network",
                            "create",
@@ -445,9 +446,14 @@ class Demo {
             height = head;
             return false;
         });
+        // A segment also lasts some seconds, so it can have more than kSegmentBlocks blocks.
+        std::int64_t last = 0;
+        const auto status = peers_[0].get("/v1/status");
+        for (const Json& offer : list_of(status, "files"))
+            if (text_of(offer, "name") == file) last = number_of(offer, "last");
         line(fmt::format("   All peers share blocks 0 to {} in the same file, {}/segments/{}.\n   "
                          "Block {} contains its info-hash.",
-                         kSegmentBlocks - 1, peers_[0].home, file, height));
+                         last, peers_[0].home, file, height));
     }
     Json document() const {
         Json::Array peers;

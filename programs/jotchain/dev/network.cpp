@@ -128,7 +128,7 @@ void DevNetwork::create_wallet(Wallet& wallet) const {
 
 void DevNetwork::create_network() const {
     // 256 attempts take less than a millisecond.  The difficulty stays that low: it rises only if
-    // blocks come faster than the interval, and blocks are at least a second apart.
+    // blocks come faster than the interval, and each counts as at least a second.
     std::vector<std::string> arguments{"network",
                                        "create",
                                        "--json",

@@ -77,7 +77,7 @@ STEPS = [
     r"9  The records of each peer, read from its own node",
     *[rf'peer {n} │ students/S001 \{{.*"name":"John Doe"' for n in (1, 2)],
     *[rf'peer {n} │ students/S001 \{{.*"name":\{{"\.\.\.":"private"' for n in (3, 4)],
-    r"All peers share blocks 0 to 3 in the same file, \S*/peer1/segments/blocks-000000\.txt\.",
+    r"All peers share blocks 0 to \d+ in the same file, \S*/peer1/segments/blocks-000000\.txt\.",
     r"Block \d+ contains its info-hash\.",
     r"All 4 state roots are equal: [0-9a-f]{64}",
 ]
@@ -183,5 +183,6 @@ assert len(peers) == 4, run.stdout
 assert "Imported 40 courses, 480 students" in run.stdout, run.stdout
 address = re.search(r"aria2c (http://\S+)", run.stdout)[1]
 output = download_with_aria2(address, FOLDER / "aria2")
+following = int(re.search(r"share blocks 0 to (\d+)", run.stdout)[1]) + 1
 assert (FOLDER / "aria2/blocks-000000.txt").read_text().splitlines() == lines[:lines.index(next(
-    token for token in lines if b'"height":4,' in b64(token.split(".")[1])))], output
+    token for token in lines if b'{"height":%d,"prev' % following in b64(token.split(".")[1])))], output

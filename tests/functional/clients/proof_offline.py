@@ -4,24 +4,22 @@ import base64
 import json
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, claims_of, create_network, jotchain, student, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, Node, claims_of, create_network, jotchain, student, wait_for
 
-node = create_network()[0].start("--alone")
+# The second witness has no node until the record shall become final.
+ivo = Node("ivo")
+node = create_network("test", 1, *ivo.new_wallet("witness"))[0].start("--alone")
 before = node.status()["height"]
 transaction = json.loads(node.cli("submit", student(1), "--json"))
 height = transaction["height"]
 
 # The last final block does not contain the record yet.  Nobody gets a proof that it does not exist by mistake.
-# During these commands, the node does not mine, so that the record cannot become final.
-node.kill()
-node.start("--alone", mine=False)
 assert "students/S001 exists, but it is not final yet" in node.cli("proof", "students/S001", code=1)
 node.cli("proof", "students/S001", "--at", "final")
 assert node.get("/v1/state/finality/now")["final"] < height
 assert f"Block {height} is not final yet" in node.cli("proof", "students/S001", "--at", height, code=1)
 assert f"Block {height} is not final yet" in node.cli("proof", "--transaction", transaction["id"], code=1)
-node.kill()
-node.start("--alone")
+ivo.start("--vote", link=node.magnet, mine=False)
 
 
 def is_final():
@@ -57,6 +55,7 @@ for arguments, code, message in [
     output = node.cli("proof", *arguments, code=code)
     assert message in output, (arguments, output)
 node.kill()
+ivo.kill()
 
 
 def verify(token, *options, code=0):

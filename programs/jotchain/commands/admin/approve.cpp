@@ -5,6 +5,7 @@
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/confirm_switch.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -17,6 +18,7 @@ namespace {
 struct ApproveOptions {
     CommonOptions common;
     std::string change;
+    bool yes = false;
 };
 
 void approve(const ApproveOptions& options) {
@@ -37,10 +39,11 @@ void approve(const ApproveOptions& options) {
     if (options.change != change.id)
         throw UsageError{"Pass the whole id. To approve this change, run `jotchain approve " +
                          change.id + "`."};
+    if (!options.yes) confirm_switch(warnings);
     const auto signer = open_wallet(common);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
     const auto accepted = submit_transaction(*signer, url, {action});
-    wait_for_block(url, text_of(accepted, "id"), WaitOptions{}.block_seconds);
+    wait_until_saved(url, text_of(accepted, "id"), WaitOptions{}.block_seconds);
     report_change(url, change.id, "Approved.", common.json);
 }
 
@@ -59,6 +62,7 @@ void add_approve(CommandLine& line) {
         .add_text("change", options.change,
                   "id of the change. With only its beginning, the command shows the change.")
         .required();
+    command.add_flag("--yes", options.yes, kConfirmSwitchHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { approve(options); });
 }

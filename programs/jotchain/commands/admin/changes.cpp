@@ -53,7 +53,8 @@ void print_change(const OpenChanges& changes, const Change& change) {
     for (const auto& wallet : change.approvals)
         approved += (approved.empty() ? "" : ", ") + changes.name_of(wallet);
     print(fmt::format("  Proposed by {} on {}. Approved by: {}.", changes.name_of(change.proposer),
-                      format_date(change.proposed.seconds), approved));
+                      format_date(change.proposed.seconds),
+                      approved.empty() ? "nobody" : approved));
     print("  " + changes.describe_approvals(change));
     print("  It expires on " + format_date(change.proposed.seconds + ledger::kChangeSeconds) + '.');
     for (const auto& admin : changes.active_admins(change))

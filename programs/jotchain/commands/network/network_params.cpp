@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include <algorithm>
+#include <iterator>
+
 #include "api/status/change_warnings.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
+#include "client/rule_changes.hpp"
 #include "client/transactions.hpp"
 #include "ledger/limits.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/confirm_switch.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "setup/param_changes.hpp"
@@ -25,6 +30,7 @@ struct NetworkParamsOptions {
     std::int64_t after = ledger::kNoticeBlocks;
     std::optional<std::int64_t> protocol_version;
     std::optional<std::int64_t> private_keep_seconds;
+    bool yes = false;
 };
 
 /// Returns the record `params/now`.  If a change is planned, its record `params/next` is the member
@@ -43,8 +49,8 @@ void show_params(const CommonOptions& common, const Json& record) {
     const auto row = [next](const std::string& name, const Json& value, const Json* planned) {
         std::string line = fmt::format("{:<26} {}", name, base::write_json(value));
         if (planned != nullptr && *planned != value)
-            line += fmt::format(" (from block {} on: {})", number_of(*next, "from"),
-                                base::write_json(*planned));
+            line +=
+                fmt::format(" ({}: {})", describe_plan_start(*next), base::write_json(*planned));
         print(line);
     };
     row("protocol version", member_of(record, "protocol_version"),
@@ -64,11 +70,15 @@ void run_network_params(const NetworkParamsOptions& options) {
     if (changes.members()->empty()) return show_params(common, record);
     const std::vector<Json> actions{Json::object(
         {{"action", "set_params"}, {"after", options.after}, {"changes", std::move(changes)}})};
-    check_warnings(api::warn_of_parameters(actions, 0));
+    auto warnings = api::warn_of_parameters(actions, 0);
+    check_warnings(warnings);
+    std::ranges::move(request_switch_warnings(url, actions), std::back_inserter(warnings));
+    for (const Json& warning : warnings) print_error("warning: " + text_of(warning, "message"));
+    if (!options.yes) confirm_switch(warnings);
     if (const Json* next = record.find("next"); next != nullptr && !common.json)
-        print("Another change is planned from block " + std::to_string(number_of(*next, "from")) +
-              " on. Both will apply from the same block on.");
-    submit_actions(common, actions);
+        print("Another change is planned " + describe_plan_start(*next) +
+              ". Both will apply from the same block on.");
+    submit_actions(common, actions, {.shown_warnings = warnings});
 }
 
 }  // namespace
@@ -89,10 +99,13 @@ void add_network_params(CommandLine& line) {
     command.add_number("--after BLOCKS", options.after,
                        {ledger::kNoticeBlocks, ledger::kNoticeBlocksMax},
                        "number of blocks until the new values apply, from the block with the "
-                       "change, or with its last approval");
-    command.add_number("--protocol-version NUMBER", options.protocol_version, {1, 1'000'000},
-                       "also change the version of the protocol. Nodes that do not support it "
-                       "cannot follow the network from that block on.");
+                       "change, or with its last approval. From protocol version 2 on, they also "
+                       "wait for BLOCKS * interval_seconds + future_seconds_max seconds.");
+    command.add_number(
+        "--protocol-version NUMBER", options.protocol_version, {1, 1'000'000},
+        "change the version of the protocol. The command first says which miners and witnesses run "
+        "an older program. Such nodes stop at the switch until they are upgraded.");
+    command.add_flag("--yes", options.yes, kConfirmSwitchHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { run_network_params(options); });
 }

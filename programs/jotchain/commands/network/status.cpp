@@ -13,6 +13,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "http/http_client.hpp"
+#include "ledger/protocol_version.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -55,6 +56,36 @@ std::string describe_finality(const Json& status) {
         text += fmt::format(", which becomes final with the votes for block {}", next);
     const auto witness = text_of(finality, "witness");
     return witness == "none" ? text : text + "; this node: " + witness;
+}
+
+std::string name_of_leader(const Json& leader) {
+    const auto wallet = text_of(leader, "wallet");
+    if (leader.find("name") == nullptr) return wallet;
+    return fmt::format("{} ({}…)", text_of(leader, "name"), wallet.substr(0, 8));
+}
+
+/// A line for the leader, and one for each leader that has failed.  Version 1 has no leaders.
+std::vector<std::string> describe_leaders(const Json& status) {
+    if (status.find("protocol_version") == nullptr || number_of(status, "protocol_version") < 2)
+        return {};
+    std::vector<std::string> lines{"none; the next block needs the full proof of work"};
+    if (const Json* leader = status.find("leader"))
+        lines.front() =
+            name_of_leader(*leader) + (flag_of(*leader, "late") ? ", which is late" : "");
+    for (const Json& failed : list_of(status, "failed_leaders"))
+        lines.push_back(
+            fmt::format("{} has failed {} in the last hour{}{}", name_of_leader(failed),
+                        count(number_of(failed, "failures"), "time"),
+                        flag_of(failed, "equivocated") ? ", and has signed conflicting blocks" : "",
+                        flag_of(failed, "distrusted") ? "; this node prefers other leaders" : ""));
+    return lines;
+}
+
+std::string describe_program(const Json& peer) {
+    if (peer.find("protocol_version") == nullptr) return "";
+    const auto version = number_of(peer, "protocol_version");
+    if (version >= ledger::highest_protocol_version()) return "";
+    return fmt::format("  older program, up to protocol {}", version);
 }
 
 std::string describe_sync(const Json& status) {
@@ -106,8 +137,9 @@ std::vector<std::string> list_peers(const Json& status) {
             strangers.emplace(text_of(peer, "node"), address);
         else
             members.emplace(text_of(peer, "wallet") + text_of(peer, "node"),
-                            fmt::format("{} ({}…)  {}", text_of(peer, "name"),
-                                        text_of(peer, "wallet").substr(0, 8), address));
+                            fmt::format("{} ({}…)  {}{}", text_of(peer, "name"),
+                                        text_of(peer, "wallet").substr(0, 8), address,
+                                        describe_program(peer)));
     }
     std::vector<std::string> lines;
     for (const auto& [key, line] : members) lines.push_back(line);
@@ -133,6 +165,8 @@ std::string describe_mining(const Json& status) {
                            number_of(status, "difficulty"));
     if (pending && number_of(status, "ready_peers") == 0)
         return "waiting for a peer; to mine without one, start the node with --alone";
+    if (pending && status.find("leader") != nullptr && number_of(status, "clock_error") == 0)
+        return "idle, because the leader adds blocks without a search";
     if (pending) return "paused: the node is catching up, or its clock is wrong";
     return "idle, because no transaction is pending";
 }
@@ -231,6 +265,10 @@ void print_status(const Json& status) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
     print_row("head", describe_head(status));
     print_row("final", describe_finality(status));
+    if (status.find("protocol_version") != nullptr)
+        print_row("protocol", fmt::format("version {}", number_of(status, "protocol_version")));
+    for (const char* name = "leader"; const auto& line : describe_leaders(status))
+        print_row(std::exchange(name, ""), line);
     print_row("sync", describe_sync(status));
     for (const char* name = "history"; const auto& line : describe_history_validation(status))
         print_row(std::exchange(name, ""), line);

@@ -110,7 +110,7 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer, co
 void print_block_of(const CommonOptions& common, const std::string& url, const std::string& lost,
                     const Submission& submitted) {
     const auto& id = submitted.id;
-    const auto found = wait_for_block(url, id, WaitOptions{}.block_seconds);
+    const auto found = wait_until_saved(url, id, WaitOptions{}.block_seconds);
     const auto height = number_of(found, "height");
     if (common.json)
         return print_json(Json::object({{"height", height}, {"id", id}, {"lost", lost}}));

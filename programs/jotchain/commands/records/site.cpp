@@ -81,7 +81,7 @@ void record_publication(const std::string& url, jose::Signer& wallet, std::int64
         {{"action", "record_publication"}, {"block", height}, {"left_out", left_out}});
     try {
         const auto submission = submit_or_propose(wallet, url, {action});
-        wait_for_block(url, submission.id, WaitOptions{}.block_seconds);
+        wait_until_saved(url, submission.id, WaitOptions{}.block_seconds);
     } catch (const RefusedError& why) {
         throw RefusedError{
             std::string{"The site is written, but the ledger does not say so yet. "} + why.what() +

@@ -141,13 +141,15 @@ void submit(const SubmitOptions& options) {
 void add_submit(CommandLine& line) {
     auto& command = line.add(
         {.name = "submit",
-         .summary = "Sign and submit a transaction, and wait until it is in a block.",
+         .summary = "Sign and submit a transaction, and wait until it is saved.",
          .details =
              "Name an action and its fields; `jotchain actions` lists them. You can also write an "
              "action as JSON, such as '{\"action\":\"erase_student\",\"student\":\"S001\"}', or a "
              "list of them, of which all apply or none. Write private values, such as the name "
              "of a student, like all others. The command signs only their digests, and gives the "
-             "values to the node separately.",
+             "values to the node separately. It returns when the transaction is final. If that "
+             "takes more than 2 s, or the network has protocol version 1, it returns when a block "
+             "has the transaction.",
          .example = "jotchain submit add_course course.id=C002 course.name=\"Beginner's Physics\" "
                     "course.department=Physics"});
     auto& options = command.make_options<SubmitOptions>();
@@ -165,7 +167,7 @@ void add_submit(CommandLine& line) {
                      "makes it safe to repeat the command on this machine: the actions apply only "
                      "once for each KEY, such as the number of an invoice");
     command.add_flag("--final", options.wait.final,
-                     "also wait until the block is final, so that no other chain can replace it");
+                     "always wait until the block is final, so that no other chain can replace it");
     command.add_flag("--no-wait", options.wait.no_wait,
                      "return when the node has accepted the transaction");
     command.add_number("--wait SECONDS", options.wait.block_seconds, kSeconds,
