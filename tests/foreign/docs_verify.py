@@ -147,12 +147,13 @@ def evidence(*votes):
     return {"action": "evidence", "votes": votes}
 
 
-def mine(*lines, before=(genesis,), work=256, key=founder, **change):
+def mine(*lines, before=(genesis,), work=256, key=founder, adds=0, **change):
     """Returns the lines `before`, and a block with at most one entry.  Its hash meets the difficulty `work`.
-    If `work` is None, the hash does not even meet the difficulty 2."""
+    If `work` is None, the hash does not even meet the difficulty 2.  It adds `adds` to the `work` of its parent."""
     parent = [line for line in before if "prev_hash" in payload_of(line)][-1]
     payload = {"height": payload_of(parent)["height"] + 1, "prev_hash": sha256(parent), "iat": 1, "difficulty": 256,
-               "work": "0" * 32, "entries": {"count": len(lines), "root": root_of(*lines)}, **change}
+               "work": f"{int(payload_of(parent)['work'], 16) + adds:032x}",
+               "entries": {"count": len(lines), "root": root_of(*lines)}, **change}
     for number in range(100_000):
         text = input_of("block", {**payload, "nonce": f"again{number:07}"}, key)
         work_hash = int(sha256(text), 16)
@@ -190,7 +191,7 @@ admission, new_key = action("register_wallet", wallet()), action("set_key", wall
 by_other, plain = transaction(key=other), transaction()
 all_kinds = mine(vote(key=other), before=with_actions(admission, action("register_function", function())))
 for lines in [
-        mine(), mine(plain), all_kinds,
+        mine(), mine(plain), all_kinds, mine(adds=1, difficulty=2**50),  # a follow-up block
         mine(by_other, before=with_actions(new_key), key=other),
         mine(by_other, before=with_actions(proposal(admission))),
         mine(by_other, before=with_actions(proposal(new_key))),
@@ -223,6 +224,10 @@ for case, (lines, reasons) in {
         "wrong height": (mine(plain, height=2), LINK),
         "fractional height": (mine(plain, height=1.9), FORM),
         "no work": (mine(plain, work=None), WORK),
+        "follow-up block without work": (mine(adds=1, difficulty=2**50, work=None), WORK),
+        "full block with little work": (mine(adds=2, difficulty=2**50), WORK),
+        "follow-up block of another miner": (mine(before=with_actions(admission), key=other, adds=1, difficulty=2**50),
+                                             WORK),
         "difficulty 0": (mine(plain, difficulty=0), ("form", "proof of work")),
         "difficulty below 1": (mine(plain, difficulty=1e-9, work=None), FORM),
         "difficulty 2^64": (mine(plain, difficulty=2**64, work=384), FORM),  # jq rounds it to 2^64 + 384
