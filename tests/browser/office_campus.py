@@ -219,7 +219,7 @@ def save_with_conflicts_and_a_wrong_grade():
     page.see_no("not saved yet")
     page.go("#courses/C001")
     page.see("A 1 C 2 D 1 E 1", ".spread")
-    page.see("All changes are final")
+    page.see("All changes are saved")
     page.see_no("Saved", "tbody")
 
 

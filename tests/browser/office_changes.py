@@ -111,7 +111,7 @@ def check_node_that_stops_answering():
     ivo.wait("the request to fail", "failures > 0")
     node.process.send_signal(signal.SIGCONT)
     ivo.see("Name Zoë Ünal Date of birth 2004-03-01 Department Optics", ".facts")
-    ivo.see("All changes are final")
+    ivo.see("All changes are saved")
     assert count_transactions() == before + 2
 
 
@@ -138,11 +138,11 @@ def check_node_that_is_killed():
     ivo.see("C2 Waiting")
     ivo.check_accessibility()
     third.start(link=node.magnet)
-    ivo.see("C2 Saved")
+    ivo.see("C2 Saved, not final yet")
     witness.start("--vote", link=node.magnet, mine=False)
     wait_for_peers(*nodes)
-    ivo.see("C2 Final")
-    ivo.see("All changes are final")
+    ivo.see_no("not final yet")
+    ivo.see("All changes are saved")
     assert count_transactions() == before + 2 and set(node.records("courses")) == {"C1", "C2"}
 
 

@@ -52,7 +52,7 @@ def check_faults_and_refusals():
     gardener = {"ID": "G1", "Name": "Zoë <img src=x>", "Entry date": "2024-02-29"}
     fill_all(gardener | {"Note": '=1+1;"@x\n-2', "Street": "Elm Row", "Town": "Ostervik"})
     page.click("Sign and send")
-    page.see("Final", "form .note")
+    page.see("Saved", "form .note [data-state=final]")
     assert all("..." in stored("gardeners", "G1")[name][0] for name in ("name", "address"))
     fill_all(gardener)
     page.click("Sign and send")

@@ -44,7 +44,7 @@ def test_480_rows():
         page.see(text)
     page.check_accessibility("import_check")
     page.save(477)
-    page.see("Final", ".note")
+    page.see("Saved", ".note [data-state=final]")
     page.check_accessibility("import_saved")
     results = page.results()
     assert page.clicks <= 6

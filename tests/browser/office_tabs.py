@@ -46,4 +46,4 @@ for page in pages:
     set_visible(page, False)
 Node(IVO.home.name).start("--vote", "--vote-without-history", link=node.magnet, mine=False)
 for page in pages:
-    page.see("All changes are final", ".me")
+    page.see("All changes are saved", ".me")

@@ -6,13 +6,18 @@ import signal
 from browser.devtools import Browser
 from harness import Node, wait_until_idle
 from homes import wait_until_saved
-from browser.office import ANNA, INES, IVO, WEN, Page, Person
+from browser.office import ANNA, INES, IVO, OFFICES, WEN, Page, Person
 
 IVO_LATER, INES_LATER = Person("dave", IVO.name, ""), Person("erin", INES.name, "")
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--name", "Council", "--founder", ANNA.name, "--difficulty", 256, "--interval", 1,
-         *(option for person in (IVO, INES, WEN) for option in person.registration("admin")))
-node.start("--alone", "--api-rate", 0)
+
+
+def start_council(version):
+    """The only other miner never connects."""
+    founder = Node(f"version{version}").with_wallet_of(ANNA)
+    founder.cli("network", "create", "--name", "Council", "--founder", ANNA.name, "--difficulty", 256, "--interval", 1,
+                "--protocol-version", version, *OFFICES[0].registration("miner"),
+                *(option for person in (IVO, INES, WEN) for option in person.registration("admin")))
+    return founder.start("--alone", "--api-rate", 0)
 
 
 def propose(person, **changes):
@@ -31,6 +36,7 @@ def read_warnings(change):
 
 
 # Ivo replaces his key after his approval.  Ines replaces hers before she approves.
+node = start_council(1)
 timeout, interval = propose(WEN, finality_timeout_blocks=100), propose(WEN, interval_seconds=2)
 IVO.submit(node, {"action": "approve_change", "change": timeout})
 replace_key(IVO, IVO_LATER)
@@ -38,7 +44,8 @@ replace_key(INES, INES_LATER)
 INES_LATER.submit(node, {"action": "approve_change", "change": interval})
 protocol = propose(WEN, protocol_version=2)
 expected = {timeout: [("lower_finality_timeout", None), ("replaced_key", IVO.id)], interval: [],
-            protocol: [("unsupported_protocol", None), ("proposer_alone", WEN.id)]}
+            protocol: [("protocol_version", None), ("proposer_alone", WEN.id), ("unseen_programs", None),
+                       ("checkpoint_interval", None)]}
 assert {change: read_warnings(change) for change in expected} == expected
 
 # After a restart, the node finds the same in the blocks on its disk.
@@ -48,16 +55,16 @@ node.kill(signal.SIGTERM)
 node.start("--alone", "--api-rate", 0)
 assert {change: read_warnings(change) for change in expected} == expected
 
-assert "supports only protocol version 1" in node.cli("approve", protocol, code=1)
 listed = {one["id"]: len(one["warnings"]) for one in json.loads(node.cli("changes", "--json"))}
 assert listed == {change: len(warnings) for change, warnings in expected.items()}, listed
 
-page = Page(Browser(), node, f"#approvals/{protocol}")
+browser = Browser()
+page = Page(browser, node, f"#approvals/{protocol}")
 page.sign_in(ANNA)
-page.see("This node does not support that version of the protocol.")
+page.see("This node cannot see which program these run: Faculty of Law.")
+page.see("The interval between checkpoints stays.")
+page.see("This applies 100 blocks after the last approval.")
 page.see("Wen Tanaka can apply this alone from")
-page.see("It cannot be approved on this node.")
-assert "Approve" not in page.text("main button")
 page.check_accessibility("warnings")
 page.click("I have seen it")
 page.see_no("can apply this alone")
@@ -69,3 +76,27 @@ page.see("Approve", "main button")
 output = node.cli("approve", timeout)
 for text in "Warning: This lowers finality_timeout_blocks.", "Warning: The key of Ivo Petrov was replaced after":
     assert output.count(text) == 1, output
+
+# In version 2, the approval of Ivo ends with his key.
+page.go("#guide")
+node.kill()
+node = start_council(2)
+protocol = propose(WEN, protocol_version=3)
+IVO.submit(node, {"action": "approve_change", "change": protocol})
+replace_key(IVO, IVO_LATER)
+assert read_warnings(protocol) == [("unsupported_protocol", None), ("ended_approval", IVO.id)]
+assert "supports only protocol version 2" in node.cli("approve", protocol, code=1)
+change, = json.loads(node.cli("changes", "--json"))
+assert (change["approvals"], change["approved_by"]) == (1, [WEN.id]), change
+
+page = Page(browser, node, f"#approvals/{protocol}")
+page.sign_in(ANNA)
+page.see("This node does not support that version of the protocol.")
+page.see("It cannot be approved on this node.")
+assert "Approve" not in page.text("main button")
+page.see("The approval of Ivo Petrov no longer counts.")
+page.see("Ivo Petrov Not yet", "aside")
+page.see("seconds and at least 100 blocks after the last approval.")
+page.go("#network")
+page.see("Leader Anna Lindqvist")
+page.see("Follow-up block", "[aria-label=Blocks]")

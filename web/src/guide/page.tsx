@@ -19,7 +19,7 @@ const TASKS: Task[] = [
   {name: "certify", icon: "paper", page: "students", needs: "certificates"},
   {name: "request", icon: "student", page: "students", needs: "students"},
 ];
-const STATES = ["waiting", "saved", "alone", "final", "refused"] as const;
+const STATES = ["waiting", "saved", "alone", "refused"] as const;
 
 function Steps({name, icon, page}: Task) {
   const [title, ...steps] = t.guide.tasks[name];
@@ -34,6 +34,10 @@ export const GuidePage = () => <>
   <section class="guide">
     {TASKS.filter(({needs}) => !needs || collections.value.includes(needs))
       .map((task) => <Steps {...task}/>)}
+  </section>
+  <section>
+    <h2>{t.guide.saving}</h2>
+    <Facts rows={[[<Badge state="final"/>, t.guide.saved]]}/>
   </section>
   <section>
     <h2>{t.guide.badges}</h2>

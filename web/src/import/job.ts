@@ -120,7 +120,7 @@ export class Job {
         onProgress: () => this.#showRows(), onPending: (accepted) => this.#showChange(accepted),
       });
       await sender.send();
-      this.phase.value = "saved";
+      this.phase.value = await sender.isFinalAtOnce() ? "final" : "saved";
       sender.waitUntilFinal()
         .then(() => this.phase.value = "final", (error) => this.error.value = error);
     });

@@ -42,8 +42,8 @@ async function useStore<T>(task: (store: IDBObjectStore) => T) {
   });
 }
 
-export const findTransaction = (id: string): Promise<Transaction | undefined> =>
-  client.request(`/v1/transactions/${id}`)
+export const findTransaction = (id: string, query = {}): Promise<Transaction | undefined> =>
+  client.request(`/v1/transactions/${id}`, {query})
     .catch((error) => hasStatus(error, 404) ? undefined : Promise.reject(error));
 
 /** The journal for one wallet, function and name of a file. */

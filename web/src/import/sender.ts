@@ -5,6 +5,7 @@ import {ApiError, RefusedError, UnconfirmedError} from "jotchain";
 import {isTemporary} from "jotchain/errors";
 import {sleep} from "jotchain/time";
 import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
+import {awaitTransaction} from "../state/changes";
 import {network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -93,6 +94,13 @@ export class Sender {
     }
   }
 
+  /** Waits for the last transaction unless finality is late.  Returns whether it is final. */
+  async isFinalAtOnce() {
+    const last = this.#saved.at(-1);
+    return !!last && awaitTransaction(last.accepted.id, "saved")
+      .then(({final, failure}) => final && !failure, () => false);
+  }
+
   /** Corrects the receipts if blocks are replaced.  Throws if rows are no longer saved. */
   async waitUntilFinal() {
     const options = {signal: this.settings.signal, timeoutSeconds: Infinity};
@@ -146,7 +154,7 @@ export class Sender {
   /** Returns the rows that must be sent again. */
   async #waitForBlock(sent: Sent) {
     const {status, failure, height} = await poll(this.settings.signal, async () => {
-      const found = await findTransaction(sent.accepted.id);
+      const found = await findTransaction(sent.accepted.id, {wait: "block", timeout: 2});
       // A node that was killed may have forgotten them.  The same token cannot count twice.
       if (!found) for (const {accepted} of this.#pending) await accepted.resend!();
       return found?.shared || found?.status === "lost" ? found : undefined;

@@ -6,7 +6,8 @@ import {describeError} from "../state/errors";
 import {linkTo} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import {formatDay} from "../texts/format";
+import "../texts/en_pages";
+import {formatDay, formatList} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
 import {mayAdminister, nameMember} from "./common";
@@ -17,9 +18,10 @@ const warningsOf = (change: OpenChange) => change.warnings ?? [];
 export const isForbidden = (change: OpenChange) =>
   warningsOf(change).some((warning) => warning.forbids_approval);
 
-function translate({code, message, wallet = "", from = 0}: ChangeWarning) {
-  const texts = t.members.warnings;
-  return Object.hasOwn(texts, code) ? texts[code](nameMember(wallet), formatDay(from))
+function translate({code, message, wallet = "", wallets = [wallet], from = 0}: ChangeWarning) {
+  const texts = t.changeWarnings;
+  const names = formatList(wallets.map((id) => nameMember(id)), "conjunction");
+  return Object.hasOwn(texts, code) ? texts[code](names, formatDay(from))
     : ["", showInvisible(message)];
 }
 

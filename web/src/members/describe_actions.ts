@@ -121,13 +121,20 @@ function formatParameter(name: string, value?: number) {
     {style: "unit", unit: isDays ? "day" : "second", unitDisplay: "long"});
 }
 
+/** From version 2 on, new rules also wait for a time. */
+function formatNotice(after: number) {
+  const {params, protocol_version: version} = network.value;
+  return version < 2 ? ""
+    : formatParameter("seconds", after * params.interval_seconds + params.future_seconds_max);
+}
+
 const describeParameters = (changes: Record<string, number>, after: number) => ({
   title: t.members.titles.setParams,
   lines: Object.entries(changes).map(([name, value]) => ({
     what: t.members.parameters[name] ?? labelOf(name),
     now: formatParameter(name, network.value.params[name]), after: formatParameter(name, value),
   })),
-  effects: [t.members.effects.setParams(formatNumber(after))],
+  effects: [t.members.effects.setParams(formatNumber(after), formatNotice(after))],
 });
 
 async function describeAction(one: ProtocolAction, changed: Changed): Promise<ActionText> {

@@ -80,7 +80,10 @@ function Entries({entries}: {entries: Entry[]}) {
 const BlockFacts = ({block}: {block: Block}) => <Facts rows={[
   [t.network.miner, <Value value={block.miner}/>],
   [t.network.time, new Date(block.iat * 1000).toISOString().replace(/T(.{8}).*/, " $1 UTC")],
-  [t.network.finality, <Badge state={block.height > finalHeight.value ? "saved" : "final"}/>],
+  [t.network.kind, block.follow_up ? t.network.followUp : t.network.full],
+  [t.network.finality, block.height > finalHeight.value
+    ? <Badge state="saved">{t.network.notFinal}</Badge>
+    : <Badge state="final">{t.network.final}</Badge>],
   [t.network.parent, block.height === 0 ? t.network.none
     : <a href={linkToBlock(block.height - 1)}>
       <code>{`${decode(block.token)?.payload.prev_hash}`}</code>

@@ -7,7 +7,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, formatTime} from "../texts/format";
 import {Button, Loaded} from "../ui/basics";
-import {HeightBadge, Value} from "../ui/values";
+import {Badge, Value} from "../ui/values";
 import type {BlockSummary} from "./documents";
 import {TableSection} from "./table";
 
@@ -46,7 +46,8 @@ function News({blocks}: {blocks: BlockSummary[]}) {
 const toRow = (block: BlockSummary) => ({key: block.id, cells: [
   <>
     <a href={linkToBlock(block.height)}>{t.network.block(block.height)}</a>{" "}
-    <HeightBadge height={block.height}/>
+    {block.follow_up && <span class="pill">{t.network.followUp}</span>}{" "}
+    {block.height > finalHeight.value && <Badge state="saved">{t.network.notFinal}</Badge>}
   </>,
   <bdi class={block.events.length + block.failed ? undefined : "under"}>{summarise(block)}</bdi>,
   <Value value={block.miner}/>, formatTime(block.iat),

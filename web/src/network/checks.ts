@@ -15,7 +15,8 @@ export type Result = {isValid?: boolean; text: string; subject?: string};
 export type Check = () => Promise<Result>;
 
 type Payload = {
-  prev_hash?: string; difficulty?: number; entries?: {root: string; count: number};  // of a block
+  prev_hash?: string; difficulty?: number; work?: string;  // of a block
+  entries?: {root: string; count: number};
   actions?: {action: string; token?: unknown}[];  // of a transaction
   target?: {height: number};  // of a vote
 };
@@ -71,9 +72,28 @@ export async function checkId({token, id}: {token: string; id: string}): Promise
   return {isValid, text: isValid ? t.network.rightId : t.network.wrongId(id), subject};
 }
 
-export async function checkWork({token}: Block): Promise<Result> {
-  const difficulty = decode(token)!.payload.difficulty!;
+const FOLLOW_UP_DIFFICULTY = 256;
+
+/**
+ * A follow-up block adds 1 to the work of its parent, and has the same miner.  The word of the node
+ * is not enough for that.  Returns undefined if the node lacks the parent.
+ */
+async function isFollowUp({header, payload}: Decoded) {
+  const parent: Block | undefined = await client.request(apiPath("blocks", payload.prev_hash!))
+    .catch((error) => hasStatus(error, 404, 409) ? undefined : Promise.reject(error));
+  if (!parent || await hashText(parent.token) !== payload.prev_hash) return undefined;
+  const before = decode(parent.token)!;
+  return before.header.kid === header.kid &&
+    BigInt(`0x${payload.work}`) === BigInt(`0x${before.payload.work}`) + 1n;
+}
+
+export async function checkWork({token, follow_up}: Block): Promise<Result> {
+  const block = decode(token)!;
   const subject = await hashText(signedPart(token));
+  const followsUp = follow_up ? await isFollowUp(block) : false;
+  if (followsUp === undefined) return {text: t.network.noParent, subject};
+  const stated = block.payload.difficulty!;
+  const difficulty = followsUp ? Math.min(stated, FOLLOW_UP_DIFFICULTY) : stated;
   const isValid = BigInt(`0x${subject}`) * BigInt(difficulty) < 1n << 256n;
   return {isValid, text: t.network.work(formatNumber(difficulty), isValid), subject};
 }

@@ -3,7 +3,7 @@
 import type {Receipt} from "jotchain/types";
 
 export type Entry = {id: string; token: string; receipt: Receipt};
-type BlockFacts = {height: number; id: string; iat: number; miner: string};
+type BlockFacts = {height: number; id: string; iat: number; miner: string; follow_up: boolean};
 export type Block = BlockFacts &
   {token: string; state_root: string; nonce: string; entries: Entry[]};
 export type BlockSummary = BlockFacts & {entries: number; failed: number; events: string[]};
@@ -20,7 +20,10 @@ export type PrivateStatus = {
   cleared: number; held_for_others: number; deleted_up_to: number;
   members: {name: string; deleted_up_to?: number}[];
 };
+type Leader = {wallet: string; name?: string};
 export type NodeStatus = {
+  protocol_version: number; leader?: Leader & {late: boolean};
+  failed_leaders: (Leader & {failures: number; equivocated: boolean; distrusted: boolean})[];
   height: number; head: string; head_age: number; state_root: string; pending: number;
   connected_nodes: number; member?: string; mining: boolean; may_mine: boolean; difficulty: number;
   fetching: boolean; started: number; version: string; advice: string[];

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the node reports about itself.
+import type {ComponentChildren as Children} from "preact";
 import {offlineSince} from "../state/events";
 import {network} from "../state/network";
 import {t} from "../texts";
@@ -42,6 +43,20 @@ export function Figures({node}: {node: NodeStatus}) {
   ]}/>;
 }
 
+const describeLeader = ({wallet, name}: {wallet: string; name?: string}, ...facts: unknown[]) =>
+  <><bdi title={wallet}>{name ?? wallet}</bdi>{facts.map((fact) => fact ? ` · ${fact}` : "")}</>;
+
+/** Version 1 has no leaders. */
+function listLeaders({protocol_version, leader, failed_leaders}: NodeStatus): [string, Children][] {
+  const texts = t.network;
+  return protocol_version < 2 ? [] : [
+    [texts.leader, leader ? describeLeader(leader, leader.late && texts.late) : texts.noLeader],
+    ...failed_leaders.map((one): [string, Children] => [texts.failedLeader, describeLeader(one,
+      texts.failures(one.failures), one.equivocated && texts.equivocated,
+      one.distrusted && texts.distrusted)]),
+  ];
+}
+
 export const ThisNode = ({node}: {node: NodeStatus}) => <section>
   <h2>{t.network.thisNode}</h2>
   <Facts rows={[
@@ -50,6 +65,8 @@ export const ThisNode = ({node}: {node: NodeStatus}) => <section>
     [t.network.stateRoot, <code>{node.state_root}</code>],
     [t.network.started, formatTime(node.started)],
     [t.network.version, node.version],
+    [t.network.protocol, String(node.protocol_version)],
+    ...listLeaders(node),
   ]}/>
 </section>;
 

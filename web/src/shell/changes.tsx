@@ -48,7 +48,8 @@ export function Toast() {
   const state = change?.state.value;
   const [isShown, setShown] = useState(false);
   useEffect(() => {
-    if (state !== "final") setShown(true);  // Finality is no reason to interrupt other work.
+    // Late finality is no reason to interrupt other work.
+    if (state !== "final" || change!.isFinalAtOnce) setShown(true);
     if (state === "waiting") return;
     const timer = setTimeout(setShown, state === "refused" ? 20_000 : 5_000, false);
     return () => clearTimeout(timer);

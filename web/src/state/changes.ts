@@ -6,6 +6,7 @@
 import {computed, effect, signal} from "@preact/signals";
 import {ApiError, NetworkError, SignedOutError, UnconfirmedError} from "jotchain/errors";
 import {hasStatus, isTemporary} from "jotchain/errors";
+import {TaskQueue} from "jotchain/time";
 import type {Accepted, Action, LedgerFunction, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
 import {t} from "../texts";
@@ -15,6 +16,7 @@ import {keepRunning, markOffline, notify, offlineSince} from "./events";
 import {functions} from "./network";
 import {client, walletId} from "./session";
 
+/** A clerk reads "Saved" for `final`, and "Saved, not final yet" for `saved`. */
 export type ChangeState = "waiting" | "saved" | "alone" | "final" | "refused";
 export type Description = {
   /** What was done, for "Your changes". */
@@ -32,6 +34,15 @@ const SLOW_MS = 120_000;
 const RETRY_MS = 3000;
 const PROBE_INTERVAL_MS = 2000;
 const PROBE_TIMEOUT_SECONDS = 8;
+
+const waits = new TaskQueue();
+
+/**
+ * Returns the transaction when it has reached the goal, or after 2 s.  A tab has one such request
+ * at a time, because a browser has few connections.
+ */
+export const awaitTransaction = (id: string, wait: "block" | "saved"): Promise<Transaction> =>
+  waits.run(() => client.transport.request(`/v1/transactions/${id}`, {query: {wait, timeout: 2}}));
 
 /** Waits until a condition of signals is true. */
 export async function waitUntil(condition: () => unknown) {
@@ -73,6 +84,8 @@ export class Change {
   readonly accepted = signal<Accepted | undefined>(undefined);
   readonly warnings = signal<Warning[]>([]);
   transaction?: Transaction;
+  /** The user has seen no state between "waiting" and "final". */
+  isFinalAtOnce = true;
   /** Why the node has not accepted it. */
   error?: unknown;
 
@@ -110,10 +123,13 @@ export class Change {
   }
 
   /** Reads the state from the node.  If the node has lost the transaction, it gets it again. */
-  async #refresh({id, resend}: Accepted) {
+  async #refresh({id, resend}: Accepted, isShown = true) {
     try {
       const query = {height: this.transaction?.height};
-      this.#update(await client.transport.request(`/v1/transactions/${id}`, {query}));
+      // The first state that the user sees is final, unless finality is late.
+      const found = await (isShown && !this.transaction ? awaitTransaction(id, "saved")
+        : client.transport.request(`/v1/transactions/${id}`, {query}));
+      if (isShown) this.#update(found);
     } catch (error) {
       // An old block may have the transaction, so a refusal of its token would prove nothing.
       if (error instanceof ApiError && error.code === "not_indexed")
@@ -131,7 +147,7 @@ export class Change {
   async #restoreEarlier() {
     for (const other of [...changes.value].reverse()) {
       const accepted = other.accepted.value;
-      if (accepted && other.state.value === "waiting") await other.#refresh(accepted);
+      if (accepted && other.state.value === "waiting") await other.#refresh(accepted, false);
     }
   }
 
@@ -160,6 +176,7 @@ export class Change {
       : transaction.private === "only_here" ? "alone" : final ? "final" : "saved";
     if (state !== this.state.value && !this.accepted.value?.proposed)
       this.note.value = state === "waiting" ? t.changes.again : "";
+    if (shared && state !== "final") this.isFinalAtOnce = false;
     this.state.value = state;
   }
 

@@ -2,6 +2,7 @@
 // One stream of events tells the whole application what to read again.
 import {signal} from "@preact/signals";
 import {watchEvents} from "jotchain/events";
+import {sleep} from "jotchain/time";
 import {client} from "./session";
 
 /** The name of a collection, or one of the topics that begin with a colon. */
@@ -10,6 +11,9 @@ export type Topic = ":block" | ":final" | ":attention" | ":transaction" | (strin
 /** The time since which the node does not answer, in seconds. */
 export const offlineSince = signal<number | undefined>(undefined);
 export const markOffline = () => void (offlineSince.value ??= Date.now() / 1000);
+
+/** A leader can add many blocks in a second. */
+const RUN_SECONDS_MIN = 0.3;
 
 const subscribers = new Set<{topics: Topic[]; run: () => void}>();
 
@@ -29,7 +33,10 @@ export function keepRunning(topics: Topic[], task: () => Promise<unknown>) {
   const subscriber = {topics, async run() {
     isDue = true;
     if (isRunning) return;
-    for (isRunning = true; isDue && subscribers.has(subscriber); await task()) isDue = false;
+    for (isRunning = true; isDue && subscribers.has(subscriber);) {
+      isDue = false;
+      await Promise.all([task(), sleep(RUN_SECONDS_MIN)]);
+    }
     isRunning = false;
   }};
   subscribers.add(subscriber);

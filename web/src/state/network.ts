@@ -9,11 +9,11 @@ import {client, walletId} from "./session";
 export type Member = {id: string; name: string; roles: string[]; revoked?: number};
 type Network = {
   id: string; name: string; magnet: string; params: Record<string, number>;
-  contract_notices: string[];
+  contract_notices: string[]; protocol_version: number;
 };
 type Status = {
   advice: string[]; connected_nodes: number;
-  head: string; height: number; finality: {final: {height: number}};
+  head: string; height: number; finality: {final: {height: number}}; leader?: object;
   private?: {
     is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;
     cleared: number;

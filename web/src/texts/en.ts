@@ -66,15 +66,15 @@ const texts = {
 
   states: {
     waiting: "Waiting",
-    saved: "Saved",
+    saved: "Saved, not final yet",
     alone: "Saved, no second copy yet",
-    final: "Final",
+    final: "Saved",
     refused: "Refused",
   },
 
   changes: {
     title: "Your changes",
-    allFinal: "All changes are final",
+    allFinal: "All changes are saved",
     none: "You have not changed anything yet",
     kept: "Kept in this tab. It is sent as soon as the node answers.",
     again: "The network is processing this again. You do not need to do anything.",
@@ -563,22 +563,6 @@ const texts = {
     notHere: "It cannot be approved on this node.",
     acknowledge: "I have seen it",
     acknowledged: "Saw the open changes",
-    /** A title and a text for each code of the node. */
-    warnings: {
-      lower_finality_timeout: () => ["Approve this only if a witness is permanently lost.",
-        "If it still runs in a part of the network that is cut off, both parts can make " +
-        "different blocks final. Proofs of later records will also need a new pin."],
-      protocol_version: () => ["This changes the version of the protocol.",
-        "Nodes that do not support it then accept no more blocks."],
-      unsupported_protocol: () => ["This node does not support that version of the protocol.",
-        "It would stop. First install a newer version of jotchain on its machine."],
-      replaced_key: (name) => [`The key of ${name} was replaced after it approved this.`,
-        "That approval still counts, although a thief may have signed it. Ask before you approve."],
-      possibly_replaced_key: (name) => [`An old key of ${name} may have approved this.`,
-        "This node cannot tell yet. A thief may have had that key, so ask before you approve."],
-      proposer_alone: (name, day) => [`${name} can apply this alone from ${day} on.`,
-        "Another admin prevents that by saving anything before."],
-    } as Record<string, (name: string, day: string) => string[]>,
     content: "What it changes",
     what: "What",
     now: "Now",
@@ -617,9 +601,9 @@ const texts = {
         "working. Compare the code with the member yourself.",
       registerFunction: "The program can change and delete every record in these collections.",
       retireFunction: "Nobody can use it any more. Its records stay.",
-      setParams: (blocks: string) =>
-        `This applies ${blocks} blocks after the last approval. Rules that are already planned ` +
-        `move to the same block.`,
+      setParams: (blocks: string, time: string) =>
+        `This applies ${time && `${time} and at least `}${blocks} blocks after the last ` +
+        `approval. Rules that are already planned move to the same block.`,
     },
     roleEffects: {
       admin: "An admin lets members in, and counts in every approval.",
@@ -647,7 +631,7 @@ const texts = {
       future_seconds_max: "A block may be ahead of the clock by",
       gap_max: "Longest gap that lowers the difficulty",
       half_life_seconds: "Half-life of the difficulty",
-      interval_seconds: "Time between blocks",
+      interval_seconds: "Time to mine a full block",
       key_bits_max: "Maximum key size in bits",
       miner_spacing: "A miner may write one block in",
       private_keep_seconds: "A replaced private value is deleted after",

@@ -3,7 +3,7 @@
 import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {type ChangeState, findChange} from "../state/changes";
-import {admins, finalHeight, hasRole, mayRead, me, members} from "../state/network";
+import {admins, finalHeight, hasRole, mayRead, me, members, status} from "../state/network";
 import {useQuery} from "../state/query";
 import {missingValues} from "../state/records";
 import {client} from "../state/session";
@@ -14,9 +14,9 @@ import {Button, Note} from "./basics";
 export const Badge = ({state, children}: {state: ChangeState; children?: Children}) =>
   <span class="state" data-state={state}><i aria-hidden="true"/>{children ?? t.states[state]}</span>;
 
-/** What is final has no badge. */
-export const HeightBadge = ({height = 0}: {height?: number}) =>
-  height > finalHeight.value ? <Badge state="saved"/> : null;
+/** What is final has no badge.  With a leader, the badge appears only when finality is late. */
+export const HeightBadge = ({height = 0}: {height?: number}) => height > finalHeight.value
+  ? <span class={status.value.leader && "if-late"}><Badge state="saved"/></span> : null;
 
 /** `height` is that of the record's last change. */
 export function RecordBadge(props: {collection: string; id: string; height?: number}) {
