@@ -27,6 +27,13 @@ std::string record_event(const BlockEvents::Event& event, base::Height height) {
 
 }  // namespace
 
+std::int64_t replay_blocks_max(const ledger::Rules& rules) {
+    constexpr std::int64_t kCeiling = 200'000;
+    if (!chain::has_follow_ups(rules)) return kReplayBlocksMax;
+    const auto seconds = kReplayBlocksMax * rules.params.interval_seconds;
+    return std::min(seconds * chain::kBlocksPerSecondMax, kCeiling);
+}
+
 EventCursor::EventCursor(EventRequest request, const engine::View& view, std::uint64_t attention)
     : request_{std::move(request)} {
     if (request_.last_event_id.empty()) {
@@ -87,8 +94,9 @@ std::optional<base::Height> EventCursor::find_fork(const engine::View& view) con
 bool EventCursor::needs_reset(const engine::View& view, base::Height fork) const {
     // This happens if the operator has pinned a block of another branch.
     const bool reverts_final = fork < final_ || (fork == final_ && final_entries_ > 0);
-    return reverts_final || view.tip->height().value - fork.value > kReplayBlocksMax ||
-           view.final->height().value - final_.value > kReplayBlocksMax;
+    const auto blocks_max = replay_blocks_max(view.tip->rules);
+    return reverts_final || view.tip->height().value - fork.value > blocks_max ||
+           view.final->height().value - final_.value > blocks_max;
 }
 
 std::optional<std::string> EventCursor::read(EventIndex& index) {

@@ -17,8 +17,12 @@
 
 namespace api {
 
-/// A listener that is more blocks behind gets `reset`.
+/// In protocol version 1, a listener that is more blocks behind gets `reset`.
 inline constexpr std::int64_t kReplayBlocksMax = 1'000;
+/// Returns that limit for any version.  In version 2, it is what the fastest leader can add in the
+/// time of kReplayBlocksMax full blocks.  A longer replay does not load the node more, because all
+/// listeners share one budget of time.
+std::int64_t replay_blocks_max(const ledger::Rules& rules);
 /// `EventCursor::read` begins no further event after this number of bytes.
 inline constexpr std::size_t kEventBatchBytes = 16 << 10;
 
