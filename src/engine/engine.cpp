@@ -105,6 +105,7 @@ void Engine::dispatch(Event event) {
         [this](VoteSigned& vote) { updates_.on(vote); },
         [this](BlockRestored& restored) { updates_.on(std::move(restored)); },
         [this](BlockSaved& saved) {
+            private_values_.read_new_blocks();
             updates_.on(saved);
             file_transfers_.on(saved);
         },

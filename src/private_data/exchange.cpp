@@ -276,6 +276,10 @@ void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situati
 
 // Pulling missing values.
 
+void Exchange::read_new_blocks(const Situation& situation) {
+    if (started_) missing_.update(situation.tip, own_wallet(situation).get(), values_);
+}
+
 void Exchange::request_missing(const Situation& situation) {
     missing_.update(situation.tip, own_wallet(situation).get(), values_);
     while (const auto* first = missing_.first_due(situation.now)) {
@@ -371,11 +375,16 @@ void Exchange::on(PeerId from, const wire::PrivateStatus& message, const Situati
 void Exchange::update_peers(const Situation& situation) {
     std::erase_if(peers_,
                   [&](const auto& peer) { return !situation.members.contains(peer.first); });
+    if (std::exchange(readers_revision_, readers_.revision()) != readers_.revision())
+        readers_height_ = situation.tip->height();
     bool has_new_member = false;
     for (const auto& [id, member] : situation.members) {
         auto& peer = peers_[id];
+        // Such a member knows all wallets that have signed our tokens.  While a leader adds blocks
+        // quickly, a distant member never has the same tip.
+        const bool knows_wallets = member.has_our_tip || member.height > readers_height_;
         // A peer ignores our requests while it does not know our wallet.
-        const bool is_new = member.has_our_tip && !peer.sent_height;
+        const bool is_new = knows_wallets && !peer.sent_height;
         const bool is_idle = peer.open_puts + peer.open_gets == 0 && peer.askers.empty();
         if (is_new || is_idle ||
             situation.now.seconds > peer.last_answer.seconds + kAnswerSeconds) {
@@ -385,8 +394,7 @@ void Exchange::update_peers(const Situation& situation) {
         }
         std::erase_if(peer.deposited,
                       [&](const auto& value) { return !values_.due().contains(value.first); });
-        // A member with the same tip knows all wallets that have signed our tokens.
-        if (!member.has_our_tip) continue;
+        if (!knows_wallets) continue;
         has_new_member = has_new_member || is_new;
         wire::PrivateStatus status{values_.deleted_up_to(), readers_.take_newer(peer.sent_readers)};
         if (std::exchange(peer.sent_height, status.deleted) != status.deleted ||

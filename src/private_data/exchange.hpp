@@ -67,6 +67,9 @@ class Exchange {
                    const Situation& situation);
     /// Call this every second.
     Output tick(const Situation& situation);
+    /// Call this before blocks leave the memory.  A block can be final and saved between two ticks,
+    /// and the next one would then have to look at all private values.
+    void read_new_blocks(const Situation& situation);
 
     [[nodiscard]] std::shared_ptr<const Snapshot> snapshot() const { return snapshot_; }
 
@@ -131,6 +134,8 @@ class Exchange {
     Values values_;
     Deposits deposits_;
     Readers readers_;
+    std::optional<std::uint64_t> readers_revision_;  // at the last tick
+    base::Height readers_height_;                    // of the tip when this revision was new
     MissingValues missing_;
 
     std::map<wire::PeerId, Peer> peers_;

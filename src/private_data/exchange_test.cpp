@@ -103,7 +103,8 @@ struct PrivateData : testing::Test {
         for (const auto* peer : node.peers)
             result.members[peer->id] = {
                 net.cache.wallets.find_by_key(tip->state, net.key(peer->wallet).id()),
-                peer->old_tip == node.old_tip};
+                peer->old_tip == node.old_tip,
+                (peer->old_tip ? peer->old_tip : net.chain->tip())->height()};
         return result;
     }
     void apply_output(Node& node, const Output& output) {
@@ -115,6 +116,8 @@ struct PrivateData : testing::Test {
         for (const auto& [to, message] : output.messages) {
             auto& peer = *nodes.at(to.value);
             const auto bytes = wire::encode(message);
+            if (const auto* what = std::get_if<wire::PrivateMessage>(&message))
+                requests += std::holds_alternative<wire::GetPrivate>(*what) ? 1 : 0;
             if (bytes.contains(name.text)) have_seen.insert(peer.wallet);
             const auto decoded = wire::decode(bytes).value();
             if (const auto* what = std::get_if<wire::PrivateMessage>(&decoded);
@@ -137,6 +140,7 @@ struct PrivateData : testing::Test {
     Node bob{"bob", {2}};
     const std::vector<Node*> nodes{&founder, &alice, &bob};
     std::optional<bool> is_saved;
+    int requests = 0;                 // for missing values
     std::set<std::string> have_seen;  // the plain disclosure, in a message
 };
 
@@ -418,6 +422,37 @@ TEST_F(PrivateData, a_reorganisation_ends_the_search_for_a_value) {
     alice.old_tip = before;
     run(5);
     EXPECT_EQ(alice->missing, 0);
+}
+
+TEST_F(PrivateData, members_that_never_have_the_same_tip_exchange_their_keys) {
+    bob.old_tip = net.chain->tip();
+    ASSERT_TRUE(net.mine({}).has_value());
+    connect(founder, bob);
+    EXPECT_FALSE(bob->deleted_by_members.contains({net.key("founder").id().hash}));
+    for (int second = 0; second < 3; ++second) {
+        bob.old_tip = net.chain->tip();
+        ASSERT_TRUE(net.mine({}).has_value());
+        run(1);
+    }
+    EXPECT_TRUE(bob->deleted_by_members.contains({net.key("founder").id().hash}));
+    EXPECT_TRUE(founder->deleted_by_members.contains({net.key("bob").id().hash}));
+}
+
+TEST_F(PrivateData, blocks_that_are_saved_between_two_ticks_do_not_restart_the_search) {
+    submit(founder);
+    connect(alice, bob);
+    run(600);  // the pauses between the requests are long now
+    requests = 0;
+    for (int second = 0; second < 10; ++second) {
+        for (int i = 0; i < 3; ++i) ASSERT_TRUE(net.mine({}).has_value());
+        final = net.chain->tip();
+        alice.old_tip = nullptr;
+        alice.exchange->read_new_blocks(situation(alice));
+        alice.old_tip = chain::copy_block(*final, nullptr, final->state);
+        run(1);
+    }
+    EXPECT_EQ(alice->missing, 1);
+    EXPECT_LE(requests, 1);
 }
 
 TEST_F(PrivateData, a_submission_needs_exactly_the_disclosures_of_its_new_digests) {

@@ -46,6 +46,8 @@ class Readers {
     }
     /// Unlike `has_other_than`, ignores the tokens that this node has signed with an earlier key.
     [[nodiscard]] bool has_other_node_than(const wire::ReaderId& id) const;
+    /// Rises with each new token.
+    [[nodiscard]] std::uint64_t revision() const { return revision_; }
     /// Returns the tokens for one message that were added after `revision`, and advances it.
     std::vector<std::string> take_newer(std::uint64_t& revision) const;
 

@@ -26,6 +26,7 @@ struct Situation {
     struct Member {
         std::shared_ptr<const ledger::Wallet> wallet;
         bool has_our_tip = false;
+        base::Height height = {};  // of the last block that it has announced
     };
     std::map<wire::PeerId, Member> members;  // connected peers that have proved a wallet
     /// Returns the values that a pending transaction writes, or null if it is not pending.

@@ -46,6 +46,10 @@ void PrivateValues::tick() {
     if (exchange_ && !is_partial) add_effects(exchange_->tick(situation()));
 }
 
+void PrivateValues::read_new_blocks() {
+    if (exchange_) exchange_->read_new_blocks(situation());
+}
+
 std::vector<base::WalletId> PrivateValues::known_members() const {
     const auto snapshot = exchange_ ? exchange_->snapshot() : nullptr;
     if (snapshot == nullptr) return {};
@@ -69,9 +73,10 @@ private_data::Situation PrivateValues::situation() const {
         // If `disconnect` has kept a peer with a forged token, the key is not that of the wallet.
         auto wallet =
             cache_.wallets.find_by_key(result.tip->state, connections_.wallets().key_of(peer));
+        const auto& hello = *connections_.peers().hello(peer);
         if (wallet && wallet->id == connections_.wallets().wallet_of(peer))
-            result.members[peer] = {std::move(wallet),
-                                    connections_.peers().hello(peer)->head == result.tip->id()};
+            result.members[peer] = {std::move(wallet), hello.head == result.tip->id(),
+                                    hello.height};
     }
     return result;
 }

@@ -39,6 +39,8 @@ class PrivateValues : public Handler {
     void receive(wire::PeerId from, const wire::PrivateMessage& message);
     void set_reader_token(std::string token);
     void tick();
+    /// Call this before saved blocks leave the memory.
+    void read_new_blocks();
     /// Returns the wallets of which this node knows that they have run a node.
     [[nodiscard]] std::vector<base::WalletId> known_members() const;
     void describe(View& view) const;
