@@ -19,7 +19,10 @@ namespace {
 
 constexpr std::size_t kAccessFileBytesMax = 8 << 20;
 /// A token ends if it was not used for more blocks, because other logins wait while they are read.
-constexpr std::int64_t kUncheckedBlocksMax = 10'000;
+/// A leader cannot add so many in the lifetime of a token, even if it also uses the times of the
+/// ten idle minutes before, and dates its blocks as far ahead as any network allows.
+constexpr std::int64_t kUncheckedBlocksMax =
+    chain::kBlocksPerSecondMax * (ledger::kLoginSecondsMax + 600 + 300);
 
 /// Returns an empty text if the file cannot be read.
 std::string read_access_file(const std::string& path) {

@@ -17,11 +17,18 @@ namespace {
 
 constexpr const char* kOldSegmentsFolder = "snapshot/incoming";
 constexpr int kHistoryRetryTicks = 5;
-/// The loop itself validates this many blocks at the end.  Otherwise the thread might never catch
-/// up with a chain that grows.
+/// The loop itself validates this many blocks at the end, or the blocks of this time.  Otherwise
+/// the thread might never catch up with a chain that grows.  The blocks of one second share the
+/// limits of one block, so both are about the same work.
 constexpr std::int64_t kHandoverBlocks = 8;
+constexpr std::int64_t kHandoverSeconds = 8;
 /// A job holds a block of the provisional store, which keeps deleted files alive.
 constexpr std::int64_t kOwnBlocksPerJob = 256;
+
+bool is_near_handover(const chain::BlockSummary& validated, const chain::BlockSummary& final) {
+    return final.height().value - validated.height().value <= kHandoverBlocks ||
+           final.header().iat.seconds - validated.header().iat.seconds <= kHandoverSeconds;
+}
 
 /// Skips the blocks that were validated before.
 std::optional<chain::Block> read_old_block(BlockFile& file, base::Height height) {
@@ -137,7 +144,7 @@ bool HistoryValidation::advance(const chain::Chain& chain) {
         worker_.start([](base::Height) { return std::nullopt; });
     else if (validated.next() < snapshot_)
         get_old_blocks();
-    else if (validated.value + kHandoverBlocks < chain.final()->height().value)
+    else if (!is_near_handover(*report_.last, *chain.final()))
         worker_.start(own_final_blocks(chain.final()));
     // After a restart, the provisional store can be the one that is behind.
     else if (validated < chain.final()->height() || chain.tip()->contains(*report_.last))

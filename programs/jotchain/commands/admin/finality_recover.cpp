@@ -10,6 +10,8 @@
 #include <algorithm>
 
 #include "api/status/change_warnings.hpp"
+#include "api/status/time_text.hpp"
+#include "chain/follow_up.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/members.hpp"
@@ -75,6 +77,7 @@ struct Situation {
     bool is_stalled = false;
     std::int64_t timeout = 0;        // that is in force, or planned
     std::int64_t short_timeout = 0;  // the lowest that the protocol allows
+    std::string notice = {};         // after which a new value applies
 };
 
 Situation read_situation(const std::string& url) {
@@ -89,8 +92,19 @@ Situation read_situation(const std::string& url) {
                         false,
                         timeout_in(planned ? *planned : now),
                         0};
-    const auto interval = number_of(member_of(now, "params"), "checkpoint_interval");
-    situation.is_stalled = situation.height - situation.final > kCheckpointsMax * interval;
+    const Json& params = member_of(now, "params");
+    const auto interval = number_of(params, "checkpoint_interval");
+    const ledger::Rules known{number_of(now, "protocol_version"),
+                              {.checkpoint_interval = interval}};
+    auto unfinal_max = kCheckpointsMax * interval;
+    situation.notice = fmt::format("{} blocks", ledger::kNoticeBlocks);
+    if (chain::has_follow_ups(known)) {
+        unfinal_max = chain::follow_up_window(known.params);  // a leader can add these at once
+        const auto seconds = (ledger::kNoticeBlocks * number_of(params, "interval_seconds")) +
+                             number_of(params, "future_seconds_max");
+        situation.notice += ", but not within " + api::duration_text(seconds);
+    }
+    situation.is_stalled = situation.height - situation.final > unfinal_max;
     situation.short_timeout = std::max<std::int64_t>(100, 10 * interval);
     return situation;
 }
@@ -141,9 +155,9 @@ void recover(const FinalityRecoverOptions& options) {
             now.short_timeout, now.final, kTimeoutParam)};
     print_error(std::string{"warning: "} + api::kRecoveryWarning);
     if (!submit_actions(common, std::move(actions)) || common.json) return;
-    print(fmt::format("The new value of {} applies in {} blocks. Blocks become final soon after. "
+    print(fmt::format("The new value of {} applies in {}. Blocks become final soon after. "
                       "Then run this command again, to restore the old value.",
-                      kTimeoutParam, ledger::kNoticeBlocks));
+                      kTimeoutParam, now.notice));
 }
 
 }  // namespace
