@@ -11,6 +11,8 @@ namespace {
 
 /// Between two attempts to connect, and two looks at an idle database.
 constexpr std::chrono::seconds kIdleTime{1};
+/// A leader can make 16 blocks final per second, and each commit replaces the same records.
+constexpr std::chrono::seconds kCommitInterval{1};
 
 /// A change of this can give the writer work.  Its peers tell it whether it has caught up.
 std::pair<base::BlockId, bool> work_of(const engine::View& view) {
@@ -64,12 +66,17 @@ void Replicator::run_session(const std::stop_token& stop) {
         auto view = view_;
         lock.unlock();
         const auto work = work_of(*view);
+        const auto began = std::chrono::steady_clock::now();
+        const auto before = session.height();
         const bool has_more = session.step(*view);
+        const bool gathers = chain::has_follow_ups(view->final->rules) && session.height() > before;
         view.reset();  // An old view would keep deleted files on the disk.
         if (!std::exchange(problem_, {}).empty())
             log_({"replication_resumed", "The replication works again."});
         lock.lock();
         progress_ = {session.height(), false};
+        if (!has_more && gathers)
+            changed_.wait_until(lock, stop, began + kCommitInterval, [] { return false; });
         if (!has_more)
             changed_.wait_for(lock, stop, kIdleTime, [&] { return work_of(*view_) != work; });
         lock.unlock();
