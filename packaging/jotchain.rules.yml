@@ -21,9 +21,11 @@ groups:
 
       - alert: JotchainFinalityStalled
         # The newest checkpoint often lacks votes for a moment, so this rule does not use them.
+        # Protocol version 2 allows more blocks, and nodes of older releases lack the last metric.
         expr: >-
           jotchain_block_height - jotchain_final_height > 3 * jotchain_checkpoint_interval_blocks
           and changes(jotchain_final_height[5m]) == 0
+          unless jotchain_finality_late == 0
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -37,6 +39,14 @@ groups:
         annotations:
           summary: "Transactions at {{ $labels.instance }} have waited {{ $value | humanizeDuration }} for a block."
           description: "No miner works, or none is connected. Run `jotchain status` on this node and on the miners."
+
+      - alert: JotchainLeaderFails
+        expr: jotchain_distrusted_leaders > 0 or jotchain_leader_late == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} sees a leader that is late or keeps failing."
+          description: "`jotchain status` or the log names the miner. Check its node, or let an admin take its role."
 
       - alert: JotchainDiskLow
         expr: jotchain_disk_low == 1
@@ -64,7 +74,10 @@ groups:
 
       - alert: JotchainBehind
         # A stranger can announce any height, so the rule applies only while members are connected.
-        expr: jotchain_best_peer_height - jotchain_block_height > 10 and jotchain_member_peers > 0
+        # A leader can add more than 10 blocks per second, so the last block must be old too.
+        expr: >-
+          jotchain_best_peer_height - jotchain_block_height > 10 and jotchain_member_peers > 0
+          and jotchain_time_seconds - jotchain_block_timestamp_seconds > 10
         for: 15m
         labels: {severity: warning}
         annotations:

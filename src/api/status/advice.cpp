@@ -2,10 +2,13 @@
 #include "api/status/advice.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ranges>
 #include <utility>
 
+#include "api/status/health.hpp"
 #include "api/status/history_status.hpp"
+#include "api/status/leader_advice.hpp"
 #include "api/status/mining_advice.hpp"
 #include "api/status/protocol_advice.hpp"
 #include "api/status/recovery_advice.hpp"
@@ -26,6 +29,7 @@ namespace {
 
 constexpr std::int64_t kRecentSeconds = 120;  // since the last refusal
 constexpr std::int64_t kConnectSeconds = 5;   // after the start
+constexpr std::int64_t kSilentBlocksMin = 8;  // without a vote of a witness, in protocol version 2
 
 bool was_refused_lately(const engine::View& view, Fault fault) {
     return view.last_refusal && view.last_refusal->why.fault == fault &&
@@ -107,7 +111,7 @@ std::string sync_advice(const engine::View& view, const NodeInfo& info) {
         return {};
     const auto height = view.tip->height();
     const auto best = std::max(view.best_peer_height, height);
-    if (!view.is_downloading && best == height) return {};
+    if (!view.is_downloading && !is_block_overdue(view, best)) return {};
     std::string text =
         "This node is catching up: it has block " + std::to_string(height.value) + " of " +
         std::to_string(best.value) +
@@ -131,18 +135,25 @@ std::vector<SilentVoter> silent_voters(const engine::View& view) {
     const auto& tip = *view.tip;
     const auto interval = tip.params().checkpoint_interval;
     const auto newest = view.checkpoint->height().value / interval;
-    const auto has_voted = [&](const base::KeyId& key, std::int64_t checkpoint) {
-        return std::ranges::binary_search(ledger::read_votes(tip.state, {checkpoint * interval}),
-                                          key);
+    // A vote for the newest checkpoint may not be in a block yet.  A leader does not wait for more
+    // than two thirds, so a slow witness misses several checkpoints although it works.
+    const auto span = std::max<std::int64_t>(
+        2, chain::has_follow_ups(tip.rules) ? kSilentBlocksMin / interval : 0);
+    std::map<std::int64_t, std::vector<base::KeyId>> votes;  // by checkpoint
+    const auto has_voted_from = [&](const base::KeyId& key, std::int64_t first) {
+        return std::ranges::any_of(std::views::iota(first, first + span), [&](auto checkpoint) {
+            const auto [known, is_new] = votes.try_emplace(checkpoint);
+            if (is_new) known->second = ledger::read_votes(tip.state, {checkpoint * interval});
+            return std::ranges::binary_search(known->second, key);
+        });
     };
     std::vector<SilentVoter> silent;
     for (const auto& key : chain::voters_of(*view.checkpoint)) {
-        // A vote for the newest checkpoint may not be in a block yet.
-        if (has_voted(key, newest) || has_voted(key, newest - 1)) continue;
+        if (has_voted_from(key, newest - span + 1)) continue;
         // The chain can have very many checkpoints since the last final one.
         const std::ranges::iota_view checkpoints{tip.finality.final.value / interval + 1, newest};
         const auto since = std::ranges::partition_point(
-            checkpoints, [&](std::int64_t checkpoint) { return has_voted(key, checkpoint); });
+            checkpoints, [&](std::int64_t checkpoint) { return has_voted_from(key, checkpoint); });
         silent.push_back({key, {*since * interval}});
     }
     return silent;
@@ -301,7 +312,11 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
             "the two votes from `finality.evidence` in the output of `jotchain status --json`, and "
             "run `jotchain submit` with {\"action\":\"evidence\",\"votes\":[VOTE,VOTE]}. "
             "If you have resolved two final chains with a pin, restart this node instead.");
-    add(pending_advice(view, info));
+    const auto pending = pending_advice(view, info);
+    add(pending);
+    // A node that lacks peers or blocks cannot tell what the leader does.
+    if (pending.empty() && sync.empty() && view.ready_peers > 0) add(late_leader_advice(view));
+    for (auto& text : failed_leader_advice(view)) add(std::move(text));
     add(copies_advice(view));
     return sentences;
 }

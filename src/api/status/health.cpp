@@ -15,6 +15,7 @@ namespace {
 
 /// A peer always has a new block a moment earlier, so a small distance does not count.
 constexpr std::int64_t kReadyLagBlocksMax = 4;
+constexpr std::int64_t kUnderwaySecondsMax = 4;
 
 Response check_passes(const std::string& reason) {
     return {200, "text/plain", "ok: " + reason + '\n', {{"Cache-Control", "no-store"}}};
@@ -57,7 +58,8 @@ bool needs_no_peer(const engine::View& view, const NodeInfo& info) {
 /// a stranger counts only for a node that depends on strangers.
 bool is_behind_peers(const engine::View& view, const NodeInfo& info) {
     const auto is_far = [&](base::Height height) {
-        return height.value > view.tip->height().value + kReadyLagBlocksMax;
+        return height.value > view.tip->height().value + kReadyLagBlocksMax &&
+               is_block_overdue(view, height);
     };
     if (!is_far(view.best_peer_height)) return false;
     if (view.is_catching_up) return true;
@@ -85,6 +87,15 @@ std::string why_not_ready(const engine::View& view, const NodeInfo& info) {
 }
 
 }  // namespace
+
+bool is_block_overdue(const engine::View& view, base::Height height) {
+    const auto& tip = *view.tip;
+    const bool has_recent_block =
+        chain::has_follow_ups(tip.rules) &&
+        view.now.seconds - tip.header().iat.seconds <= kUnderwaySecondsMax;
+    return height.value - tip.height().value >
+           (has_recent_block ? kUnderwaySecondsMax * chain::kBlocksPerSecondMax : 0);
+}
 
 Response health_response(const NodeInfo& info) {
     if (const auto stall = describe_stall(info); !stall.empty()) return check_fails(stall);

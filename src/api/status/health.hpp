@@ -11,6 +11,10 @@ namespace api {
 /// The loop of a healthy node finishes a step within this time.
 inline constexpr std::int64_t kLoopStepSecondsMax = 10;
 
+/// Returns true if the node should have the block at this height by now.  A leader can add many
+/// blocks at once, so a node that has a recent block may lack those of a few seconds.
+bool is_block_overdue(const engine::View& view, base::Height height);
+
 /// The answer to `GET /healthz`: 200 if the loop runs, and 503 if a restart may help.
 Response health_response(const NodeInfo& info);
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/status/advice.hpp"
+#include "engine/transactions/unfinal_memory.hpp"
 #include "private_data/snapshot.hpp"
 
 namespace api {
@@ -56,6 +57,17 @@ Samples read_lost(Sources in) {
 
 Samples read_voting(Sources in) {
     return sample(in.view.witness == engine::WitnessStatus::votes && !in.view.pauses.any());
+}
+
+Samples read_leader_failures(Sources in) {
+    std::int64_t failures = 0;
+    for (const auto& leader : in.view.failed_leaders) failures += leader.failures;
+    return sample(failures);
+}
+
+Samples read_distrusted(Sources in) {
+    return sample(
+        std::ranges::count_if(in.view.failed_leaders, &engine::FailedLeader::is_distrusted));
 }
 
 Samples read_rebuild(Sources in) {
@@ -126,8 +138,11 @@ std::vector<Metric> block_metrics() {
          "Unix time of the newest block. An idle network mines one block in 10 minutes.",
          [](Sources in) { return sample(in.view.tip->header().iat.seconds); }},
         {"jotchain_block_interval_seconds", gauge,
-         "The time between blocks that the parameters of the network aim at.",
+         "The time to mine a full block that the parameters of the network aim at.",
          [](Sources in) { return sample(in.view.tip->params().interval_seconds); }},
+        {"jotchain_protocol_version", gauge,
+         "Protocol version of the next block.",
+         [](Sources in) { return sample(in.view.tip->rules.version); }},
         {"jotchain_blocks_total", counter,
          "Blocks that the node has added to its best chain, including while it catches up.",
          [](Sources in) { return sample(in.chain.blocks); }},
@@ -166,6 +181,9 @@ std::vector<Metric> finality_metrics() {
         {"jotchain_final_height", gauge,
          "Height of the last final block.",
          [](Sources in) { return sample(in.view.final->height().value); }},
+        {"jotchain_finality_late", gauge,
+         "1 if more blocks are not final than a working network has.",
+         [](Sources in) { return sample(engine::is_finality_late(*in.view.tip, *in.view.final)); }},
         {"jotchain_checkpoint_interval_blocks", gauge,
          "Blocks from one checkpoint to the next.",
          [](Sources in) { return sample(in.view.tip->params().checkpoint_interval); }},
@@ -173,7 +191,8 @@ std::vector<Metric> finality_metrics() {
          "Witnesses whose votes count for the newest checkpoint.",
          [](Sources in) { return sample(in.view.voters); }},
         {"jotchain_checkpoint_votes", gauge,
-         "Witnesses that have voted for the newest checkpoint.",
+         "Witnesses that have voted for the newest checkpoint. A leader waits only for two thirds, "
+         "so under load a low value does not show that a witness is absent.",
          [](Sources in) { return sample(in.view.votes); }},
         {"jotchain_checkpoint_missing_votes", gauge,
          "Votes that the newest checkpoint lacks for two thirds.",
@@ -200,8 +219,23 @@ std::vector<Metric> finality_metrics() {
 std::vector<Metric> mining_metrics() {
     return {
         {"jotchain_mining", gauge,
-         "1 while the node searches for a block.",
+         "1 while the node searches for a block. A miner rests while another one leads.",
          [](Sources in) { return sample(in.view.is_mining); }},
+        {"jotchain_leading", gauge,
+         "1 while this node is the leader, which adds follow-up blocks.",
+         [](Sources in) {
+             return sample(in.view.leader && in.view.tip->miner() == in.view.miner);
+         }},
+        {"jotchain_leader_late", gauge,
+         "1 while the leader is late with a block, a transaction or finality.",
+         [](Sources in) { return sample(in.view.is_leader_late); }},
+        {"jotchain_leader_failures", gauge,
+         "How often in the last hour a leader was late, or has signed two blocks with the same "
+         "parent.",
+         read_leader_failures},
+        {"jotchain_distrusted_leaders", gauge,
+         "Miners that have failed so often as the leader that this node prefers others.",
+         read_distrusted},
         {"jotchain_miner_hashes_total", counter,
          "Hashes that the miner has computed.",
          [](Sources in) { return sample(in.info.attempts); }},

@@ -132,10 +132,10 @@ TEST(Advice, names_each_problem) {
          [](TestNode& n) {
              auto other = std::make_shared<chain::ValidBlock>(*n.view.tip, n.view.tip->parent,
                                                               n.view.tip->state);
-             other->rules.version = 2;
+             other->rules.version = 3;
              n.view.tip = other;
          },
-         "the network uses protocol version 2"},
+         "the network uses protocol version 3"},
         {"no miner",
          [](TestNode& n) {
              n.view.pending_count = 1;
