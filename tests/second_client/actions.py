@@ -26,6 +26,7 @@ class Context:
         self.height, self.iat, self.difficulty = height, iat, difficulty
         self.transaction = self.sender = None
         self.is_only_action = False
+        self.version = now.get("params", "now")["protocol_version"]
 
     def begin_transaction(self, token, sender):
         """`sender` is the id of a wallet."""
@@ -175,8 +176,11 @@ def set_params(context, action):
     require("difficulty_min" not in changes or params["difficulty_min"] <= max(
         now["params"]["difficulty_min"], context.difficulty // 16), "5.18",
             "/changes/difficulty_min")
-    context.now.set("params", "next", {"from": context.height + action["after"], "params": params,
-                                       "protocol_version": version})
+    plan = {"from": context.height + action["after"], "params": params, "protocol_version": version}
+    if context.version >= 2:
+        plan["not_before"] = (context.iat + action["after"] * now["params"]["interval_seconds"]
+                              + now["params"]["future_seconds_max"])
+    context.now.set("params", "next", plan)
 
 
 def evidence(context, action):

@@ -2,6 +2,7 @@
 from actions import ACTIONS, Action, check_arguments
 from encoding import is_hex, require
 from finality import sort_ids
+from tokens import key_of_modulus
 
 ACTIONS_MAX, OPEN_MAX = 64, 8
 CHANGE_SECONDS, ABSENCE_SECONDS = 120 * 86_400, 90 * 86_400
@@ -58,6 +59,27 @@ def is_approved(context, change):
     return 2 * len(set(change["approvals"]) & set(current)) > len(current)
 
 
+def current_key(context, wallet_id):
+    return key_of_modulus(context.now.get("wallets", wallet_id)["jwk"]["n"]).kid
+
+
+def counted_approvals(context, change):
+    """In version 2, an approval ends with the role `admin` and with the key that signed it."""
+    if context.version < 2:
+        return change["approvals"]
+    return [wallet for wallet in change["approvals"] if wallet in admins(context)
+            and current_key(context, wallet) in (wallet, *change.get("keys", ()))]
+
+
+def with_approvals(context, change, approvals):
+    """The change with these approvals, and in version 2 with their keys."""
+    change = {name: value for name, value in change.items() if name != "keys"}
+    keys = {current_key(context, wallet) for wallet in approvals} - set(approvals)
+    if context.version >= 2 and keys:
+        change["keys"] = sort_ids(keys)
+    return {**change, "approvals": sort_ids(approvals)}
+
+
 def has_ended(context, change):
     return context.iat - change["iat"] > CHANGE_SECONDS
 
@@ -85,8 +107,11 @@ def propose_change(context, action):
     require(1 <= len(proposed) <= ACTIONS_MAX and all(map(is_proposable, proposed)), "5.03",
             "/actions")
     require(context.is_only_action, "5.03")
-    change = {"actions": proposed, "approvals": [context.sender], "height": context.height,
-              "iat": context.iat, "proposer": context.sender}
+    change = with_approvals(context, {"actions": proposed, "height": context.height,
+                                      "iat": context.iat, "proposer": context.sender},
+                            [context.sender])
+    if context.version >= 2:
+        change["admins"] = admins(context)
     before, applies_now = context.now.copy(), is_approved(context, change)
     apply_all(context, proposed)
     if applies_now:
@@ -119,18 +144,18 @@ def remove_change(context, change_id, proposer):
 
 def are_others_absent(context, change):
     """Whether the change is old, and only its proposer has sent transactions since."""
-    last = [context.now.get("seqs", admin) for admin in admins(context)
-            if admin != change["proposer"]]
-    return (context.iat - change["iat"] >= ABSENCE_SECONDS
+    asked = change.get("admins", []) if context.version >= 2 else admins(context)
+    last = [context.now.get("seqs", admin) for admin in asked if admin != change["proposer"]]
+    return (context.iat - change["iat"] >= ABSENCE_SECONDS and set(admins(context)) <= set(asked)
             and all(record is None or record["height"] <= change["height"] for record in last))
 
 
 def approve_change(context, action):
     change = find_change(context, action)
     require(context.is_only_action, "5.03")
-    is_first = context.sender not in change["approvals"]
-    if is_first:
-        change = {**change, "approvals": sort_ids([*change["approvals"], context.sender])}
+    approvals = counted_approvals(context, change)
+    is_first = context.sender not in approvals
+    change = with_approvals(context, change, {*approvals, context.sender})
     is_alone = (not is_first and context.sender == change["proposer"]
                 and are_others_absent(context, change))
     if is_approved(context, change) or is_alone:

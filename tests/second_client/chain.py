@@ -1,15 +1,17 @@
 """SPEC section 3: validates a block on its parent."""
 from actions import Context
-from blocks import check_work, work_hash, write_work
+from blocks import work_hash
 from encoding import RuleBroken, append_leaf, leaf_hash, list_root, peaks_root, require
 from entries import apply_entry, receipt_line
 from finality import find_wallet_by_key, update_witnesses
 from genesis import validate_genesis
-from params import next_difficulty, rules_after
+from headers import (check_leader_and_lease, check_position_and_work, check_time, difficulty_after,
+                     is_in_window, work_of)
+from params import HIGHEST_VERSION, rules_after
 from segments import SegmentPosition, info_hash, segment_name
-from tokens import key_of_modulus
+from tokens import key_of_modulus, open_entry
+from usage import count_transaction
 
-PROTOCOL_VERSION = 1
 SPACING_SECONDS = 600  # after this time without a block, rule 3.10 does not apply
 MINERS_LOST_SECONDS = 86_400  # after this time without a block, witnesses can mine
 
@@ -21,13 +23,12 @@ class ValidBlock:
         self.content, self.parent, self.state = content, parent, state
         self.id, self.height, self.iat = content.id, content.height, content.iat
         self.miner = state.get("keys", content.token.kid)["wallet"]
-        self.work = (parent.work if parent else 0) + content.difficulty
+        self.work = work_of(content.token)
         self.work_hash = work_hash(content.token)
         self.peaks = append_leaf(parent.peaks if parent else (), leaf_hash(bytes.fromhex(self.id)))
         self.network = parent.network if parent else self.id
         self.segments = (parent.segments if parent else SegmentPosition()).after(
-            content.named_segment is not None, self.height, content.size,
-            state.get("params", "now")["params"])
+            content, state.get("params", "now")["params"])
 
     def ancestor(self, height):
         """The block at this height of the chain that ends here, or None."""
@@ -40,30 +41,36 @@ class ValidBlock:
         return self.state.get("finality", "now")
 
 
-def state_before_entries(parent):
-    """The state on which the entries of the next block are executed."""
+def state_before_entries(parent, iat):
+    """The state on which the entries of the next block are executed. `iat` is its time."""
     state = parent.state.copy()
     rules, is_new = rules_after(parent)
     if is_new:
         state.set("params", "now", rules)
         state.delete("params", "next")
+    plan = dict(state.get("params", "next") or {})
+    if "not_before" in plan and iat >= plan.pop("not_before"):
+        state.set("params", "next", {**plan, "from": max(plan["from"], parent.height + 2)})
     return state
 
 
+def last_tokens(parent):
+    """The tokens of the parent and the grandparent of the next block."""
+    return parent.content.token, parent.parent and parent.parent.content.token
+
+
 def expected_difficulty(parent, params):
-    gap = parent.iat - parent.parent.iat if parent.parent else 0
-    return next_difficulty(parent.height + 1, parent.content.difficulty, gap, params)
+    return difficulty_after(*last_tokens(parent), params)
 
 
-def validate_header(block, parent, params, now):
-    """Rules 3.06 to 3.14 and 3.22."""
-    require(block.height == parent.height + 1, "3.06")
-    require(block.difficulty == expected_difficulty(parent, params), "3.07")
-    require(block.token.payload["work"] == write_work(parent.work + block.difficulty), "3.22")
-    check_work(block.token)
-    validate_miner(block, parent, params)
-    require(block.iat > parent.iat, "3.12")
-    require(now is None or block.iat <= now + params["future_seconds_max"], "3.13")
+def validate_header(block, parent, rules, now):
+    """Rules 3.05 to 3.14, 3.22 and 3.23."""
+    follows_up = check_position_and_work(block.token, *last_tokens(parent), rules)
+    validate_miner(block, parent, rules["params"])
+    check_time(block.token, parent.content.token, rules, now)
+    if follows_up:
+        check_leader_and_lease(block.token, parent.content.token)
+        require(is_in_window(block.height, parent.finality()), "3.23")
     require(block.token.payload["entries"]["count"] == len(block.entries)
             and block.token.payload["entries"]["root"] == list_root(
                 entry.encode("latin-1") for entry in block.entries).hex(), "3.14")
@@ -94,9 +101,12 @@ def execute(entries, parent, state, iat):
                       expected_difficulty(parent, params))
     for index, entry in enumerate(entries):
         try:
-            receipt = apply_entry(entry, parent, context)
+            token = open_entry(entry)
+            receipt = apply_entry(token, parent, context)
             gas += receipt["gas"]
             require(gas <= params["block_gas_max"], "3.15")
+            if context.version >= 2 and token.typ == "transaction+jwt":
+                count_transaction(state, iat, entry, receipt["gas"], params)
         except RuleBroken as broken:
             broken.entry = index
             raise
@@ -108,13 +118,12 @@ def execute(entries, parent, state, iat):
 def validate_block(block, parent, now):
     """Validates a block above height 0 in the order of section 3."""
     rules, _ = rules_after(parent)
-    require(rules["protocol_version"] == PROTOCOL_VERSION, "3.20")
+    require(rules["protocol_version"] <= HIGHEST_VERSION, "3.20")
     params = rules["params"]
     require(block.size <= params["block_bytes_max"]
             and len(block.entries) <= params["block_entries_max"], "3.01")
-    require(block.prev_hash == parent.id, "3.05")
-    validate_header(block, parent, params, now)
-    state = state_before_entries(parent)
+    validate_header(block, parent, rules, now)
+    state = state_before_entries(parent, block.iat)
     receipts = execute(block.entries, parent, state, block.iat)
     payload = block.token.payload
     require(payload["receipts_root"] == list_root(receipts).hex(), "3.16")

@@ -10,6 +10,7 @@ from chain import Chain, due_segment_hash, execute, expected_difficulty, state_b
 from encoding import EMPTY_LIST, RuleBroken, base64url, list_root, peaks_root, sha256_hex
 from finality import vote_payload
 from genesis import genesis_state
+from headers import attempts_of
 from params import rules_after
 from tokens import key_of_modulus
 
@@ -49,11 +50,11 @@ class ChainBuilder:
     """A chain and its lines. `seqs` contains the last `seq` of each wallet, and `receipts` the
     lines of the receipts in the last block."""
 
-    def __init__(self, founder, difficulty=1, iat=1_700_000_000, **params):
+    def __init__(self, founder, difficulty=1, iat=1_700_000_000, protocol_version=1, **params):
         self.founder, self.seqs, self.chain = founder, {}, Chain()
         self.lines, self.receipts = [], []
         network = {"founder": {"jwk": founder.jwk, "name": "founder"}, "name": "test",
-                   "params": {**DEFAULTS, **params}, "protocol_version": 1,
+                   "params": {**DEFAULTS, **params}, "protocol_version": protocol_version,
                    "witnesses": [founder.kid]}
         state_root, ledger_root = genesis_state(network, founder.key).roots()
         payload = {"height": 0, "prev_hash": ZEROS, "iat": iat, "difficulty": difficulty,
@@ -67,13 +68,13 @@ class ChainBuilder:
     def tip(self):
         return self.chain.last
 
-    def mine_token(self, payload, miner):
+    def mine_token(self, payload, miner, follows_up=False):
         """Finds a nonce and signs the block token."""
         header = f'{{"alg":"RS256","kid":"{miner.kid}","typ":"block+jwt"}}'
         for number in range(2**40):
             payload_text = write_payload({**payload, "nonce": f"{number:012}"})
             text = base64url(header.encode()) + "." + base64url(payload_text)
-            if int(sha256_hex(text), 16) * payload["difficulty"] < 2**256:
+            if int(sha256_hex(text), 16) * attempts_of(payload, follows_up) < 2**256:
                 return miner.sign_text(text)
         raise AssertionError("no nonce")
 
@@ -100,17 +101,18 @@ class ChainBuilder:
         """A vote for the checkpoint at this height."""
         return signer.sign("vote+jwt", vote_payload(self.tip.ancestor(height)) | change)
 
-    def block(self, entries=(), miner=None, gap=5, **change):
+    def block(self, entries=(), miner=None, gap=5, follows_up=False, **change):
         """The lines of the next block. If an entry is invalid, the roots are wrong, too."""
-        parent, state = self.tip, state_before_entries(self.tip)
-        iat = parent.iat + gap
+        parent, iat = self.tip, self.tip.iat + gap
+        state = state_before_entries(parent, iat)
         try:
             self.receipts = execute(entries, parent, state, iat)
         except RuleBroken:
             self.receipts = []
         difficulty = expected_difficulty(parent, rules_after(parent)[0]["params"])
         payload = {"height": parent.height + 1, "prev_hash": parent.id, "iat": iat,
-                   "difficulty": difficulty, "work": write_work(parent.work + difficulty),
+                   "difficulty": difficulty,
+                   "work": write_work(parent.work + (1 if follows_up else difficulty)),
                    "entries": {"count": len(entries),
                                "root": list_root(entry.encode() for entry in entries).hex()}}
         payload |= dict(zip(ROOTS, (list_root(self.receipts).hex(), *state.roots(),
@@ -118,7 +120,7 @@ class ChainBuilder:
         segment = due_segment_hash(parent)
         if segment:
             payload["segment"] = segment
-        return (self.mine_token(payload | change, miner or self.founder), *entries)
+        return (self.mine_token(payload | change, miner or self.founder, follows_up), *entries)
 
     def add(self, *entries, **options):
         self.add_lines(*self.block(entries, **options))

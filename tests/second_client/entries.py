@@ -8,15 +8,14 @@ from finality import apply_vote, find_wallet_by_key
 from image import image_of_text
 from ports import call
 from schema import mismatch
-from tokens import key_of_modulus, open_entry
+from tokens import key_of_modulus
 
 LIFETIME_SECONDS_MAX, TRANSACTION_GAS, BYTE_GAS = 86_400, 100, 8
 image_of = functools.lru_cache(maxsize=256)(image_of_text)
 
 
-def apply_entry(text, parent, context):
+def apply_entry(token, parent, context):
     """Applies an entry to `context.now`. Returns its receipt."""
-    token = open_entry(text)
     if token.typ == "vote+jwt":
         apply_vote(token, parent, context.now, context.network,
                    context.params["checkpoint_interval"])

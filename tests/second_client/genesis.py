@@ -1,8 +1,8 @@
 """SPEC section 3, Genesis."""
 from blocks import ZEROS, check_work, write_work
-from encoding import EMPTY_LIST, RuleBroken, require
+from encoding import EMPTY_LIST, RuleBroken, is_integer, require
 from finality import sort_ids
-from params import within_bounds
+from params import HIGHEST_VERSION, within_bounds
 from state import State
 from tokens import is_label, is_thumbprint, read_key
 
@@ -35,7 +35,7 @@ def validate_genesis(block):
             and isinstance(network["founder"], dict)
             and set(network["founder"]) == {"jwk", "name"}, "3.03")
     key = read_founder(network)
-    require(network["protocol_version"] == 1 and is_label(network["name"])
+    require(is_integer(network["protocol_version"], 1, HIGHEST_VERSION) and is_label(network["name"])
             and is_label(network["founder"]["name"]), "3.03")
     require(within_bounds(network["params"]), "3.03")
     require(key.bits <= network["params"]["key_bits_max"], "2.07", "/network/founder/jwk/n")

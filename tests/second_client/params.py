@@ -22,6 +22,7 @@ BOUNDS = {
     "tx_gas_max": (650_000, 20_000_000),
 }
 FIXED = ("checkpoint_interval", "segment_blocks_max", "segment_bytes_max")
+HIGHEST_VERSION = 2
 
 
 def within_bounds(params):
@@ -37,7 +38,7 @@ def rules_after(block):
     """The protocol version and the parameters for the block after this one, and whether
     `params/next` applies from there on."""
     planned = block.state.get("params", "next")
-    if planned is not None and planned["from"] <= block.height + 1:
+    if planned is not None and "not_before" not in planned and planned["from"] <= block.height + 1:
         return {name: planned[name] for name in ("params", "protocol_version")}, True
     return block.state.get("params", "now"), False
 

@@ -30,21 +30,24 @@ def info_hash(name, octets):
 class SegmentPosition:
     """The segments of a chain after one of its blocks. `unnamed` are the complete ones that the
     chain has not named yet, as (number, first height, last height). The others describe the
-    incomplete one."""
+    incomplete one. `began` is the time of its first block, if it has one."""
 
-    def __init__(self, unnamed=(), number=0, first=0, size=0):
+    def __init__(self, unnamed=(), number=0, first=0, size=0, began=None):
         self.unnamed, self.number, self.first, self.size = unnamed, number, first, size
+        self.began = began
 
     def due(self, final):
         """The segment that the next block must name, or None. `final` is that of the parent's
         state."""
         return self.unnamed[0] if self.unnamed and self.unnamed[0][2] <= final else None
 
-    def after(self, names_segment, height, size, params):
-        """The position after the block at `height`."""
-        unnamed = self.unnamed[1:] if names_segment else self.unnamed
-        size, blocks = self.size + size, height - self.first + 1
-        if size < params["segment_bytes_max"] and blocks < params["segment_blocks_max"]:
-            return SegmentPosition(unnamed, self.number, self.first, size)
+    def after(self, block, params):
+        """The position after this block."""
+        unnamed = self.unnamed[1:] if block.named_segment else self.unnamed
+        height, size = block.height, self.size + block.size
+        began = block.iat if height == self.first else self.began
+        is_long = min(height - self.first, block.iat - began) >= params["segment_blocks_max"] - 1
+        if size < params["segment_bytes_max"] and not is_long:
+            return SegmentPosition(unnamed, self.number, self.first, size, began)
         complete = (self.number, self.first, height)
         return SegmentPosition((*unnamed, complete), self.number + 1, height + 1)

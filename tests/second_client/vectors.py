@@ -9,6 +9,7 @@ from disclosures import split_sd_jwt
 from encoding import (RuleBroken, canonical, from_base64url, list_root, parse_json, peaks_root,
                       require, sha256_hex)
 from forks import choose_head
+from headers import validate_without_state
 from image import image_of_text
 from links import is_member
 from logins import scopes_of
@@ -139,6 +140,12 @@ def check_chain(vector, folder):
             "justified": now["justified"]}
 
 
+def check_header(vector, folder):
+    grandparent, parent, token = map(open_block_token, vector["tokens"])
+    validate_without_state(token, parent, grandparent, vector)
+    return {}
+
+
 def check_fork(vector, folder):
     chain = read_chain(vector, folder, branches=True)
     head, final = choose_head(chain, vector.get("votes", ()))
@@ -149,6 +156,7 @@ CHECKS = {
     "encodings.json": check_encoding, "tokens.json": check_token, "schemas.json": check_schema_vector,
     "images.json": check_image, "calls.json": check_call, "trees.json": check_tree,
     "chains.json": check_chain, "forks.json": check_fork, "proofs.json": check_proof_vector,
+    "headers.json": check_header,
     "links.json": check_link, "disclosures.json": check_disclosures, "logins.json": check_login}
 PLACES = ("height", "entry", "place")  # optional members that say where a rule was broken
 

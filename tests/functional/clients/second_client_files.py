@@ -6,12 +6,14 @@ import json
 import re
 import subprocess
 
-from harness import (ENV, FOLDER, JOTCHAIN, QUICK_DEMO, TESTS, Node, create_network, jotchain, student,
-                     use_private_network, wait_for)
-from compose import Signer  # in tests/second_client
+from harness import (ENV, FOLDER, JOTCHAIN, QUICK_DEMO, TESTS, Node, course, create_network, jotchain,
+                     student, use_private_network, wait_for)
+from chain import Chain  # in tests/second_client
+from compose import Signer
 from disclosures import seal_value
 from encoding import canonical
 from inprocess import run_python
+from verify import add_blocks
 
 use_private_network()
 
@@ -99,7 +101,7 @@ rules.add(rule_of(text[:-1], "the last newline is missing"))
 assert {"1.04", "3.02", "3.05", "3.06", "3.07", "3.08", "3.14", "3.22"} <= rules, rules
 
 # Another network, with all commands for wallets and parameters, a contract and segments.
-node, member = create_network("second", 2, "--segment-blocks", "6", "--interval", "1")
+node, member = create_network("second", 2, "--segment-blocks", "3", "--interval", "1")
 node.start("--alone")
 member.start("--member", link=node.magnet, mine=False)
 page = (TESTS.parent / "docs/CONTRACTS.md").read_text()
@@ -138,15 +140,23 @@ proofs = {name: node.cli("proof", *arguments) for name, arguments in {
     "pinned": ("students/S999", "--at", "3", "--pin", f"{pin['height']}.{pin['id']}"),
     "receipt": ("--transaction", sent["id"])}.items()}
 disclosed = node.cli("proof", "students/S002", "--disclose", "name")
+for number in range(2, 100):  # a segment also needs its time, and ends only with a block
+    if (node.home / "segments/blocks-000002.txt").exists():
+        break
+    node.cli("submit", course(number))
+wait_for("three segments", (node.home / "segments/blocks-000002.txt").exists)
 height = node.status()["height"]
 node.cli("block", "export", "0", str(height))
-wait_for("three segments", (node.home / "segments/blocks-000002.txt").exists)
 node.kill()
 member.kill()
 segments = sorted((node.home / "segments").glob("blocks-*.txt"))
 ours = agree(node.home / "blocks.txt")
 assert ours["height"] == height and ours["final"] >= sent["height"], ours
-assert len(segments) > 2 and result_of(*segments)["height"] == 6 * len(segments) - 1, segments
+chain = Chain()
+for count, segment in enumerate(segments, 1):  # both clients end each segment with the same block
+    add_blocks(chain, segment.read_text(), None)
+    assert (chain.last.segments.number, chain.last.segments.first) == (count, chain.last.height + 1), segment
+assert len(segments) > 2 and result_of(*segments)["head"] == chain.last.id, segments
 log = result_of(*stored_blocks(node.home))
 assert log["height"] >= height, log
 

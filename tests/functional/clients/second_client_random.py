@@ -1,6 +1,7 @@
-"""The program and the second client agree about random chains. The second client builds chains with
-valid and invalid votes, changes of roles, and random programs. Both clients must find the same
-roots, and refuse invalid blocks by the same rules."""
+"""The program and the second client agree about random chains of both protocol versions. The second
+client builds chains with valid and invalid votes and follow-up blocks, changes of roles, approvals,
+and random programs. Both clients must find the same roots, and refuse invalid blocks by the same
+rules."""
 import json
 import random
 import re
@@ -12,6 +13,7 @@ from chain import Chain
 from compose import ChainBuilder, Signer
 from encoding import RuleBroken
 from finality import voters_of
+from headers import is_follow_up
 from image import Image, image_text
 from verify import add_blocks
 
@@ -33,31 +35,40 @@ def rule_of_program(text):
     return rule and rule[1]
 
 
-def rule_of_client(text):
+def rule_of_client(text, parent):
+    chain = Chain()
+    chain.last = parent
     try:
-        add_blocks(Chain(), text, None)
+        add_blocks(chain, text, None)
     except RuleBroken as broken:
         return broken.rule
     return None
 
 
-def agree(text, case):
+def agree_on_changed_bit(chain, rng):
     """Both clients find the same broken rule, or none. Returns it."""
-    found = rule_of_program(text)
-    assert found == rule_of_client(text), (case, found, rule_of_client(text))
+    text = chain.text()
+    at = rng.randrange(len(text))
+    text = text[:at] + chr(ord(text[at]) ^ 1 << rng.randrange(8)) + text[at + 1:]
+    parent, start = chain.tip, len(text)  # the second client knows the blocks before the change
+    while start > at:
+        parent, start = parent.parent, start - parent.content.size
+    found, ours = rule_of_program(text), rule_of_client(text[start:], parent)
+    assert found == ours, (chain.tip.network, at, found, ours)
     return found
 
 
 class RandomNetwork:
     """A chain of random blocks. `refused` contains the rules that invalid blocks have broken."""
 
-    def __init__(self, seed):
+    def __init__(self, seed, version):
         self.seed, self.rng, self.refused = seed, random.Random(seed), set()
         pick = self.rng.choice
         self.interval = pick([1, 2, 3, 4])
         self.chain = ChainBuilder(
             FOUNDER, checkpoint_interval=self.interval, finality_timeout_blocks=pick([100, 17_280]),
-            segment_blocks_max=pick([1, 3, 7]), segment_bytes_max=pick([1_024, 5_000, 10**6]))
+            segment_blocks_max=pick([1, 3, 7]), segment_bytes_max=pick([1_024, 5_000, 10**6]),
+            protocol_version=version, difficulty_min=1 if version == 1 else pick([2, 2, 300]))
         self.vote_probability = pick([0.1, 0.5, 0.9])
         self.chain.add()
         # In block 2 the founder needs no approval, although other wallets become admins.
@@ -99,9 +110,13 @@ class RandomNetwork:
         signer = self.rng.choice([FOUNDER, FOUNDER, KEYS[self.rng.choice(MEMBERS)]])
         return [self.chain.transaction(signer, self.action())]
 
-    def propose(self, entries, miner):
+    def options(self):
+        """The kind and the time of the next block."""
+        return {"gap": self.rng.randrange(1, 12)}
+
+    def propose(self, entries, miner, **options):
         """Adds a block. Returns False if it is invalid; then the program must refuse it, too."""
-        block = self.chain.block(entries, miner=miner, gap=self.rng.randrange(1, 12))
+        block = self.chain.block(entries, miner=miner, **options or self.options())
         try:
             self.chain.chain.add(parse_block(block))
         except RuleBroken as broken:
@@ -128,27 +143,99 @@ class RandomNetwork:
         return {kid: record["seq"] for kid, record in found.items() if record}
 
 
+class LedNetwork(RandomNetwork):
+    """Most blocks try to be follow-up blocks, or to have the time of their parent."""
+
+    def options(self):
+        return {"gap": self.rng.choice([0, 0, 0, 1, 7]), "follows_up": self.rng.random() < 0.7}
+
+
+class RandomAdmins(RandomNetwork):
+    """Four admins propose and approve changes, replace their keys, and pause for 90 days."""
+
+    def __init__(self, seed, version):
+        self.seed, self.rng, self.refused = seed, random.Random(seed), set()
+        self.chain = ChainBuilder(FOUNDER, protocol_version=version)
+        self.keys = {KEYS[name].kid: KEYS[name] for name in NAMES[:4]}
+        self.spare, self.members = [KEYS[name] for name in NAMES[4:]], set()
+        self.chain.add(self.chain.transaction(FOUNDER, *(
+            {"action": "register_wallet", "roles": ["admin"], "token": self.chain.wallet_token(key)}
+            for key in list(self.keys.values())[1:])))
+        self.chain.add()
+
+    def action(self):
+        if self.rng.random() < 0.3:
+            return {"action": "set_params", "after": 64,
+                    "changes": {"interval_seconds": self.rng.randrange(1, 9)}}
+        roles = self.rng.choice([(["admin"], []), (["admin"], []), ([], ["admin"])])
+        return {"action": "set_roles", "wallet": self.rng.choice(list(self.keys)[1:]),
+                **dict(zip(("give", "take"), roles))}
+
+    def step(self):
+        changes = {place.removeprefix("changes/"): change for place, change
+                   in self.chain.tip.state.as_object().items() if place.startswith("changes/")}
+        self.members.update(*changes.values())
+        wallet, kind, new_key = self.rng.choice(list(self.keys)), self.rng.random(), None
+        if kind < 0.2 and self.spare and wallet != FOUNDER.kid:  # the founder's key mines
+            new_key = self.spare.pop()
+            action = {"action": "set_key", "wallet": wallet,
+                      "token": self.chain.wallet_token(new_key, sub=wallet)}
+        elif kind < 0.4 or not changes:
+            action = {"action": "propose_change", "actions": [self.action()]}
+        else:
+            change = max(changes, key=lambda one: changes[one]["height"])
+            action = {"action": "approve_change", "change": change}
+            if kind > 0.9:
+                self.chain.add(gap=90 * 86_400)
+                wallet = changes[change]["proposer"]
+        seq = (self.chain.tip.state.get("seqs", wallet) or {"seq": 0})["seq"] + 1
+        entry = self.chain.transaction(self.keys[wallet], action, wallet=wallet, seq=seq)
+        if self.propose([entry], FOUNDER) and new_key:
+            self.keys[wallet] = new_key
+
+
 def parse_block(lines):
     return read_block(Lines("".join(line + "\n" for line in lines)))
 
 
-refused, final, segments = set(), 0, 0
-for seed in range(1, 7):
-    network = RandomNetwork(seed)
+refused, final, segments, follow_ups = set(), 0, 0, 0
+for seed in range(1, 9):
+    network = RandomNetwork(seed, 1) if seed <= 4 else LedNetwork(seed, 2)
     network.grow(45)
-    text = network.chain.text()
-    assert agree(text, seed) is None
+    assert rule_of_program(network.chain.text()) is None, seed
     refused |= network.refused
     final = max(final, network.chain.tip.finality()["final"])
     blocks = network.chain.chain.blocks.values()
     segments += sum(block.content.named_segment is not None for block in blocks)
-    for _ in range(40):  # change one bit
-        at = network.rng.randrange(len(text))
-        octet = chr(ord(text[at]) ^ 1 << network.rng.randrange(8))
-        refused.add(agree(text[:at] + octet + text[at + 1:], (seed, at)))
-assert final > 10 and segments > 10, (final, segments)
-assert refused >= {"1.02", "2.03", "3.02", "3.09", "3.11", "3.14", "4.02", "6.01", "6.03",
-                   "6.04"}, refused
+    follow_ups += sum(is_follow_up(block.content.token.payload, block.parent.work)
+                      for block in blocks if block.parent)
+    refused |= {agree_on_changed_bit(network.chain, network.rng) for _ in range(30)}
+assert final > 10 and segments > 10 and follow_ups > 40, (final, segments, follow_ups)
+assert refused >= {"1.02", "2.03", "3.02", "3.09", "3.11", "3.12", "3.14", "3.23", "4.02", "6.01",
+                   "6.03", "6.04"}, refused
+
+for version, seeds in (1, [1]), (2, [1, 2, 3]):
+    members = set()
+    for seed in seeds:
+        network = RandomAdmins(seed, version)
+        for _ in range(40):
+            network.step()
+        assert rule_of_program(network.chain.text()) is None and "5.21" in network.refused, seed
+        members |= network.members
+    assert members & {"admins", "keys"} == ({"admins", "keys"} if version == 2 else set()), members
+
+# A chain switches to version 2, and reaches the end of the first lease. No vector has one that long.
+chain = ChainBuilder(FOUNDER, checkpoint_interval=2, difficulty_min=2)
+chain.add(chain.transaction(FOUNDER, {"action": "set_params", "after": 64,
+                                      "changes": {"protocol_version": 2}}))
+while chain.tip.height < 1_022:
+    chain.add()
+chain.add(chain.vote(FOUNDER, 1_022))
+last = chain.block(follows_up=True)
+assert rule_of_program(chain.text(last)) == rule_of_client("\n".join([*last, ""]), chain.tip) == "3.23"
+chain.add()
+chain.add(follows_up=True)
+assert rule_of_program(chain.text()) is None
 
 # Random programs. The gas and the pc in the receipts show whether the ports have the same prices,
 # results and traps.
@@ -234,6 +321,6 @@ for number in range(120):
     chain.add(chain.transaction(FOUNDER, {"action": f"f{number}", "a": [1, number]}))
     statuses.append(json.loads(chain.receipts[0])["status"])
     if number % 10 == 9:
-        assert agree(chain.text(), number) is None
+        assert rule_of_program(chain.text()) is None, number
 assert {0, 1, 2, 3} <= set(statuses), statuses
 print(f"broken rules {sorted(filter(None, refused))}, statuses {statuses}")

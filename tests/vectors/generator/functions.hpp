@@ -17,10 +17,6 @@ Json endless_function(std::int64_t gas_max);
 /// The function `trap` reads an unknown port.
 Json trapping_function();
 
-/// Returns a chain with new parameters and a witness that is lost.  The block after its end needs
-/// protocol version 2.
-Network long_chain();
-
 void add_chains_at_limits(VectorFiles& out);
 
 }  // namespace vectors

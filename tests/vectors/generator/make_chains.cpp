@@ -190,8 +190,8 @@ void add_difficulty(VectorFiles& out) {
                       {3});
 }
 
-}  // namespace
-
+/// Returns a chain with new parameters and a witness that is lost.  The block after its end has
+/// protocol version 2.
 Network long_chain() {
     ledger::Params params;
     params.finality_timeout_blocks = 100;
@@ -218,6 +218,8 @@ Network long_chain() {
     net.mine_to(end - 1);
     return net;
 }
+
+}  // namespace
 
 void add_chains(VectorFiles& out) {
     add_valid_chain(out, "block 0 only", Network{});

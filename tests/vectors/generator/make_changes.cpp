@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Networks with several admins: actions that need approval, and changes that admins propose and
 // approve.
+#include "approvals.hpp"
 #include "functions.hpp"
 #include "network.hpp"
 
@@ -8,28 +9,9 @@ namespace vectors {
 
 namespace {
 
-/// Returns a network with the admins founder, alice and bob, whose last block is block 2.  Alice is
-/// a miner, too.  Carol is a registrar.
-Network three_admins() {
-    Network net;
-    net.mine({net.tx("founder",
-                     {register_function(note_payload()), net.admit("alice", {"admin", "miner"}),
-                      net.admit("bob", {"admin"}), net.admit("carol", {"registrar"})})});
-    net.mine();
-    return net;
-}
-
 Json bare(const char* action) { return Json::object({{"action", action}}); }
 Json raise_interval() { return set_params(json(R"({"interval_seconds":9})")); }
-Json approve(const std::string& proposal) { return on_change("approve_change", proposal); }
 Json withdraw(const std::string& proposal) { return on_change("withdraw_change", proposal); }
-
-/// Mines a block in which this wallet sends the action.  Returns the transaction.
-std::string mine_action(Network& net, const std::string& who, const Json& action) {
-    const auto entry = net.tx(who, {action});
-    net.mine({entry});
-    return entry;
-}
 
 struct Case {
     const char* name;

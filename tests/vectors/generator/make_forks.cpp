@@ -18,7 +18,7 @@ struct Fork {
 
 /// Adds a vector, and checks that the code chooses this head.
 void add_fork(VectorFiles& out, const Fork& fork, const Network& head, std::int64_t final = 0) {
-    chain::Chain chain{Network{head.tip()->params()}.tip()};
+    chain::Chain chain{head.back_to(0).tip()};
     std::string_view rest = fork.lines;
     while (!rest.empty()) {
         auto block = chain::read_next_block(rest);
@@ -131,12 +131,42 @@ void add_two_voters(VectorFiles& out) {
              final);
 }
 
+/// Version 2: the founder adds follow-up blocks, and alice competes with a full block.
+void add_leaders(VectorFiles& out) {
+    const auto net = led_by_founder(with_checkpoints(1));
+    auto leader = net;
+    leader.follow_to(6);
+    auto rival = net;
+    rival.mine({}, "alice");
+    const auto both = leader.text() + above(rival, 3);
+    const auto vote = leader.vote("founder", 4);
+    add_fork(out, {"a full block against three follow-up blocks", both}, rival);
+    add_fork(out, {"a justified follow-up block against a full block", both, {vote}}, leader);
+    auto later = leader.back_to(4);
+    later.mine({}, "alice");
+    add_fork(out, {"a full block on a justified follow-up block", both + above(later, 4), {vote}},
+             later);
+    auto voted = leader.back_to(4);
+    voted.follow({vote});
+    voted.follow({voted.vote("founder", 5)});
+    add_fork(out,
+             {"a final follow-up block against full blocks",
+              later.text() + above(rival, 3) + above(voted, 4)},
+             voted, 4);
+    auto other = net;
+    other.follow({other.tx("founder", {note("other")})});
+    other.follow_to(5);
+    add_fork(out, {"more follow-up blocks of the same leader", other.text() + above(leader, 3)},
+             leader);
+}
+
 }  // namespace
 
 void add_forks(VectorFiles& out) {
     add_work(out);
     add_votes(out);
     add_two_voters(out);
+    add_leaders(out);
 }
 
 }  // namespace vectors

@@ -174,10 +174,9 @@ void add_pins(VectorFiles& out, const Network& net) {
          pin_8});
 }
 
-/// Mines up to the next checkpoint, and a block with the votes of everyone who may vote for it.
-void vote_with_all(Network& net) {
-    const auto height = (net.height() / kInterval + 1) * kInterval;
-    net.mine_to(height);
+/// Returns the votes of everyone who may vote for the last block.
+std::vector<std::string> all_votes(const Network& net) {
+    const auto height = net.height();
     const auto& target = net.at(height);
     std::vector<std::string> votes;
     for (const char* who : {"founder", "alice", "carol"}) {
@@ -186,7 +185,13 @@ void vote_with_all(Network& net) {
         if (known && (known->has_role || std::ranges::binary_search(target.finality.voters, id)))
             votes.push_back(net.vote(who, height));
     }
-    net.mine(votes);
+    return votes;
+}
+
+/// Mines up to the next checkpoint, and a block with the votes of everyone who may vote for it.
+void vote_with_all(Network& net) {
+    net.mine_to((net.height() / kInterval + 1) * kInterval);
+    net.mine(all_votes(net));
 }
 
 /// The only witness is replaced twice: the founder by alice, and the key of alice by that of carol.
@@ -550,6 +555,38 @@ void add_stolen_keys(VectorFiles& out) {
          trust});
 }
 
+/// A chain of version 2 in which each block is a checkpoint, and alice replaces the only witness.
+void add_follow_up_proofs(VectorFiles& out) {
+    auto net = led_by_founder(with_checkpoints(1));
+    const auto write = [&](const Json& action) {
+        auto entries = all_votes(net);
+        entries.insert(entries.begin(), net.tx("founder", {action}));
+        net.follow(entries);
+        for (int i = 0; i < 2; ++i) net.follow(all_votes(net));
+        return net.height() - 2;
+    };
+    const auto first = write(note("1"));
+    const auto add_valid = [&](const std::string& name, const std::optional<Proof>& proof,
+                               std::optional<ledger::Checkpoint> pin = std::nullopt) {
+        add(out, "version 2: " + name, kValid, {signed_proof(proof), {}, true, {net.id(), pin}});
+    };
+    add_valid("a record of a follow-up block", prove_records(net, 0, first));
+    add_valid("the record finality/usage", prove_records(net, 0, first, {{"finality", "usage"}}));
+    write(set_roles("alice", {"witness"}));
+    write(set_roles("founder", {}, {"witness"}));
+    while (net.tip()->finality.voters != std::vector{key("alice").id()}) net.follow(all_votes(net));
+    const auto last = write(note("2"));
+    add_valid("a record after the witness was replaced", prove_records(net, 0, last));
+    add_valid("a receipt before the witness was replaced", prove_receipt(net, first, 0));
+    add_valid("from a pinned follow-up block", prove_records(net, first, last),
+              net.checkpoint(first));
+    const auto proof = to_json(*prove_records(net, 0, last));
+    const Json::Array last_step{proof.find("steps")->array()->back()};
+    add_refused(out, net,
+                {{"version 2: without the steps that replace the witness", "2.13",
+                  set(proof, {"steps"}, last_step), "steps"}});
+}
+
 }  // namespace
 
 void add_proofs(VectorFiles& out) {
@@ -565,6 +602,7 @@ void add_proofs(VectorFiles& out) {
     add_attacks(out);
     add_forged_chain_on_pin(out, net);
     add_stolen_keys(out);
+    add_follow_up_proofs(out);
 }
 
 }  // namespace vectors

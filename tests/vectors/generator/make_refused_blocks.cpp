@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Blocks that break a rule of chapter 3.
 #include "chain/genesis.hpp"
-#include "functions.hpp"
 #include "network.hpp"
 
 namespace vectors {
@@ -16,6 +15,13 @@ using BlockOptions = Network::BlockOptions;
 /// Changes a member of `network` in block 0.
 Change network_with(const char* member, const Json& value) {
     return [=](Header& header) { header.network->set(member, value); };
+}
+/// Changes the version in block 0, and the state that follows from it.
+Change with_version(std::int64_t version) {
+    return [=](Header& header) {
+        header = chain::genesis_header(
+            {"vectors", "founder", key("founder"), {}, 256, {kStart}, {}, version});
+    };
 }
 Change param(const char* name, const Json& value) {
     return [=](Header& header) {
@@ -62,7 +68,8 @@ void add_genesis(VectorFiles& out) {
              {"genesis: height 1", "3.02", [](Header& h) { h.height = {1}; }},
              {"genesis: no network", "3.03", [](Header& h) { h.network.reset(); }},
              {"genesis: an unknown member of network", "3.03", network_with("more", 1)},
-             {"genesis: protocol version 2", "3.03", network_with("protocol_version", 2)},
+             {"genesis: protocol version 3", "3.03", with_version(3)},
+             {"genesis: protocol version 0", "3.03", with_version(0)},
              {"genesis: no name", "3.03", network_with("name", "")},
              {"genesis: a weak key", "2.07", founder(weak, "founder")},
              {"genesis: a key over key_bits_max",
@@ -198,14 +205,6 @@ void add_wrong_miners(VectorFiles& out) {
                       {2});
 }
 
-void add_unknown_protocol(VectorFiles& out) {
-    const auto net = long_chain();
-    const auto next = net.height() + 1;
-    add_refused_block(out, "an unknown protocol version", "3.20", net, net.block({}), {next});
-    add_refused_block(out, "order: protocol version before everything", "3.20", net,
-                      net.block({}, {.change = [](Header& h) { h.height = {1}; }}), {next});
-}
-
 void add_segments(VectorFiles& out) {
     ledger::Params params;
     params.checkpoint_interval = 1;
@@ -235,7 +234,6 @@ void add_refused_blocks(VectorFiles& out) {
     add_wrong_headers(out);
     add_shapes(out);
     add_wrong_miners(out);
-    add_unknown_protocol(out);
     add_segments(out);
 }
 

@@ -81,13 +81,15 @@ int run(const std::vector<std::string>& arguments) {
         return 2;
     }
     VectorFiles out;
-    for (auto* add :
-         {add_encodings,       add_trees,         add_tokens,         add_block_tokens,
-          add_link_tokens,     add_registrations, add_schemas,        add_images,
-          add_calls,           add_chains,        add_miners,         add_witnesses,
-          add_changes,         add_full_roles,    add_refused_blocks, add_refused_entries,
-          add_refused_actions, add_refused_votes, add_forks,          add_proofs,
-          add_disclosures,     add_login_tokens})
+    for (auto* add : {add_encodings,       add_trees,           add_tokens,
+                      add_block_tokens,    add_link_tokens,     add_registrations,
+                      add_schemas,         add_images,          add_calls,
+                      add_chains,          add_miners,          add_witnesses,
+                      add_changes,         add_full_roles,      add_refused_blocks,
+                      add_refused_entries, add_refused_actions, add_refused_votes,
+                      add_forks,           add_proofs,          add_disclosures,
+                      add_login_tokens,    add_follow_ups,      add_stateless_headers,
+                      add_second_limits,   add_plans,           add_approvals_by_version})
         add(out);
     check_rules(out);
     for (const auto& error : out.errors()) std::cerr << error << '\n';

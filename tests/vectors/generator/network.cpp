@@ -21,7 +21,7 @@ constexpr std::int64_t kLatest = base::kJsonIntegerMax;  // no block is later th
 std::string make_token(const Header& header, const Network::BlockOptions& options) {
     const auto& signed_by = options.signed_by.empty() ? options.miner : options.signed_by;
     return testnet::make_block_token(header, key(options.miner).id(), signer(signed_by),
-                                     options.work);
+                                     options.work, options.follows_up);
 }
 
 chain::Block parse_block(std::string_view text) {
@@ -50,16 +50,17 @@ ledger::ValidationCache& cache() {
 namespace {
 
 chain::GenesisOptions genesis_options(const ledger::Params& params, std::int64_t start,
-                                      const std::vector<base::KeyId>& witnesses = {}) {
-    return {"vectors", "founder", key("founder"), params, 256, {start}, witnesses};
+                                      const std::vector<base::KeyId>& witnesses = {},
+                                      std::int64_t version = 1) {
+    return {"vectors", "founder", key("founder"), params, 256, {start}, witnesses, version};
 }
 
 }  // namespace
 
 Network::Network(const ledger::Params& params, std::int64_t start,
-                 const std::vector<base::KeyId>& witnesses) {
-    tip_ = testnet::make_genesis(genesis_options(params, start, witnesses), signer("founder"),
-                                 cache());
+                 const std::vector<base::KeyId>& witnesses, std::int64_t version) {
+    tip_ = testnet::make_genesis(genesis_options(params, start, witnesses, version),
+                                 signer("founder"), cache());
     text_ = chain::block_text(tip_->content);
 }
 
@@ -85,7 +86,8 @@ std::string Network::block(const std::vector<std::string>& entries,
     header.prev = tip_->id();
     header.iat = time;
     header.difficulty = chain::next_difficulty(chain::header_parent(*tip_), tip_->params());
-    header.work = tip_->work() + static_cast<std::uint64_t>(header.difficulty);
+    header.work =
+        tip_->work() + static_cast<std::uint64_t>(options.follows_up ? 1 : header.difficulty);
     header.entries_count = static_cast<std::int64_t>(entries.size());
     header.entries_root = chain::merkle_root(entries);
     header.receipts_root = chain::merkle_root(receipts);
@@ -101,17 +103,29 @@ std::string Network::block(const std::vector<std::string>& entries,
 
 void Network::mine(const std::vector<std::string>& entries, const std::string& miner,
                    std::int64_t after) {
-    const auto text = block(entries, {.miner = miner, .after = after});
-    auto block = chain::validate_block(tip_, parse_block(text), {kLatest}, cache());
+    add(block(entries, {.miner = miner, .after = after}));
+}
+
+void Network::add(const std::string& lines) {
+    auto block = chain::validate_block(tip_, parse_block(lines), {kLatest}, cache());
     if (!block)
         throw std::runtime_error{std::string{base::rule(block.fault()).number} + ' ' +
                                  block.error().detail};
     tip_ = *block;
-    text_ += text;
+    text_ += lines;
 }
 
 void Network::mine_to(std::int64_t wanted) {
     while (height() < wanted) mine();
+}
+
+Network::BlockOptions Network::follow_up() const {
+    const auto earliest = chain::earliest_time(tip_->height().next(), tip_->header().iat, true);
+    return {.after = earliest.seconds - time(), .follows_up = true};
+}
+
+void Network::follow_to(std::int64_t wanted) {
+    while (height() < wanted) follow();
 }
 
 TxFields Network::next_fields(const std::string& who, std::vector<Json> actions) const {
@@ -168,6 +182,20 @@ void Network::vote_on(const std::vector<std::string>& voters) {
     std::vector<std::string> votes;
     for (const auto& who : voters) votes.push_back(vote(who, target));
     mine(votes);
+}
+
+Network led_by_founder(const ledger::Params& params) {
+    Network net{params, kStart, {}, 2};
+    net.mine(
+        {net.tx("founder", {register_function(note_payload()), net.admit("alice", {"miner"})})});
+    net.mine_to(3);
+    return net;
+}
+
+ledger::Params with_checkpoints(std::int64_t interval) {
+    ledger::Params params;
+    params.checkpoint_interval = interval;
+    return params;
 }
 
 std::string wallet_id(const std::string& who) { return base::text(key(who).id()); }
@@ -274,6 +302,20 @@ void add_refused_block(VectorFiles& out, const std::string& name, Rule rule, con
     if (position.entry) vector.set("entry", *position.entry);
     if (position.now) vector.set("now", *position.now);
     out.add("chains.json", name, rule, std::move(vector));
+}
+
+void add_next_block(VectorFiles& out, const std::string& name, Rule rule, const Network& net,
+                    const Network::BlockOptions& options, const std::vector<std::string>& entries) {
+    const auto block = net.block(entries, options);
+    if (rule != kValid) {
+        Position position{net.height() + 1};
+        if (!entries.empty()) position.entry = std::ssize(entries) - 1;
+        return add_refused_block(out, name, rule, net, block, position);
+    }
+    out.chain_prefix("before " + name, net.text());  // further next blocks can share this file
+    auto longer = net;
+    longer.add(block);
+    add_valid_chain(out, name, longer);
 }
 
 void add_refused_genesis(VectorFiles& out, const std::string& name, Rule rule,

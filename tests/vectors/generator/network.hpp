@@ -25,7 +25,7 @@ class Network {
   public:
     /// Creates block 0 with difficulty 256.  `witnesses` are the keys of the other first witnesses.
     explicit Network(const ledger::Params& params = {}, std::int64_t start = kStart,
-                     const std::vector<base::KeyId>& witnesses = {});
+                     const std::vector<base::KeyId>& witnesses = {}, std::int64_t version = 1);
 
     [[nodiscard]] const chain::ValidBlockPtr& tip() const { return tip_; }
     [[nodiscard]] const chain::ValidBlock& at(std::int64_t height) const {
@@ -45,6 +45,7 @@ class Network {
         std::function<void(chain::Header&)> change = {};
         std::string signed_by = {};  // if it is not signed by the miner
         bool work = true;            // whether it meets the difficulty
+        bool follows_up = false;     // whether it is a follow-up block
     };
     /// Returns the lines of a next block.  It also contains invalid entries.  Then its roots are
     /// those of a block without entries.
@@ -56,6 +57,13 @@ class Network {
     void mine(const std::vector<std::string>& entries = {}, const std::string& miner = "founder",
               std::int64_t after = 5);
     void mine_to(std::int64_t height);
+    /// Adds a block that `block` has returned.
+    void add(const std::string& lines);
+    /// The options for a follow-up block of the founder with the earliest time that version 2
+    /// allows.
+    [[nodiscard]] BlockOptions follow_up() const;
+    void follow(const std::vector<std::string>& entries = {}) { add(block(entries, follow_up())); }
+    void follow_to(std::int64_t height);
 
     /// Returns the next transaction of a wallet, valid for ten minutes from the time of the tip on.
     std::string tx(const std::string& who, std::vector<Json> actions);
@@ -90,6 +98,12 @@ class Network {
     std::string text_;
     std::map<std::string, std::int64_t> seqs_;  // last used, by name of key
 };
+
+/// Returns a network of protocol version 2 whose last block is block 3, so that the founder can add
+/// follow-up blocks.  It has the function `note`, and alice is a second miner.
+Network led_by_founder(const ledger::Params& params = {});
+/// Returns the default parameters with this `checkpoint_interval`.
+ledger::Params with_checkpoints(std::int64_t interval);
 
 /// A cache that all parts of the generator share.
 ledger::ValidationCache& cache();
@@ -136,6 +150,11 @@ struct Position {
 /// Adds a chain whose last block, `block`, must be refused at this position.
 void add_refused_block(VectorFiles& out, const std::string& name, Rule rule, const Network& net,
                        const std::string& block, const Position& position);
+/// Adds the chain with a next block.  With kValid as `rule`, this block must be valid.  Otherwise
+/// it must be refused, because of its last entry if it has any.
+void add_next_block(VectorFiles& out, const std::string& name, Rule rule, const Network& net,
+                    const Network::BlockOptions& options,
+                    const std::vector<std::string>& entries = {});
 /// Adds a file with a block 0 that must be refused.
 void add_refused_genesis(VectorFiles& out, const std::string& name, Rule rule,
                          const std::function<void(chain::Header&)>& change,
