@@ -34,14 +34,15 @@ struct SwitchingNetwork {
         info.peers.push_back({"", "", false, info.peers.size(), version});
     }
     /// Returns the id of the transaction.
-    std::string apply(const std::string& who, const Json& action, const std::string& key = {}) {
+    std::string apply(const std::string& who, const Json& action) {
         const auto seq = ledger::last_seq(view.tip->state, id(who)).seq + 1;
-        const auto token = net.tx(key.empty() ? who : key, seq, {action});
+        const auto token = net.tx(who, seq, {action});
         view.tip = net.mine({token}).value();
+        EXPECT_THAT(view.tip->content.entries, ElementsAre(token));
         return base::hex(base::sha256(token));
     }
-    std::string propose(const Json::Array& actions) {
-        return apply("founder", Json::object({{"action", "propose_change"}, {"actions", actions}}));
+    std::string propose(const Json::Array& actions, const std::string& who = "founder") {
+        return apply(who, Json::object({{"action", "propose_change"}, {"actions", actions}}));
     }
 
     /// Each code, with the names of the wallets that it concerns.
@@ -130,10 +131,8 @@ TEST(OpenChange, loses_an_approval_with_its_key_only_in_version_2) {
     for (const std::int64_t version : {1, 2}) {
         SwitchingNetwork node{version};
         node.propose({node.net.set_roles("bob", {"admin"})});
-        const auto change = node.apply(
-            "bob",
-            Json::object({{"action", "propose_change"},
-                          {"actions", SwitchingNetwork::set_params(R"({"tx_gas_max":1000000})")}}));
+        const auto change =
+            node.propose(SwitchingNetwork::set_params(R"({"interval_seconds":3})"), "bob");
         node.apply("bob", node.net.set_key("bob", "carol"));
         const auto listed = node.read_open_change();
         EXPECT_EQ(*listed.find("id"), Json{change});
@@ -151,7 +150,8 @@ TEST(OpenChange, cannot_be_applied_alone_in_version_2_after_an_admin_has_objecte
         node.propose({node.net.set_roles("bob", {"admin"})});
         node.propose(SwitchingNetwork::set_params(R"({"interval_seconds":3})"));
         EXPECT_THAT(node.warn_of_open_change(), ElementsAre("proposer_alone"));
-        node.apply("bob", node.net.set_roles("bob", {}));
+        const auto leaving = node.propose({node.net.set_roles("bob", {})}, "bob");
+        node.apply("founder", Json::object({{"action", "approve_change"}, {"change", leaving}}));
         EXPECT_EQ(node.warn_of_open_change().empty(), version == 2);
     }
 }
