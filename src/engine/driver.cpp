@@ -29,6 +29,14 @@ void combine_syncs(Effects& effects) {
     }
 }
 
+/// A vote takes a sync and a signature.  Clients that wait for the view need not wait for them.
+void move_votes_to_end(Effects& effects) {
+    const auto is_other = [](const Effect& effect) {
+        return !std::holds_alternative<SignVote>(effect);
+    };
+    std::stable_partition(std::ranges::find_if_not(effects, is_other), effects.end(), is_other);
+}
+
 }  // namespace
 
 void Driver::handle(Event event) {
@@ -122,6 +130,7 @@ void Driver::request_draft(RequestDraft request) {
 }
 
 void Driver::apply(Effects effects) {
+    move_votes_to_end(effects);
     combine_syncs(effects);
     for (auto& effect : effects) {
         if (!host_.may_continue()) return;

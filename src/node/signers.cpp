@@ -30,7 +30,8 @@ std::vector<engine::Witness> Signers::read_witnesses(const store::DataDir& dir,
         const auto id = key.key().id();
         const VoteStore store{dir, network, id, file};
         witnesses.push_back({id, read_last_vote(store)});
-        voting_keys_.emplace(id, VotingKey{key, store});
+        voting_keys_.emplace(id,
+                             VotingKey{key, store, store::SectorFile{options_.home + '/' + file}});
     };
     add(*key_, VoteStore::kFile);
     if (previous_key_ != nullptr) add(*previous_key_, VoteStore::kPreviousFile);
@@ -65,7 +66,7 @@ void Signers::save_recovery(const store::DataDir& dir, const engine::Engine& eng
         return;
     }
     for (const auto& voter : engine.voters())
-        if (voter.last_vote()) voting_keys_.at(voter.key()).last_vote.write(*voter.last_vote());
+        if (voter.last_vote()) voting_keys_.at(voter.key()).save(*voter.last_vote());
     std::filesystem::remove(options_.home + '/' + kRestoreMarkFile);
     restore_mark_.reset();
 }
@@ -76,12 +77,12 @@ void Signers::forget_left_votes(const engine::Engine& engine, base::Height left,
     if (!engine::are_votes_needed({keys.begin(), keys.end()}, engine.chain())) return;
     for (const auto& voter : engine.voters())
         if (voter.last_vote() && voter.last_vote()->source >= left)
-            voting_keys_.at(voter.key()).last_vote.write({{}, {pinned.value - 1}});
+            voting_keys_.at(voter.key()).save({{}, {pinned.value - 1}});
 }
 
 std::string Signers::sign_vote(const engine::SignVote& vote) {
     auto& key = voting_keys_.at(vote.key);
-    key.last_vote.write({vote.source, vote.target});
+    key.save({vote.source, vote.target});
     auto token = devices_.sign_vote(key.signer, vote.payload);
     if (!token.empty()) log_.write("voted", "voted for block " + std::to_string(vote.target.value));
     return token;

@@ -11,6 +11,7 @@
 #include "node/files/vote_store.hpp"
 #include "node/key_devices.hpp"
 #include "node/options.hpp"
+#include "store/sector_file.hpp"
 
 namespace node {
 
@@ -54,7 +55,10 @@ class Signers {
   private:
     struct VotingKey {
         jose::Signer& signer;
-        VoteStore last_vote;
+        VoteStore votes;
+        store::SectorFile file;  // of `votes`
+
+        void save(const engine::VoteMemory& last_vote) { file.write(votes.text(last_vote)); }
     };
 
     [[nodiscard]] std::optional<engine::VoteMemory> read_last_vote(const VoteStore& store) const;

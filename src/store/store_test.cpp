@@ -10,6 +10,7 @@
 
 #include "store/data_dir.hpp"
 #include "store/erasable_log.hpp"
+#include "store/sector_file.hpp"
 
 namespace store {
 
@@ -26,6 +27,32 @@ class Store : public testing::Test {
 };
 
 }  // namespace
+
+TEST_F(Store, a_sector_file_is_overwritten_only_where_a_crash_cannot_tear_it) {
+    const auto path = folder + "/votes.json";
+    SectorFile file{path};
+    const auto writes_in_place = [&](const std::string& text) {
+        const auto old = folder + "/old";
+        std::filesystem::remove(old);
+        std::filesystem::create_hard_link(path, old);
+        file.write(text);
+        EXPECT_EQ(read_file(path, 1'000), text);
+        return std::filesystem::equivalent(path, old);
+    };
+    write_file(path, "1", 0600);
+    EXPECT_FALSE(writes_in_place("2")) << "an earlier process may not have synced the name";
+    EXPECT_TRUE(writes_in_place("3"));
+    EXPECT_FALSE(writes_in_place("10"));
+    EXPECT_FALSE(writes_in_place("9"));
+    for (const auto size : {SectorFile::kSectorBytes, SectorFile::kSectorBytes + 1}) {
+        file.write(std::string(size, 'a'));
+        EXPECT_EQ(writes_in_place(std::string(size, 'b')), size == SectorFile::kSectorBytes);
+    }
+    file.write("4");
+    std::filesystem::remove(path);
+    file.write("5");
+    EXPECT_EQ(read_file(path, 1), "5");
+}
 
 TEST_F(Store, an_erasable_log_keeps_no_old_text_and_survives_a_crash_at_each_byte) {
     using Texts = std::map<base::Hash, std::string>;

@@ -33,12 +33,14 @@ std::optional<engine::VoteMemory> VoteStore::read() const {
 }
 
 void VoteStore::write(const engine::VoteMemory& last_vote) const {
-    dir_.write_file(file_,
-                    write_checked_json(Json::object({{"key", base::text(key_)},
-                                                     {"network", network_.hex()},
-                                                     {"source", last_vote.source.value},
-                                                     {"target", last_vote.target.value}})),
-                    0600);
+    dir_.write_file(file_, text(last_vote), 0600);
+}
+
+std::string VoteStore::text(const engine::VoteMemory& last_vote) const {
+    return write_checked_json(Json::object({{"key", base::text(key_)},
+                                            {"network", network_.hex()},
+                                            {"source", last_vote.source.value},
+                                            {"target", last_vote.target.value}}));
 }
 
 }  // namespace node

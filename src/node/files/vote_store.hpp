@@ -27,6 +27,8 @@ class VoteStore {
     /// the operator decides what to do.
     [[nodiscard]] std::optional<engine::VoteMemory> read() const;
     void write(const engine::VoteMemory& last_vote) const;
+    /// Returns what `write` writes.  It fits into one sector of the disk.
+    [[nodiscard]] std::string text(const engine::VoteMemory& last_vote) const;
 
   private:
     const store::DataDir& dir_;

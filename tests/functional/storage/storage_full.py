@@ -22,6 +22,7 @@ run(f"mount -t tmpfs -o size=40m,mode=700 none {disk}")
 atexit.register(run, f"umount --lazy {disk}")
 node, = create_network("full", 1, "--interval", 1)
 ballast = disk / "ballast"
+vote_order = FOLDER / "full_at_vote"
 
 
 def leave_free(size):
@@ -70,7 +71,8 @@ check_only_reads()
 height = node.status()["height"]
 node.kill(signal.SIGTERM)
 order = FOLDER / "full_at_block"
-node.start(*OPTIONS, environment={"LD_PRELOAD": build_library("full_at_block"), "FULL_AT_BLOCK": str(order)})
+node.start(*OPTIONS, environment={"LD_PRELOAD": build_library("full_at_block"), "FULL_AT_BLOCK": str(order),
+                                  "FULL_AT_VOTE": str(vote_order)})
 check_only_reads()
 assert (node.status()["height"], node.status()["mining"]) == (height, False)
 check_resumes(student(2))
@@ -83,12 +85,9 @@ check_resumes(student(3))
 # The next vote finds no space, although the node has measured enough.
 wait_until_idle([node])
 offset = os.path.getsize(node.log.name)
-(disk / "votes.json.new").touch()
-run(f"mount --bind /dev/full {disk}/votes.json.new")
-node.cli("submit", student(4), "--no-wait")
-wait_for("the write to fail", lambda: node.event("disk_full", offset))
-run(f"umount --lazy {disk}/votes.json.new")
-wait_for("the block", lambda: node.status()["pending"] == 0)
+vote_order.touch()
+node.cli("submit", student(4))
+wait_for("the write of a vote to fail", lambda: node.event("disk_full", offset))
 
 # The same happens to a block.
 wait_until_idle([node])
