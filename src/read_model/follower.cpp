@@ -3,6 +3,7 @@
 
 #include <pthread.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -46,6 +47,10 @@ Follower::Ticket Follower::last_ticket() const {
 bool Follower::wait(Ticket ticket, std::chrono::steady_clock::time_point deadline,
                     const std::stop_token& stop) const {
     std::unique_lock lock{mutex_};
+    if (ticket > std::max(awaited_, done_)) {
+        awaited_ = ticket;
+        changed_.notify_all();
+    }
     return changed_.wait_until(lock, stop, deadline, [&] { return done_ >= ticket; });
 }
 
@@ -68,7 +73,10 @@ api::ReadModelInfo Follower::info() const {
 void Follower::run(const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), "read_model");
     constexpr std::chrono::seconds kPause{1};
+    constexpr int kCollectFactor = 10;
+    constexpr std::chrono::steady_clock::duration kCollectTimeMax = std::chrono::milliseconds{500};
     while (!stop.stop_requested()) {
+        const auto start = std::chrono::steady_clock::now();
         std::string problem;
         try {
             work(stop);
@@ -86,6 +94,9 @@ void Follower::run(const std::stop_token& stop) {
         }
         std::unique_lock lock{mutex_};
         info_.problem = problem;
+        const auto took = std::chrono::steady_clock::now() - start;
+        changed_.wait_for(lock, stop, std::min(kCollectFactor * took, kCollectTimeMax),
+                          [&] { return done_ < awaited_; });
         changed_.wait_for(lock, stop, kPause, [&] { return writer_ && done_ < last_ticket_; });
     }
 }

@@ -16,6 +16,9 @@ namespace read_model {
 
 /// The thread that writes the file.  It makes the file again if it is deleted or damaged, and tries
 /// again after any other failure.  Any thread may call the functions.
+///
+/// A commit rewrites many pages of the indexes, however few blocks it has.  So unless somebody
+/// waits, the thread collects blocks for some times as long as the last one took.
 class Follower {
   public:
     /// Numbers the tasks of the thread.
@@ -66,6 +69,7 @@ class Follower {
     std::string damage_;
     Ticket last_ticket_ = 1;
     Ticket done_ = 0;
+    mutable Ticket awaited_ = 0;  // the highest argument of `wait`
     api::ReadModelInfo info_{true, {-1}, {}};
 
     std::jthread thread_;

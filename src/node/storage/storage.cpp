@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/storage/storage.hpp"
 
+#include <utility>
+
 #include "node/files/block_file.hpp"
 
 namespace node {
@@ -13,6 +15,9 @@ namespace {
 constexpr std::int64_t kUnsavedBytesMax = 4 << 20;
 /// This many checkpoints may always wait, so that full blocks alone do not pause a miner.
 constexpr std::size_t kUnsavedCheckpoints = 2;
+/// Follow-up blocks come so fast that one slow sync would pause the votes.  But all blocks of one
+/// second are no larger than one full block, so this many seconds may wait too.
+constexpr std::int64_t kUnsavedSeconds = 1;
 
 }  // namespace
 
@@ -45,9 +50,10 @@ void Storage::set_final(const chain::ValidBlockPtr& final) {
          block = block->parent.get())
         bytes += text_bytes(block->content);
     final_ = final->height();
-    unsaved_[final_] = bytes;
+    unsaved_[final_] = {bytes, final->header().iat};
     unsaved_bytes_ += bytes;
-    saver_.save(final);
+    delayed_ = final;
+    delay_.add(bytes, SaveDelay::Clock::now());
 }
 
 void Storage::watch_saver() {
@@ -62,10 +68,11 @@ void Storage::watch_saver() {
 }
 
 StoreResults Storage::take_results() {
+    if (delay_.take(SaveDelay::Clock::now())) saver_.save(std::exchange(delayed_, nullptr));
     watch_saver();
     const auto saved = saver_.info().saved;
     while (!unsaved_.empty() && unsaved_.begin()->first <= saved)
-        unsaved_bytes_ -= unsaved_.extract(unsaved_.begin()).mapped();
+        unsaved_bytes_ -= unsaved_.extract(unsaved_.begin()).mapped().bytes;
     auto results = saver_.take_results();
     if (results.torrents.empty()) return results;
     // Seeding a damaged segment would end its download.
@@ -77,7 +84,9 @@ StoreResults Storage::take_results() {
 }
 
 bool Storage::is_behind() const {
-    return unsaved_.size() > kUnsavedCheckpoints && unsaved_bytes_ > kUnsavedBytesMax;
+    return unsaved_.size() > kUnsavedCheckpoints && unsaved_bytes_ > kUnsavedBytesMax &&
+           unsaved_.rbegin()->second.time.seconds - unsaved_.begin()->second.time.seconds >
+               kUnsavedSeconds;
 }
 
 bool Storage::log_repairs() {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/event.hpp"
+#include "node/storage/save_delay.hpp"
 #include "node/storage/saver.hpp"
 #include "node/storage/stall_watch.hpp"
 
@@ -23,10 +24,10 @@ class Storage {
     /// second call on.
     chain::ValidBlockPtr take_saved() { return std::move(start_); }
     void append(const engine::StoreBlock& block);
-    /// Lets the thread save this block if it is new.  Requires: the block is in `blocks.log`.
+    /// Lets the thread save this block soon if it is new.  Requires: the block is in `blocks.log`.
     void set_final(const chain::ValidBlockPtr& final);
-    /// Also looks whether the thread hangs, so call it at least once a second.  Throws
-    /// ledger::DamagedFile if the state must be rebuilt.
+    /// Also begins a save that is due, and looks whether the thread hangs, so call it several times
+    /// a second.  Throws ledger::DamagedFile if the state must be rebuilt.
     StoreResults take_results();
     /// Returns true if the final blocks that are not saved yet need too much memory.
     [[nodiscard]] bool is_behind() const;
@@ -47,9 +48,14 @@ class Storage {
     const logging::Logger& log_;
     chain::ValidBlockPtr start_;
     base::Height final_;
-    /// For each call of `set_final` whose block is not saved: the bytes of the blocks that it
-    /// added.
-    std::map<base::Height, std::int64_t> unsaved_;
+    chain::ValidBlockPtr delayed_;  // the final block, until the thread gets it
+    SaveDelay delay_;
+    /// The blocks that one call of `set_final` has added.
+    struct Unsaved {
+        std::int64_t bytes = 0;
+        base::Time time;  // of the last one
+    };
+    std::map<base::Height, Unsaved> unsaved_;
     std::int64_t unsaved_bytes_ = 0;
     std::int64_t rewritten_files_ = 0;  // after damage
     StallWatch saver_watch_;
