@@ -14,6 +14,10 @@ using base::Refusal;
 
 namespace {
 
+/// Only a competing block needs the transactions of a block again.  More of them would fill the
+/// memory and slow down each search.
+constexpr std::size_t kCachedInBlocksMax = 4'096;
+
 /// Returns the member if it is an integer of at least `min`, otherwise null.
 const std::int64_t* integer_from(const Json& payload, std::string_view name, std::int64_t min) {
     const auto* value = payload.find(name)->integer();
@@ -107,6 +111,10 @@ void VerifiedTxCache::mark_in_block(const base::EntryId& id) {
     const auto found = transactions_.find(id);
     if (found != transactions_.end() && !std::exchange(found->second.is_in_block, true))
         in_blocks_.splice(in_blocks_.end(), pending_, found->second.tx);
+    if (in_blocks_.size() <= kCachedInBlocksMax) return;
+    bytes_ -= cached_bytes(*in_blocks_.front());
+    transactions_.erase(in_blocks_.front()->id);
+    in_blocks_.pop_front();
 }
 
 void VerifiedTxCache::clear() {

@@ -19,6 +19,8 @@ namespace {
 
 /// The node ends if more events arrive while it waits for disk space.
 constexpr std::size_t kWaitingEventsMax = 200'000;
+/// After each command of a client, the node handles messages of members for up to this time.
+constexpr std::int64_t kMembersTurnMs = 5;
 
 /// Ends the effects of an event if the node is stopped while it waits for disk space.
 struct StoppedOnFullDisk {};
@@ -343,16 +345,26 @@ void Loop::handle_queue(milliseconds timeout) {
         if (!event) break;
         const bool is_command = std::holds_alternative<ApiCommand>(*event);
         std::visit([this](auto& what) { handle(std::move(what)); }, *event);
-        if (is_command) handle_message(engine::Scheduler::From::members);
+        if (is_command) handle_messages_of_members();
         note_progress();
     }
     handle_message(engine::Scheduler::From::anyone);
 }
 
-void Loop::handle_message(engine::Scheduler::From from) {
-    if (const auto report = driver_.handle_message(from))
+/// Each transaction of a client causes several messages, and blocks and votes wait behind them.  So
+/// an overloaded node must slow down its clients, or finality would stop.
+void Loop::handle_messages_of_members() {
+    const auto until = steady_ms() + kMembersTurnMs;
+    while (handle_message(engine::Scheduler::From::members) && !is_ending() && steady_ms() < until)
+        continue;
+}
+
+bool Loop::handle_message(engine::Scheduler::From from) {
+    const auto report = driver_.handle_message(from);
+    if (report)
         network_.torrents().release(report->peer,
                                     static_cast<std::size_t>(report->work.received_bytes));
+    return report.has_value();
 }
 
 void Loop::handle(ApiCommand command) {

@@ -92,7 +92,9 @@ class Loop final : engine::Host {
     void handle(const miner::Solution& solution);
     void handle(wire::SwarmEvent event);
     void handle_queue(std::chrono::milliseconds timeout);
-    void handle_message(engine::Scheduler::From from);
+    void handle_messages_of_members();
+    /// Returns false if no message may be handled now.
+    bool handle_message(engine::Scheduler::From from);
 
     engine::Options engine_options();
     void begin_history(const engine::Options& start);

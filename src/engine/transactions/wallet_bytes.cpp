@@ -2,6 +2,7 @@
 #include "engine/transactions/wallet_bytes.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace engine {
 
@@ -17,13 +18,14 @@ std::size_t WalletBytes::of(const base::WalletId& wallet) const {
 }
 
 void WalletBytes::set(const base::WalletId& wallet, std::size_t bytes) {
-    const auto before = of(wallet);
+    const auto own = bytes_.try_emplace(wallet).first;
+    const auto before = std::exchange(own->second, bytes);
     total_ = total_ - before + bytes;
     ranking_.erase({before, wallet});
-    bytes_.erase(wallet);
-    if (bytes == 0) return;
-    ranking_.emplace(bytes, wallet);
-    bytes_.emplace(wallet, bytes);
+    if (bytes == 0)
+        bytes_.erase(own);
+    else
+        ranking_.emplace(bytes, wallet);
 }
 
 base::Bucket& WalletAllowance::account(const base::WalletId& wallet, base::Time now) {

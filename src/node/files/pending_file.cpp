@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/files/pending_file.hpp"
 
+#include <pthread.h>
+
 #include <algorithm>
 #include <chrono>
 #include <iterator>
@@ -111,6 +113,7 @@ void PendingFile::stop() {
 }
 
 void PendingFile::run() {
+    pthread_setname_np(pthread_self(), "pending");
     Group group;  // keeps what did not fit on the disk
     for (bool is_last = false; !is_last;) {
         std::unique_lock lock{mutex_};
