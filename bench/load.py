@@ -39,12 +39,11 @@ def print_rows(before, after, verification_us):
                          *("-" if value is None else f"{value / reference:.2f}" for value in values),
                          f"{target}: {'met' if is_met else 'missed'}" if has_target else "none"))
 
-    params = after["settings"]["params"]
     print(describe_settings(after["settings"]))
     print(ROW.format("Load", "reference", "before", "after", "ratio before", "ratio after", "target"))
     print_row("final transactions per second", RATE, lambda result: result["per_second"],
               f"{RATE}", after["final"] == after["planned"] and after["same_final_chain"])
-    print_row("greatest finality lag, s", 2 * params["checkpoint_interval"] * params["interval_seconds"], finality_lag,
+    print_row("greatest finality lag, s", LAG_SECONDS_MAX, finality_lag,
               f"at most {LAG_SECONDS_MAX} s", finality_lag(after) <= LAG_SECONDS_MAX)
     print_row("CPU per transaction and node, µs", verification_us, lambda result: result["cpu_us"],
               f"at most {CPU_US_MAX} µs", after["cpu_us"] <= CPU_US_MAX)
@@ -67,7 +66,7 @@ def main():
             results = [measure(program, options.folder or temporary, options.seconds, read_model) if program else None
                        for program in (options.before, options.program)]
             print_rows(*results, verification_us)
-    print("The references are the rate of sending, two checkpoint intervals, and one verification of `openssl speed rsa2048`.")
+    print("The references are the rate of sending, the target, and one verification of `openssl speed rsa2048`.")
     if options.seconds < SECONDS:
         print(f"The targets apply to a longer run: bench/load.py {options.program} --seconds {SECONDS}")
 

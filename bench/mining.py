@@ -29,10 +29,13 @@ class MiningNode:
     """A node with one mining thread.  It is suspended except while it is measured."""
 
     def __init__(self, name, program):
-        harness.JOTCHAIN = str(program.resolve())
+        harness.JOTCHAIN = str(options.program.resolve())
         self.node = harness.Node(name)
         self.node.cli("wallet", "new")
-        self.node.cli("network", "create", "--name", name, "--single-admin", "--difficulty", DIFFICULTY)
+        # In version 2, the founder would add follow-up blocks, which need no search.
+        self.node.cli("network", "create", "--name", name, "--single-admin", "--difficulty", DIFFICULTY,
+                      "--protocol-version", 1)
+        harness.JOTCHAIN = str(program.resolve())
         self.node.start("--alone", "--threads", 1, "--api-rate", 0)
         self.node.cli("submit", "--no-wait", harness.course(1))
         harness.wait_for("the node to mine", lambda: self.node.status()["attempts"])

@@ -59,7 +59,8 @@ def main() -> None:
     random.seed(1)
     for syllables in OTHER_SYLLABLES:
         WORDS.extend("".join(parts).title() for parts in itertools.product(syllables, repeat=3))
-    genesis, = harness.create_network("bench", 1, "--interval", 1, *CLERK.registration("registrar"))
+    version = ["--protocol-version", "1"] if OPTIONS.before else []  # the older program must open the network
+    genesis, = harness.create_network("bench", 1, "--interval", 1, *version, *CLERK.registration("registrar"))
     programs = {"now": OPTIONS.program} | ({"before": OPTIONS.before} if OPTIONS.before else {})
     with contextlib.ExitStack() as stack:
         source = stack.enter_context(contextlib.closing(Server("source", genesis)))

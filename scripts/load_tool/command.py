@@ -15,7 +15,7 @@ import time
 from . import ROOT, LoadError, show_progress
 from .folder import Folder
 from .monitor import Monitor, have_same_block, read_blocks
-from .nodes import open_nodes, start_network, wait_until
+from .nodes import open_nodes, start_network
 from .report import find_failures, print_report, summarize_transactions
 from .sender import Sender
 from .tokens import TokenFile
@@ -61,14 +61,16 @@ def make_parser():
     run.add_argument("--read-model", choices=("on", "off"), default="on", help="keep lists and search (default: on)")
     add_number(run, "--max-lag", 30, 1, 3_600, "seconds within which each transaction must be final")
     add_number(run, "--grace", 2, 1, 3_600, "seconds after the end in which late transactions are still sent")
+    add_number(run, "--pending-max", 0, 0, 100_000, "pause while a node has more pending transactions; 0 means never")
     network = parser.add_argument_group("options of the network, which a prepared folder remembers")
     add_number(network, "--nodes", 4, 1, 16, "number of nodes, all of which are witnesses")
     add_number(network, "--wallets", 100, 1, 1_000, f"number of wallets; each sends at most {RATE_PER_WALLET_MAX} per second")
     add_number(network, "--size", 1_024, 768, 16_384, "bytes of a signed transaction")
     add_number(network, "--interval", 1, 1, 60, "intended seconds between two blocks")
-    add_number(network, "--difficulty", 256, 1, 2**52, "lowest difficulty")
+    add_number(network, "--difficulty", 256, 0, 2**52, "lowest difficulty; 0 means that of `network create`")
+    network.add_argument("--protocol-version", type=int, metavar="N", help="default: that of `network create`")
     network.add_argument("--set", action=SetParameter, default={}, metavar="NAME=VALUE", help="change a parameter of the "
-                         "network, such as block_entries_max; can be repeated; adds a minute to the preparation")
+                         "network, such as block_entries_max; can be repeated")
     return parser
 
 
@@ -85,27 +87,30 @@ def check_options(parser, options):
         parser.error(f"A run has at most {TRANSACTIONS_MAX:,} transactions. Lower --rate or --seconds.")
 
 
-def wait_for_read_models(nodes, height):
+def wait_for_read_models(nodes):
     """Returns the seconds of waiting.  Without this, the work of a read model that is behind would not be counted."""
     start = time.monotonic()
-    wait_until("the read models are up to date",
-               lambda: all(node.status()["read_model"]["height"] >= height for node in nodes))
+    for node in nodes:
+        node.get("/v1/transactions?limit=1")  # a list is answered when the read model has the last block
     return round(time.monotonic() - start, 1)
 
 
 def measure(nodes, tokens, options):
     settings = {name: getattr(options, name) for name in REPORTED_OPTIONS}
-    settings |= {"cores": len(os.sched_getaffinity(0)), "params": nodes[0].get("/v1/network")["params"]}
+    settings |= {"cores": len(os.sched_getaffinity(0)), "params": nodes[0].get("/v1/network")["params"],
+                 "protocol_version": nodes[0].get("/v1/network")["protocol_version"]}
     show_progress(f"Sending to the nodes with the process ids {','.join(str(node.pid) for node in nodes)}.")
     before, own_cpu_before = [Usage(node) for node in nodes], time.process_time()
     with Monitor(nodes) as monitor:
         sender = Sender(nodes, tokens, options)
-        sender.run(functools.partial(monitor.report_progress, sender))
+        sender.run(functools.partial(monitor.report_progress, sender),
+                   lambda: 0 < options.pending_max < monitor.most_pending())
     monitor.wait_until_idle(sender, 2 * options.max_lag)
-    read_model_lag = wait_for_read_models(nodes, monitor.final_height()) if options.read_model == "on" else None
+    read_model_lag = wait_for_read_models(nodes) if options.read_model == "on" else None
 
     count = max(1, len(sender.accepted_at))
-    usages = [Usage(node).describe_since(start, count) for node, start in zip(nodes, before)]
+    usages = [Usage(node).describe_since(start, count) | {"peak_heap_mib": heap // 1_024}
+              for node, start, heap in zip(nodes, before, monitor.peak_heap_kib)]
     result = {"settings": settings, "nodes": usages, "cpu_us": round(statistics.mean(node["cpu_us"] for node in usages)),
               "mining_us": round(statistics.mean(node["threads_us"].get("miner", 0) for node in usages)),
               "tool_cpu_us": round(1e6 * (time.process_time() - own_cpu_before) / count),
@@ -114,8 +119,8 @@ def measure(nodes, tokens, options):
     return result | {"failures": list(find_failures(result, options.max_lag))}
 
 
-def run(arguments):
-    """Returns what --json prints, or None after --prepare."""
+def run(arguments, measurement=measure):
+    """Returns the result of `measurement`, which --json prints, or None after --prepare."""
     parser = make_parser()
     path = parser.parse_args(arguments).folder
     with tempfile.TemporaryDirectory(prefix="jotchain_load_") as temporary, Folder(path or pathlib.Path(temporary)) as folder:
@@ -129,7 +134,7 @@ def run(arguments):
         show_progress("Starting the nodes.")
         with open_nodes(options.program, folder.copy_network(), options.nodes) as nodes, open(folder.tokens, "rb") as file:
             start_network(nodes, options.miners, options.read_model)
-            return measure(nodes, TokenFile(file), options)
+            return measurement(nodes, TokenFile(file), options)
 
 
 def main():

@@ -1,5 +1,6 @@
 """Prepares a network and its transactions, which many runs can use."""
 import fcntl
+import functools
 import json
 import pathlib
 import shutil
@@ -15,7 +16,13 @@ from .tokens import write_tokens
 CONTRACT = pathlib.Path(__file__).with_name("notes.jot")
 LIFETIME_SECONDS = 86_400  # the limit of rule 4.03
 NOTICE_BLOCKS = 64  # new parameters apply after this many blocks
-NETWORK_OPTIONS = "nodes", "wallets", "size", "interval", "difficulty", "set"
+NETWORK_OPTIONS = "nodes", "wallets", "size", "interval", "difficulty", "protocol_version", "set"
+
+
+@functools.cache
+def generate_keys(count):
+    """The networks of one process share them, because each takes as long as a hundred signatures."""
+    return [generate_primes() for _ in range(count)]
 
 
 class Folder:
@@ -85,17 +92,23 @@ class Folder:
 
     def _create(self, options, times, count):
         show_progress(f"Creating a network with {options.nodes} nodes and {options.wallets} wallets.")
-        keys = [generate_primes() for _ in range(options.wallets)]
+        keys = generate_keys(options.wallets)
         with open_nodes(options.program, self._network, options.nodes) as nodes:
             founder = nodes[0]
-            founder.run_command("network", "create", "--name", "load", "--single-admin", "--interval", options.interval,
-                                "--difficulty", options.difficulty, *self._create_wallets(nodes, keys))
+            changes = [f"--set={name}={value}" for name, value in options.set.items()]
+            # An older program, with which bench/load.py compares, can change parameters only later.
+            can_set = "--set" in founder.run_command("network", "create", "--help")
+            choices = {"interval": options.interval, "difficulty": options.difficulty,
+                       "protocol-version": options.protocol_version}
+            founder.run_command("network", "create", "--name", "load", "--single-admin", *(changes if can_set else []),
+                                *(f"--{name}={value}" for name, value in choices.items() if value),
+                                *self._create_wallets(nodes, keys))
             founder.start("node", "--mine", "--read-model", "off")
             for node in nodes[1:]:
                 node.start("join", founder.ready["magnet"], "--vote", "--read-model", "off")
             founder.run_command("contract", "register", CONTRACT)
-            if options.set:
-                founder.run_command("network", "params", *(f"--set={name}={value}" for name, value in options.set.items()))
+            if changes and not can_set:
+                founder.run_command("network", "params", *changes)
                 show_progress(f"The new parameters apply after {NOTICE_BLOCKS} blocks.")
             write_tokens(self.tokens, keys, times | {"aud": founder.ready["network"]}, options.size, count)
             wait_until("the parameters apply", lambda: options.set.items() <= founder.get("/v1/network")["params"].items(),

@@ -8,8 +8,9 @@ from concurrent.futures import ThreadPoolExecutor
 from . import show_progress
 from .nodes import are_idle
 from .tokens import number_of
+from .usage import read_heap_kib
 
-POLL_SECONDS = 0.2
+POLL_SECONDS = 0.1
 PROGRESS_SECONDS = 5
 Block = collections.namedtuple("Block", "id numbers")  # the numbers of the transactions that have succeeded
 
@@ -24,6 +25,7 @@ class Monitor:
         self._polling = None
         self._progress_at = time.monotonic() + PROGRESS_SECONDS
         self.statuses = []
+        self.peak_heap_kib = [0] * len(nodes)
         self._poll()
         self.first_height = self.statuses[0]["height"] + 1
 
@@ -46,7 +48,7 @@ class Monitor:
         if self._polling.done():
             self._polling.result()
         show_progress(f"{now - sender.start:4.0f} s: {len(sender.accepted_at):,} accepted, {sender.refusals.total():,} "
-                      f"refusals, {max(status['pending'] for status in self.statuses):,} pending, block "
+                      f"refusals, {self.most_pending():,} pending, block "
                       f"{max(status['height'] for status in self.statuses)}, final {self.final_height()}")
 
     def wait_until_idle(self, sender, seconds):
@@ -58,6 +60,9 @@ class Monitor:
             self.report_progress(sender, time.monotonic())
             if are_idle(self.statuses):
                 return
+
+    def most_pending(self):
+        return max(status["pending"] for status in self.statuses)
 
     def final_height(self):
         return min(status["finality"]["final"]["height"] for status in self.statuses)
@@ -83,6 +88,7 @@ class Monitor:
             heads.setdefault(statuses[-1]["head"], time.monotonic())
             finals.setdefault(statuses[-1]["finality"]["final"]["id"], time.monotonic())
         self.statuses = statuses
+        self.peak_heap_kib = [max(peak, read_heap_kib(node)) for peak, node in zip(self.peak_heap_kib, self._nodes)]
 
 
 def read_blocks(node, first_height):

@@ -45,6 +45,7 @@ class Node:
         result = subprocess.run(self._command(arguments), env=ENVIRONMENT, capture_output=True, text=True)
         if result.returncode != 0:
             raise LoadError(f"`jotchain {arguments[0]} {arguments[1]}` has failed: {result.stderr or result.stdout}")
+        return result.stdout
 
     def start(self, *arguments):
         with open(self._log, "w") as log:

@@ -2,7 +2,8 @@
 import math
 
 STAGES = {"accepted": "accepted", "in_block": "in a block on all nodes", "final": "final on all nodes"}
-RESOURCES = {"peak_memory_mib": "most memory with mapped files, MiB", "heap_mib": "heap at the end, MiB",
+RESOURCES = {"peak_memory_mib": "most memory with mapped files, MiB", "peak_heap_mib": "most heap, MiB",
+             "heap_mib": "heap at the end, MiB",
              "stored_bytes": "bytes stored per transaction", "written_bytes": "bytes written per transaction"}
 PERCENTILES = {"median": 0.5, "p99": 0.99, "max": 1}
 
@@ -24,6 +25,7 @@ def summarize_transactions(sender, monitor, blocks, seconds):
             "missing": len(sender.accepted_at.keys() - times["final"].keys()), "refusals": dict(sender.refusals),
             "per_second": round(len(times["final"]) / sending_seconds, 1), "blocks": len(blocks),
             "largest_block": max((len(block.numbers) for block in blocks), default=0),
+            "seconds_until_all_final": round(max(times["final"].values(), default=sender.start) - sender.start, 3),
             "seconds_until": {stage: summarize_delays(sender, times[stage]) for stage in STAGES}}
 
 
@@ -43,6 +45,7 @@ def find_failures(result, lag_max):
 def describe_settings(settings):
     return ("nodes: {nodes} ({miners} mining) on {cores} cores, read model {read_model}, {wallets} wallets, {rate:,} "
             "transactions of {size:,} bytes per second for {seconds} s\n"
+            "protocol version {protocol_version}, "
             "interval {interval_seconds} s, lowest difficulty {difficulty_min:,}, blocks of at most {block_entries_max:,} "
             "entries, {block_bytes_max:,} bytes and {block_gas_max:,} gas").format(**settings, **settings["params"])
 

@@ -110,11 +110,16 @@ class Sender:
     def due_at(self, number):
         return self.start + number / self._rate
 
-    def run(self, on_tick):
+    def stop(self):
+        """Makes `run` return as soon as the open requests are answered."""
+        self._seconds_max = 0
+
+    def run(self, on_tick, must_pause=lambda: False):
         while len(self.accepted_at) < self.planned and time.monotonic() < self.start + self._seconds_max:
             self._queue_due(time.monotonic())
-            for connections in self._connections:
-                connections.send()
+            if not must_pause():
+                for connections in self._connections:
+                    connections.send()
             self._receive_after_tick(on_tick)
         while any(connections.is_waiting() for connections in self._connections):
             self._receive_after_tick(on_tick)  # a node answers within 30 s, if necessary with 504

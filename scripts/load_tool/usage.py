@@ -20,6 +20,10 @@ def read_number(path, name):
     return None
 
 
+def read_heap_kib(node):
+    return read_number(pathlib.Path(f"/proc/{node.pid}/status"), "RssAnon") or 0
+
+
 def read_threads(process):
     """Returns the seconds by name.  Leaves out the threads that have only inherited the name of the program."""
     seconds, program = collections.Counter(), read_cpu(process)[0]
@@ -49,7 +53,7 @@ class Usage:
         self._threads = read_threads(process)
         _, user, self._kernel = read_cpu(process)
         self._cpu = user + self._kernel
-        self._peak_kib, self._heap_kib = (read_number(process / "status", name) or 0 for name in ("VmHWM", "RssAnon"))
+        self._peak_kib, self._heap_kib = read_number(process / "status", "VmHWM") or 0, read_heap_kib(node)
         self._written = read_number(process / "io", "write_bytes")
         self._stored = count_stored_bytes(node.home)
 

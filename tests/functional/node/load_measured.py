@@ -19,12 +19,18 @@ def load(*arguments, code=0):
 
 
 def measures_a_network():
-    result = json.loads(load("--nodes=2", "--wallets=3", "--json").stdout)
+    result = json.loads(load("--nodes=2", "--wallets=3", "--set=block_entries_max=5000", "--pending-max=5", "--json").stdout)
+    assert (result["settings"]["protocol_version"], result["settings"]["params"]["block_entries_max"]) == (2, 5_000), result
     assert (result["accepted"], result["final"], result["missing"], result["failures"]) == (20, 20, 0, []), result
     assert result["same_final_chain"], result
     assert 0 < result["seconds_until"]["in_block"]["max"] <= result["seconds_until"]["final"]["max"], result
     assert [node["peak_memory_mib"] > 0 for node in result["nodes"]] == [True, True], result
     assert {len(token) for token in (PREPARED / "tokens.txt").read_text().split()} == {1_024}
+
+
+def measures_version_1():
+    result = json.loads(load(f"--folder={FOLDER / 'first'}", "--nodes=1", "--wallets=1", "--protocol-version=1", "--json").stdout)
+    assert (result["settings"]["protocol_version"], result["final"]) == (1, 20), result
 
 
 def refuses_folders_that_do_not_fit():
@@ -52,6 +58,7 @@ def stops_its_nodes(signal_number, code):
 
 
 measures_a_network()
+measures_version_1()
 refuses_folders_that_do_not_fit()
 fails_if_the_nodes_refuse()
 stops_its_nodes(signal.SIGTERM, 130)
