@@ -18,10 +18,6 @@ assert "nothing to recover" in founder.cli("finality", "recover", "lost", code=1
 assert "no block can become final" in founder.cli("revoke", "lost", code=1)
 lost.kill()
 
-# The chain must grow by more than 100 blocks.  With a fast clock, the remaining node needs less time for them.
-founder.kill()
-founder.start("--alone", environment={**clock_ahead(0), "CLOCK_SPEED": "20"})
-
 
 def finality():
     return founder.get("/v1/state/finality/now")
@@ -41,6 +37,10 @@ assert "64 blocks" in output, output
 assert timeout() == 100
 assert founder.get("/v1/state/roles/witness")["wallets"] == [json.loads(founder.cli("wallet", "show", "--json"))["id"]]
 assert "has already begun" in founder.cli("finality", "recover", "lost", code=1)
+
+# The chain must grow by more than 100 blocks.  With a fast clock, the remaining node needs less time for them.
+founder.kill()
+founder.start("--alone", environment={**clock_ahead(0), "CLOCK_SPEED": "20"})
 
 # When no block has become final for 100 blocks, the list of witnesses follows the role.
 wait_for("a final block", lambda: finality()["final"] > final + 64, 150)
