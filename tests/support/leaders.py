@@ -21,9 +21,9 @@ def start_three_members():
     return nodes
 
 
-def start_beside(node, nodes, link=None):
+def start_beside(node, nodes, *arguments, **options):
     peers = [f"--peer=127.0.0.1:{peer.port}" for peer in nodes if peer.port and peer is not node]
-    node.start(*peers, link=link, port=node.port or -1)
+    node.start(*peers, *arguments, port=node.port or -1, **options)
 
 
 def write_course(node, number):

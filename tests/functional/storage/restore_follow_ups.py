@@ -11,27 +11,39 @@ WINDOW = 16  # 4 * checkpoint_interval + 12
 other, stopped, witness = nodes = start_three_members()
 numbers = itertools.count(1)
 witness.cli("backup", FOLDER / "backup")
-write_course(witness, next(numbers))
+
+
+def restore(*arguments, **options):
+    """Returns the highest block that the witness must skip, and the offset of the new lines in its log."""
+    write_course(witness, next(numbers))
+    wait_until_idle(nodes)
+    witness.kill()
+    skipped = other.status()["finality"]["justified"]["height"] + WINDOW
+    assert skipped > max(list_votes(witness, 0))
+    shutil.rmtree(witness.home)
+    witness.cli("restore", FOLDER / "backup", "--old-node-is-gone")
+    offset = log_size(witness)
+    start_beside(witness, nodes, *arguments, **options)
+    wait_for("the end of the recovery", lambda: not (witness.home / "restored.json").exists())
+    return skipped, offset
+
+
+def check_votes(skipped, offset):
+    assert min(wait_for("its vote", lambda: list_votes(witness, offset))) > skipped
+    wait_for("the status", lambda: witness.status()["finality"]["witness"] == "votes")
+
+
+# A witness that mines passes these heights by itself, although the network is idle.  Then it stops mining.
+check_votes(*restore())
 wait_until_idle(nodes)
-witness.kill()
-last_vote = max(list_votes(witness, 0))
-justified = other.status()["finality"]["justified"]["height"]
-shutil.rmtree(witness.home)
 
-witness.cli("restore", FOLDER / "backup", "--old-node-is-gone")
-offset = log_size(witness)
-start_beside(witness, nodes)
-wait_for("the end of the recovery", lambda: not (witness.home / "restored.json").exists())
+# One that only votes waits for the blocks of others.  Its vote is needed before they have passed the heights.
+skipped, offset = restore("--vote", mine=False)
 wait_for("the node to report no problem", lambda: not witness.status()["advice"])
-witness.cli("status")
-
 write_course(witness, next(numbers))
-wait_for("the height in the status", lambda: f"block {justified + WINDOW}" in witness.status()["finality"]["witness"])
+wait_for("the height in the status", lambda: f"block {skipped}" in witness.status()["finality"]["witness"])
 witness.cli("status")
-
-# Its vote is needed before the chain has passed these heights.
 stopped.kill()
 write_course(other, next(numbers))
-assert min(list_votes(witness, offset)) > justified + WINDOW > last_vote
-assert witness.status()["finality"]["witness"] == "votes"
+check_votes(skipped, offset)
 check_agreement([other, witness], next(numbers))
