@@ -14,7 +14,7 @@ from load_tool.sender import Sender
 WARM_UP_SECONDS = 8
 SAMPLE_SECONDS = 2
 SETTLE_SECONDS = 0.1
-LAG_SECONDS_MAX = 45  # for saving a transaction, and for the next sample
+LAG_SECONDS_MAX = 90  # for saving a transaction, and for the next sample
 
 
 class Sample(NamedTuple):

@@ -52,6 +52,7 @@ def time_write(nodes: list[Any], tokens: Any, number: int) -> float:
             while not (answer := json.loads(connection.getresponse().read())).get("final"):
                 if answer.get("status") not in ("pending", "in_block") or time.monotonic() > start + TIMEOUT_SECONDS:
                     raise LoadError(f"A transaction did not become final: {answer}")
+                connection.close()  # it may have been idle for too long
                 connection.request("GET", path, headers=headers)
         seconds = time.monotonic() - start
     return seconds
