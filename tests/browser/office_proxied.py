@@ -1,13 +1,17 @@
-"""Behind a plain `proxy_pass` of nginx, a clerk signs in and saves.  A sorted export has each student once and in
-order, although names are corrected meanwhile."""
+"""Behind a plain `proxy_pass` of nginx, a clerk signs in and saves, and sees only one state.  A sorted export has each
+student once and in order, although names are corrected meanwhile."""
 import csv
+import itertools
 
 from browser.devtools import Browser
-from harness import Node
+from harness import Node, wait_for
 from nginx import Nginx
 from browser.office import ANNA, IVO, Page
 from roll import KEYS, correct, register_all
 
+RECORD_STATES = """window.states = new Set();
+new MutationObserver(() => states.add(document.querySelector(".me .state").dataset.state))
+  .observe(document.querySelector(".me"), {subtree: true, attributes: true}); 0"""
 HOLD_SECOND_PAGE = """{
   const send = fetch, released = new Promise((resolve) => window.release = resolve);
   window.fetch = async (url, options) => {
@@ -49,3 +53,22 @@ page.fill("Name", "Pilar Ivanova")
 page.fill("Department", "Law")
 page.click("Save")
 page.see("All changes are saved")
+
+numbers = itertools.count()
+
+
+def is_final_at_once():
+    """A busy machine can delay finality."""
+    page.run("states.clear()")
+    key = f"N{next(numbers)}"
+    for label in "ID", "Name", "Department":
+        page.fill(label, key)
+    page.click("Sign and send")
+    page.see(key, "form .note")
+    page.see("Saved", "form .note [data-state=final]")
+    return page.run("[...states]") == ["waiting", "final"]
+
+
+page.go("#functions/add_course")
+page.run(RECORD_STATES)
+wait_for("a change without a state between waiting and final", is_final_at_once)

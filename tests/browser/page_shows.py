@@ -10,7 +10,7 @@ from browser.devtools import Browser
 from browser.explorer import Explorer
 from harness import create_network, jotchain, wait_until_idle
 
-nodes = create_network("Registry of the north", 3)
+nodes = create_network("Registry of the north", 3, "--difficulty", 65_536)
 nodes[0].start("--api-rate", 0)
 
 
@@ -121,9 +121,9 @@ def wait_for_block(height):
 
 
 # A block can be selected with the keyboard.
-height = next(h for h in range(state["height"], 2, -1) if [
-    entry["receipt"]["gas"] > 0
-    for entry in nodes[0].get(f"/v1/blocks/{h}")["entries"]] == [True])
+blocks = (nodes[0].get(f"/v1/blocks/{h}") for h in range(state["height"], 2, -1))
+height = next(block["height"] for block in blocks
+              if block["follow_up"] and sum(entry["receipt"]["gas"] > 0 for entry in block["entries"]) == 1)
 LINKS = "[aria-label=Blocks] a"
 top = state["height"]
 while top - 20 >= height:
@@ -142,8 +142,9 @@ for token in tokens:
     assert all(state_ == "yes" for state_, _ in token["checks"]), token["checks"]
     assert hashlib.sha256(token["raw"].encode()).hexdigest() in token["checks"][0][1]
 assert len(tokens[0]["checks"]) == 4 and len(tokens[1]["checks"]) == 2, tokens
+assert "meets the difficulty 256." in tokens[0]["checks"][1][1], tokens
 receipt = tab.run("[...document.querySelectorAll('.json')].at(-1).textContent")
-assert json.loads(receipt) == block["entries"][0]["receipt"], receipt
+assert json.loads(receipt) == block["entries"][-1]["receipt"], receipt
 assert tab.run("document.activeElement.tagName") == "MAIN"
 
 # The wallet tokens inside registrations are shown and verified too.

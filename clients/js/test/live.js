@@ -206,6 +206,15 @@ const nextSeq = async () => (await client.member(alice.keyId)).next_seq;
     assert.throws(() => new jot.Client(`http://${host}`), jot.InputError);
 }
 
+{  // One call returns the final receipt.  Calls beyond those that may wait at the node get it too.
+  const reported = [];
+  const onChange = ({final}) => reported.push(final);
+  const results = await Promise.all([{onChange}, {}, {}, {}].map((options, number) =>
+    client.submitAndFollow(register(`F${number}`), options)));
+  assert.ok(results.every(({final, receipt}) => final && receipt.status === 0));
+  assert.equal(reported.at(-1), true);
+}
+
 {  // A request is repeated after 503, and after the node's limit for logins.
   const statuses = [];
   const patient = await connect(null, (_, response) =>
