@@ -87,7 +87,10 @@ class Comparison:
     def _compare_disk(self) -> None:
         for rate, target in DISK_TARGETS.items():
             new, old = (self._default[version].measure_disk(rate, self._options.disk_seconds) for version in (2, 1))
-            self._add_row(f"disk per transaction at {rate:,} per second, bytes", (new, old), "version 1", target)
+            self._add_row(f"disk per transaction at {rate:,} per second, bytes", (new.total, old.total),
+                          "version 1", target)
+            self.notes.append(f"At {rate:,} per second, the log of the state has {new.state_log:,.0f} of these bytes, "
+                              f"and {old.state_log:,.0f} in version 1.")
 
 
 def parse_options() -> argparse.Namespace:

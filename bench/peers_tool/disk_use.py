@@ -20,6 +20,13 @@ LAG_SECONDS_MAX = 90  # for saving a transaction, and for the next sample
 class Sample(NamedTuple):
     transactions: int
     stored_bytes: int
+    log_bytes: int
+
+
+class DiskUse(NamedTuple):
+    """Both are bytes for one transaction."""
+    total: float
+    state_log: float  # the part of `total` that a later base file replaces
 
 
 def read_sizes(home: pathlib.Path) -> dict[pathlib.Path, int]:
@@ -41,11 +48,12 @@ def take_sample(home: pathlib.Path) -> Sample | None:
             return None
     except FileNotFoundError:
         return None
-    return Sample(sum(map(count_transactions, segments)), sum(sizes.values()))
+    return Sample(sum(map(count_transactions, segments)), sum(sizes.values()),
+                  sum(size for path, size in sizes.items() if path.match("log-*")))
 
 
-def measure_disk(nodes: list[Any], tokens: Any, options: argparse.Namespace, seconds: int) -> float:
-    """Returns the bytes for each transaction.  Stops the load when those of `seconds` are counted."""
+def measure_disk(nodes: list[Any], tokens: Any, options: argparse.Namespace, seconds: int) -> DiskUse:
+    """Stops the load when the transactions of `seconds` are counted."""
     samples: list[Sample] = []
     sample_at = time.monotonic() + WARM_UP_SECONDS
     sender = Sender(nodes, tokens, options)
@@ -65,4 +73,5 @@ def measure_disk(nodes: list[Any], tokens: Any, options: argparse.Namespace, sec
     if len(samples) < 2:
         raise LoadError(f"The nodes did not keep up with {options.rate:,} transactions per second.")
     first, last = samples
-    return (last.stored_bytes - first.stored_bytes) / (last.transactions - first.transactions)
+    count = last.transactions - first.transactions
+    return DiskUse((last.stored_bytes - first.stored_bytes) / count, (last.log_bytes - first.log_bytes) / count)

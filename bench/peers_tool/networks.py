@@ -88,9 +88,10 @@ class Network:
         return SteadyLoad(result["seconds_until"]["final"]["p99"],
                           statistics.mean(node["peak_heap_mib"] for node in result["nodes"]))
 
-    def measure_disk(self, rate: int, seconds: int) -> float:
+    def measure_disk(self, rate: int, seconds: int) -> disk_use.DiskUse:
         arguments = self._prepare(rate, disk_use.WARM_UP_SECONDS + seconds + disk_use.LAG_SECONDS_MAX, "off")
-        return float(run(arguments, functools.partial(disk_use.measure_disk, seconds=seconds)))
+        result: disk_use.DiskUse = run(arguments, functools.partial(disk_use.measure_disk, seconds=seconds))
+        return result
 
     def _prepare(self, rate: int, seconds: int, read_model: str) -> list[str]:
         """Returns the arguments of a run."""
