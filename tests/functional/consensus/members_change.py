@@ -124,8 +124,8 @@ assert "rule 5.18 bad_params" in founder.cli("network", "params", "--set", "chec
 assert "supports only protocol version" in founder.cli("network", "params", "--protocol-version", "3", code=1)
 block = block_in(founder.cli("network", "params", "--after", "500", "--set", "interval_seconds=2"))
 output = founder.cli("network", "params")
-assert re.search(rf"^interval_seconds +1 \(from block {block + 500} on: 2\)$", output, re.M), output
-assert output.count("from block") == 1, output
+assert re.search(rf"^interval_seconds +1 \(from \S+Z on, but not before block {block + 500}: 2\)$", output, re.M), output
+assert output.count("not before block") == 1, output
 
 # A revoked wallet can no longer sign, and the list shows the block that revoked it.
 block = block_in(founder.cli("revoke", member.id))
