@@ -171,7 +171,9 @@ std::size_t connected_nodes(const Node& node) {
 
 TEST_F(TorrentSwarmTest, a_node_joins_with_the_genesis_id_and_one_address) {
     Node joiner{id, "joiner"};
+    joiner.stop();
     joiner.options.protocol_version = 7;
+    joiner.start();
     const auto begin = steady_clock::now();
     join(joiner);
     RecordProperty("join_ms", static_cast<int>((steady_clock::now() - begin) / 1ms));
