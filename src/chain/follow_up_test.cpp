@@ -59,6 +59,7 @@ TEST(FollowUp, headers_need_their_version_unless_it_is_unknown) {
     EXPECT_EQ(validate(of_other.token, 1, false).fault(), Fault::follow_up_not_allowed);
 }
 
+// Threat: rushed-blocks
 TEST(FollowUp, a_leader_cannot_shorten_the_notice_of_new_parameters) {
     LedNetwork net;
     const auto planned_at = net.tip().header().iat.seconds;

@@ -76,6 +76,7 @@ TEST(Segment, has_the_same_id_if_it_is_hashed_in_steps) {
     for (auto height = last->height().next(); height.value < 20; height = height.next()) {
         BlockSummary summary = *last;
         summary.token.header.height = height;
+        ++summary.token.header.iat.seconds;
         auto body = std::make_shared<BlockBody>();
         body->content = {summary.token, {std::string(400'000, static_cast<char>(height.value))}};
         summary.segments = segment_position(body->content, last.get(), last->params());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// In these scenarios, messages take up to 150 ms, and arrive once and in order, as with TCP.  Time
-// is virtual, so a limit for a wait gives the same result on every machine.
+// In these scenarios, messages usually take up to 150 ms, and arrive once and in order, as with
+// TCP.  Time is virtual, so a limit for a wait gives the same result on every machine.
 #include "sim/leader_scenarios.hpp"
 
 #include <algorithm>
@@ -62,12 +62,23 @@ void steady_load(ScenarioRun& run) {
     expect_no_failed_leader(run);
 }
 
+/// A round of votes takes longer than the timeouts of a fast network.
+void slow_links(ScenarioRun& run) {
+    run.network().set_reliable_links(3 * kSeconds);
+    run.set_submission_interval(kSeconds);
+    run.start();
+    run.run_for(4 * kMinutes);
+    const auto& measured = run.measurements();
+    expect(run, !has_leaders(run) || 3 * measured.to_final.size() > 2 * measured.to_block.size(),
+           "Too few transactions became final while the load lasted.");
+}
+
 /// The parameters allow 256 transactions per second in version 2, and half of that in
 /// version 1.
 void overload(ScenarioRun& run) {
     start_and_elect(run);
-    run.set_submission_interval(2 * kMilliseconds);
-    run.run_for(10 * kSeconds);
+    run.set_submission_interval(kMilliseconds);
+    run.run_for(3 * kSeconds);
     expect(run, run.network().node(0).view().pending_count > 512, "The network has kept up.");
     run.finish();
     expect_no_failed_leader(run);
@@ -185,6 +196,8 @@ std::vector<Scenario> leader_scenarios() {
     return {
         scenario_of_witnesses(4),
         {"steady_load", "none; 5 transactions per second", honest, four, steady_load},
+        {"slow_links", "messages take up to 3 seconds, under steady load", honest, four,
+         slow_links},
         {"overload", "users submit more than the blocks can take", honest, small_blocks, overload},
         {"leader_killed", "the leader loses power, six times", honest, four, leader_killed},
         {"leader_censors", "a leader leaves out all transactions", with_attacker, four,

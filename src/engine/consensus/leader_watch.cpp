@@ -36,20 +36,23 @@ void LeaderWatch::update(const chain::ValidBlock& tip, const Facts& facts, base:
         facts.is_watching ? std::optional{watching_since_.value_or(now)} : std::nullopt;
 
     const bool is_busy = now < busy_until_;
-    const auto wait = [&](base::Time since, std::int64_t free_seconds) {
-        const auto seconds = std::max<std::int64_t>(now.seconds - since.seconds - free_seconds, 0);
+    // A round of votes takes the leader about twice as long as others, because its block must first
+    // reach them.  Each wait can take three rounds, and this node has measured whole seconds.
+    const auto for_rounds = facts.vote_delay == 0 ? 0 : 6 * (facts.vote_delay + 1);
+    const auto wait = [&](base::Time since) {
+        const auto seconds = std::max<std::int64_t>(now.seconds - since.seconds - for_rounds, 0);
         return std::optional{is_busy ? seconds / kBusyFactor : seconds};
     };
     transaction_wait_.reset();
     if (transaction_ && facts.transaction && watching_since_)
         transaction_wait_ = wait(is_busy ? transaction_->since
-                                         : std::max(facts.transaction->since, *watching_since_),
-                                 0);
+                                         : std::max(facts.transaction->since, *watching_since_));
     longest_wait_ = transaction_wait_;
     // Even the fastest leader needs this time for the blocks of two checkpoints.
     const auto for_blocks = 2 * tip.params().checkpoint_interval / chain::kBlocksPerSecondMax;
-    if (awaited_) longest_wait_ = std::max(longest_wait_, wait(awaited_->since, for_blocks));
-    if (due_since_) longest_wait_ = std::max(longest_wait_, wait(*due_since_, 0));
+    if (awaited_)
+        longest_wait_ = std::max(longest_wait_, wait({awaited_->since.seconds + for_blocks}));
+    if (due_since_) longest_wait_ = std::max(longest_wait_, wait(*due_since_));
 }
 
 void LeaderWatch::update_transaction(const std::optional<Pool::Oldest>& oldest, base::Time now) {

@@ -32,7 +32,8 @@ class LeaderWatch {
         bool is_watching = true;
         std::optional<Pool::Oldest> transaction = std::nullopt;
         bool finality_pending = false;
-        bool is_block_due = false;  // even without transactions and votes
+        bool is_block_due = false;    // even without transactions and votes
+        std::int64_t vote_delay = 0;  // seconds: see VoteDelays
     };
     /// Call this in each step of the engine.
     void update(const chain::ValidBlock& tip, const Facts& facts, base::Time now);

@@ -23,9 +23,11 @@ void Leadership::read_tip() {
 void Leadership::update(bool can_judge, bool finality_pending, bool is_block_due) {
     read_tip();
     failures_.expire(now_);
-    watch_.update(
-        *chain_.tip(),
-        {can_judge && leader_.has_value(), pool_.oldest(), finality_pending, is_block_due}, now_);
+    delays_.update(chain_, now_);
+    watch_.update(*chain_.tip(),
+                  {can_judge && leader_.has_value(), pool_.oldest(), finality_pending, is_block_due,
+                   delays_.shortest()},
+                  now_);
     const bool was_late = std::exchange(is_late_, watch_.longest_wait() >= kPatienceSeconds);
     if (is_late_ && !was_late && leader_ && has_competitors_) add_failure(*leader_, false);
 }
@@ -64,6 +66,14 @@ bool Leadership::vetoes_follow_ups() const {
     if (watch_.transaction_wait() >= kPatienceSeconds) return true;
     // If no other miner has taken over in time, a distrusted leader is better than none.
     return failures_.is_distrusted(*leader_) && watch_.longest_wait() && !is_late_;
+}
+
+std::int64_t Leadership::vote_seconds() const {
+    const auto& tip = *chain_.tip();
+    // While witnesses are missing, transactions should still enter blocks soon.
+    const bool is_stalled = tip.height().value - chain_.justified()->height().value >
+                            chain::follow_up_window(tip.params());
+    return std::max<std::int64_t>(2 * delays_.longest(), is_stalled ? 1 : 2);
 }
 
 void Leadership::describe(View& view) const {

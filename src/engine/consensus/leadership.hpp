@@ -4,6 +4,7 @@
 
 #include "engine/consensus/leader_failures.hpp"
 #include "engine/consensus/leader_watch.hpp"
+#include "engine/consensus/vote_delays.hpp"
 #include "engine/handler.hpp"
 
 namespace engine {
@@ -34,6 +35,8 @@ class Leadership : public Handler {
     /// Returns true if a witness should not vote for follow-up blocks now.  Work alone does not
     /// replace a censor, because its blocks are justified before a competitor has found a nonce.
     [[nodiscard]] bool vetoes_follow_ups() const;
+    /// Returns how long a miner waits for the votes for a checkpoint.
+    [[nodiscard]] std::int64_t vote_seconds() const;
     void describe(View& view) const;
 
   private:
@@ -42,6 +45,7 @@ class Leadership : public Handler {
 
     const Pool& pool_;
     std::optional<base::KeyId> miner_;
+    VoteDelays delays_;
     LeaderWatch watch_;
     LeaderFailures failures_;
     base::BlockId tip_;  // of which the next two fields tell

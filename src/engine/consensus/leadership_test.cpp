@@ -145,6 +145,7 @@ TEST_F(Leaders, a_silent_leader_is_replaced_after_three_seconds) {
     EXPECT_FALSE(view().failed_leaders[0].is_distrusted);
 }
 
+// Threat: bad-leader
 TEST_F(Leaders, a_witness_does_not_vote_for_the_follow_up_blocks_of_a_censor) {
     start("alice");
     submit(kFounder);
@@ -184,6 +185,28 @@ TEST_F(Leaders, two_follow_up_blocks_with_one_parent_are_reported) {
     const auto other = net.follow_up_on(parent, {net.tx("bob", 1, {chain::note("x")})}, "alice");
     nodes.handle(kFounder, BlockMined{other});
     EXPECT_TRUE(view().failed_leaders.at(0).has_equivocated);
+}
+
+TEST(VoteDelays, tell_slow_votes_from_missing_ones) {
+    TestNetwork net{{.checkpoint_interval = 1}, 2};
+    VoteDelays delays;
+    base::Time now;
+    const auto vote_after = [&](std::int64_t seconds) {
+        ASSERT_TRUE(net.mine({}).has_value());
+        delays.update(*net.chain, now);
+        now.seconds += seconds;
+        const auto vote = ledger::parse_vote(net.vote("founder", *net.chain->tip()));
+        ASSERT_TRUE(net.chain->add_vote(*vote, net.cache).has_value());
+        delays.update(*net.chain, now);
+    };
+    for (const std::int64_t seconds : {2, 4}) vote_after(seconds);
+    EXPECT_EQ(delays.shortest(), 0);
+    vote_after(3);
+    vote_after(VoteDelays::kSecondsMax + 1);
+    EXPECT_EQ(delays.shortest(), 2);
+    EXPECT_EQ(delays.longest(), 4);
+    delays.update(*net.chain, {now.seconds + VoteDelays::kMemorySeconds});
+    EXPECT_EQ(delays.longest(), 0);
 }
 
 TEST(LeaderFailures, a_node_does_not_distrust_miners_that_fail_as_often_as_itself) {

@@ -80,20 +80,16 @@ bool is_empty_block_due(const chain::ValidBlock& tip, base::Time now) {
 }
 
 /// A checkpoint becomes final only if its votes are in the chain before the next checkpoint.
-bool MinerPolicy::waits_for_votes(const chain::ValidBlock& tip, const Situation& situation,
-                                  base::Time now) const {
-    // While witnesses are missing, transactions should still enter blocks soon.
-    const bool is_stalled =
-        tip.height().value - tip.finality.justified.value > chain::follow_up_window(tip.params());
+bool MinerPolicy::waits_for_votes(const Situation& situation, base::Time now) const {
     const auto seconds = now.seconds - tip_changed_at_.seconds;
-    return situation.awaits_votes && seconds >= 0 && seconds < (is_stalled ? 1 : kVoteSeconds);
+    return seconds >= 0 && seconds < situation.vote_seconds;
 }
 
 bool MinerPolicy::is_full_block_due(const chain::ValidBlock& tip, const Situation& situation,
                                     base::Time now) const {
     // A leader must not be able to delay its competitors with further blocks.
     if (situation.role == Role::competes && chain::is_follow_up(tip)) return true;
-    if (waits_for_votes(tip, situation, now)) return false;
+    if (waits_for_votes(situation, now)) return false;
     if (chain::is_follow_up(tip)) return true;
     if (situation.has_peers && turns_.must_wait(now)) return false;
     // Nobody waits for empty blocks.  Without the pause, all miners of a network with a low
@@ -108,7 +104,7 @@ bool MinerPolicy::wants_block(const chain::ValidBlock& tip, const Situation& sit
         return false;
     if (situation.pending_gas == 0 && !situation.finality_pending && !is_empty_block_due(tip, now))
         return false;
-    if (situation.role == Role::leads ? waits_for_votes(tip, situation, now)
+    if (situation.role == Role::leads ? waits_for_votes(situation, now)
                                       : !is_full_block_due(tip, situation, now))
         return false;
     const auto& allowed = permission(tip, now, cache);

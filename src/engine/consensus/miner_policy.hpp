@@ -18,7 +18,6 @@ namespace engine {
 inline constexpr std::int64_t kEmptySeconds = 1;       // before a block without transactions
 inline constexpr std::int64_t kIdleSeconds = 600;      // between two blocks of an idle network
 inline constexpr std::int64_t kStalledBlocks = 1'024;  // without a newly justified checkpoint
-inline constexpr std::int64_t kVoteSeconds = 2;        // for which a miner waits at a checkpoint
 /// A leader can raise the time of its blocks this far above its clock, and once per second beyond.
 inline constexpr std::int64_t kLeaderAheadSeconds = 3;
 
@@ -47,7 +46,8 @@ class MinerPolicy {
         std::pair<std::uint64_t, std::size_t> revision{};
         bool is_paused = false;
         Role role = Role::no_leader;
-        bool awaits_votes = false;    // the tip is a checkpoint that votes can still justify
+        /// How long to wait at the tip, if it is a checkpoint that votes can still justify.
+        std::int64_t vote_seconds = 0;
         base::Time time_needed = {};  // see Pool::time_needed
     };
     using Decision = std::variant<std::monostate, StopMining, RequestDraft>;
@@ -85,8 +85,7 @@ class MinerPolicy {
                                    base::Time now, ledger::ValidationCache& cache);
     [[nodiscard]] bool is_full_block_due(const chain::ValidBlock& tip, const Situation& situation,
                                          base::Time now) const;
-    [[nodiscard]] bool waits_for_votes(const chain::ValidBlock& tip, const Situation& situation,
-                                       base::Time now) const;
+    [[nodiscard]] bool waits_for_votes(const Situation& situation, base::Time now) const;
     /// Returns the `iat` of the next block, or nullopt if the miner must wait for its clock.
     [[nodiscard]] std::optional<base::Time> block_time(const chain::ValidBlock& tip,
                                                        const Situation& situation,

@@ -33,13 +33,13 @@ const Leadership& Mining::judge_leader() {
                   .revision = {pool_.revision(), chain_.votes().size()},
                   // No new block can lead to a pinned one.
                   .is_paused = pauses_.any() || chain_.missing_pin().has_value(),
-                  .awaits_votes = awaits_votes(),
                   .time_needed = pool_.time_needed(now_)};
     leadership_.update(!situation_.is_catching_up && !situation_.clock_is_wrong &&
                            !situation_.is_paused,
                        situation_.finality_pending,
                        chain::has_follow_ups(tip.rules) && is_empty_block_due(tip, now_));
     situation_.role = leadership_.role();
+    if (awaits_votes()) situation_.vote_seconds = leadership_.vote_seconds();
     if (must_pass_skipped_heights(voting_, chain_)) {
         situation_.finality_pending = true;
         if (situation_.role == Role::follows) situation_.role = Role::competes;
