@@ -30,13 +30,13 @@ bool ClockCheck::is_new(const base::KeyId& miner, base::Time block_time) const {
     return known == newest_.end() || known->second.time < block_time;
 }
 
-void ClockCheck::add(const base::KeyId& miner, base::Time block_time,
-                     const ledger::Params& params) {
+void ClockCheck::add(const base::KeyId& miner, base::Time block_time, const ledger::Params& params,
+                     bool is_follow_up) {
     // A miner gives its draft a new time after each block interval, so an honest block can be that
     // old.
     const auto late = now_.seconds - block_time.seconds - params.interval_seconds;
     const auto early = block_time.seconds - now_.seconds;
-    Block block{block_time, now_, 0};
+    Block block{block_time, now_, 0, is_follow_up};
     if (late > params.future_seconds_max) block.error = late;
     if (early > params.future_seconds_max) block.error = -early;
     newest_.insert_or_assign(miner, block);
@@ -67,6 +67,10 @@ std::int64_t ClockCheck::error() const {
     if (!ahead && miners < 2) return 0;
     return std::ranges::min(last_, {}, [](const Block& block) { return std::abs(block.error); })
         .error;
+}
+
+bool ClockCheck::rests_on_follow_ups() const {
+    return std::ranges::any_of(last_, &Block::is_follow_up);
 }
 
 std::optional<std::string> ClockCheck::take_change() {

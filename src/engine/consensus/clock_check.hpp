@@ -35,10 +35,13 @@ class ClockCheck {
     /// about the clock, because anyone can send old blocks again.
     [[nodiscard]] bool is_new(const base::KeyId& miner, base::Time block_time) const;
     /// Adds a new block.  Requires: a registered miner other than this node signed it.
-    void add(const base::KeyId& miner, base::Time block_time, const ledger::Params& params);
+    void add(const base::KeyId& miner, base::Time block_time, const ledger::Params& params,
+             bool is_follow_up = false);
     /// Returns by how many seconds our clock is ahead of the others, or behind them if negative.
     /// Returns 0 if it seems to be right.
     [[nodiscard]] std::int64_t error() const;
+    /// Follow-up blocks cost nothing, so an error that rests on them may be the lie of a leader.
+    [[nodiscard]] bool rests_on_follow_ups() const;
 
     /// Returns a line for the log if the error has changed since the last call.
     std::optional<std::string> take_change();
@@ -48,6 +51,7 @@ class ClockCheck {
         base::Time time;
         base::Time arrived;
         std::int64_t error = 0;  // of our clock according to this block, in the form of `error`
+        bool is_follow_up = false;
     };
     [[nodiscard]] bool is_recent(const Block& block) const;
 

@@ -176,6 +176,26 @@ TEST_F(Leaders, a_leader_that_keeps_failing_gets_no_time_and_no_votes_for_an_hou
     EXPECT_TRUE(view().failed_leaders.empty());
 }
 
+TEST_F(Leaders, a_leader_with_old_times_cannot_stop_the_other_miners) {
+    start("alice");
+    constexpr wire::PeerId kLeader{1};
+    nodes.connect_peer(kFounder, kLeader, weak_hello(net));
+    for (int i = 0; i < 3; ++i) {
+        const auto& parent = net.chain->tip();
+        auto draft =
+            chain::draft_block(parent, {}, net.next_time(), net.key("alice").id(), net.cache);
+        chain::make_follow_up(draft);
+        const auto block = testnet::make_block(draft, net.signer("alice"));
+        ASSERT_TRUE(net.add(block).has_value());
+        nodes.receive(kFounder, kLeader, wire::Head{block.token.jws.token, {}});
+    }
+    ASSERT_GT(view().clock_error, 0);
+    submit(kFounder);
+    wait(kPatienceSeconds);
+    nodes.run_until_idle();
+    EXPECT_TRUE(is_all_final());
+}
+
 TEST_F(Leaders, two_follow_up_blocks_with_one_parent_are_reported) {
     start("alice");
     const auto parent = net.chain->tip();

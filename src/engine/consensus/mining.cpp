@@ -26,7 +26,7 @@ bool must_pass_skipped_heights(const Voting& voting, const chain::Chain& chain) 
 const Leadership& Mining::judge_leader() {
     const auto& tip = *chain_.tip();
     situation_ = {.is_catching_up = sync_.is_catching_up(now_),
-                  .clock_is_wrong = clock_.error() != 0,
+                  .clock_is_wrong = is_clock_wrong(),
                   .has_peers = !peers_.empty(),
                   .finality_pending = is_finality_pending(chain_, voting_.keys(), cache_),
                   .pending_gas = pool_.gas(),
@@ -71,6 +71,18 @@ void Mining::describe(View& view) {
     view.is_mining = policy_.is_mining();
     view.is_catching_up = situation_.is_catching_up;
     view.finality_pending = situation_.finality_pending;
+}
+
+/// A leader must not be able to stop all other miners with old times.  So a miner believes its
+/// follow-up blocks only when the witnesses have ignored some blocks of its own.
+bool Mining::is_clock_wrong() const {
+    constexpr std::int64_t kIgnoredBlocks = 3;
+    if (clock_.error() == 0) return false;
+    const auto& tip = *chain_.tip();
+    return situation_.clock_is_wrong || !clock_.rests_on_follow_ups() ||
+           (tip.miner() == policy_.key() &&
+            tip.height().value - chain_.justified()->height().value >=
+                kIgnoredBlocks * tip.params().checkpoint_interval);
 }
 
 bool Mining::awaits_votes() const {

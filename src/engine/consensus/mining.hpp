@@ -42,6 +42,8 @@ class Mining : public Handler {
   private:
     /// Returns true if the tip is a checkpoint that is not justified, but can still become so.
     [[nodiscard]] bool awaits_votes() const;
+    /// Returns true if the miner must stop because of the error that ClockCheck reports.
+    [[nodiscard]] bool is_clock_wrong() const;
 
     const Peers& peers_;
     const Pool& pool_;

@@ -8,6 +8,7 @@
 namespace engine {
 
 void VoteRecovery::vote_found(const ledger::Vote& vote) {
+    if (state_ == State::done) return;  // Voter remembers later votes
     found_.source = std::max(found_.source, vote.source.height);
     found_.target = std::max(found_.target, vote.target.height);
 }

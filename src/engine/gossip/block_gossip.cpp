@@ -42,8 +42,7 @@ bool may_show_clock_error(const chain::BlockToken& block, const chain::Chain& ch
                           base::Time now) {
     const auto& header = block.header;
     if (const auto parent = chain.find(header.prev))
-        // Follow-up blocks cost nothing, so a leader could stop all other miners with old times.
-        return !chain::is_follow_up(parent->work(), header) && parent->contains(*chain.final()) &&
+        return parent->contains(*chain.final()) &&
                chain::validate_header(chain::header_parent(*parent), block, parent->rules,
                                       header.iat)
                    .has_value();
@@ -79,7 +78,9 @@ bool BlockGossip::check_clock(wire::PeerId from, const chain::BlockToken& block)
         connections_.disconnect(from, Fault::block_signature);
         return false;
     }
-    clock_.add(miner, header.iat, tip.params());
+    const auto parent = chain_.find(header.prev);
+    clock_.add(miner, header.iat, tip.params(),
+               parent != nullptr && chain::is_follow_up(parent->work(), header));
     return true;
 }
 
