@@ -16,6 +16,8 @@ void Leadership::read_tip() {
         !chain::may_mine_next(tip, tip.miner(), chain::earliest_time(tip), cache_))
         return;
     leader_ = tip.miner_wallet;
+    if (last_leader_ && last_leader_ != leader_) replaced_at_ = now_;
+    last_leader_ = leader_;
     has_competitors_ = ledger::wallets_with_role(tip.state, "miner").size() > 1;
     if (tip.miner() == miner_) failures_.set_own_wallet(tip.miner_wallet);
 }
@@ -64,8 +66,10 @@ Role Leadership::role() const {
 bool Leadership::vetoes_follow_ups() const {
     if (!leader_ || !has_competitors_) return false;
     if (watch_.transaction_wait() >= kPatienceSeconds) return true;
-    // If no other miner has taken over in time, a distrusted leader is better than none.
-    return failures_.is_distrusted(*leader_) && watch_.longest_wait() && !is_late_;
+    // A distrusted leader is better than none, if no other miner runs or has taken over in time.
+    const bool has_rivals =
+        replaced_at_ && now_.seconds - replaced_at_->seconds < LeaderFailures::kMemorySeconds;
+    return has_rivals && failures_.is_distrusted(*leader_) && watch_.longest_wait() && !is_late_;
 }
 
 std::int64_t Leadership::vote_seconds() const {

@@ -52,6 +52,8 @@ class Leadership : public Handler {
     std::optional<base::WalletId> leader_;
     bool has_competitors_ = false;  // other wallets have the role `miner`
     bool is_late_ = false;
+    std::optional<base::WalletId> last_leader_;
+    std::optional<base::Time> replaced_at_;  // when the lead has last gone to another wallet
 };
 
 }  // namespace engine

@@ -176,6 +176,18 @@ TEST_F(Leaders, a_leader_that_keeps_failing_gets_no_time_and_no_votes_for_an_hou
     EXPECT_TRUE(view().failed_leaders.empty());
 }
 
+TEST_F(Leaders, a_witness_votes_for_a_distrusted_leader_that_nobody_replaces) {
+    start("alice");
+    for (int i = 0; i < LeaderFailures::kFailuresMin; ++i) {
+        wait(kIdleSeconds);
+        wait(kPatienceSeconds);
+        add_block_of_censor(true);
+    }
+    ASSERT_TRUE(view().failed_leaders.at(0).is_distrusted);
+    submit(kFounder);
+    EXPECT_TRUE(add_block_of_censor(true));
+}
+
 TEST_F(Leaders, a_leader_with_old_times_cannot_stop_the_other_miners) {
     start("alice");
     constexpr wire::PeerId kLeader{1};
