@@ -10,6 +10,8 @@
 #include "api/status/protocol_switch.hpp"
 #include "client/client.hpp"
 #include "client/node_reply.hpp"
+#include "ledger/limits.hpp"
+#include "ledger/notice.hpp"
 
 namespace client {
 
@@ -25,11 +27,14 @@ std::string describe_plan_start(const Json& plan) {
 std::string describe_notice(const Json& rules, std::int64_t after) {
     if (number_of(rules, "protocol_version") < 2) return fmt::format("{} blocks", after);
     const Json& params = member_of(rules, "params");
-    // The numbers of a node may be too large for a product of integers.
-    const auto seconds =
-        static_cast<double>(after) * static_cast<double>(number_of(params, "interval_seconds")) +
-        static_cast<double>(number_of(params, "future_seconds_max"));
-    return fmt::format("{:.0f} s and at least {} blocks", seconds, after);
+    // A node can send numbers whose product would overflow.
+    const auto limit = [](std::int64_t number) {
+        return std::clamp<std::int64_t>(number, 0, ledger::kNoticeBlocksMax);
+    };
+    const auto seconds = ledger::notice_seconds(
+        limit(after), {.future_seconds_max = limit(number_of(params, "future_seconds_max")),
+                       .interval_seconds = limit(number_of(params, "interval_seconds"))});
+    return fmt::format("{} s and at least {} blocks", seconds, after);
 }
 
 Json::Array request_switch_warnings(const std::string& url, const Json::Array& actions) {

@@ -129,19 +129,6 @@ bool is_approved(const Change& change, const contract::RecordView& state, std::i
            approvals_needed(wallets_with_role(state, "admin").size());
 }
 
-/// Returns true if the change is old, and no admin but its proposer has sent a transaction since.
-bool are_others_absent(const Change& change, const TxContext& context,
-                       const contract::RecordView& state, std::int64_t version) {
-    const auto admins = wallets_with_role(state, "admin");
-    // A new admin has not had the whole time to object.
-    if (version >= 2 && !std::ranges::includes(change.admins, admins)) return false;
-    return context.time.seconds - change.iat.seconds >= kAbsenceSeconds &&
-           std::ranges::all_of(version >= 2 ? change.admins : admins, [&](const WalletId& admin) {
-               return admin == change.proposer ||
-                      last_seq(state, admin).height <= change.height.value;
-           });
-}
-
 /// Reads the argument `change` and finds the change.
 base::RuleResult<std::pair<std::string, Change>> open_change(const Json& arguments,
                                                              const TxContext& context,
@@ -167,6 +154,16 @@ std::vector<WalletId> valid_approvals(const Change& change, const contract::Reco
         return key && !std::ranges::binary_search(change.keys, *key);
     });
     return approvals;
+}
+
+bool are_others_absent(const Change& change, const contract::RecordView& state,
+                       std::int64_t version) {
+    const auto admins = wallets_with_role(state, "admin");
+    // A new admin has not had the whole time to object.
+    if (version >= 2 && !std::ranges::includes(change.admins, admins)) return false;
+    return std::ranges::all_of(version >= 2 ? change.admins : admins, [&](const WalletId& admin) {
+        return admin == change.proposer || last_seq(state, admin).height <= change.height.value;
+    });
 }
 
 std::optional<Change> find_open_change(const contract::RecordView& state, const std::string& id,
@@ -247,7 +244,8 @@ base::RuleResult<void> approve_change(const Json& arguments, const TxContext& co
     const auto version = rules_at(context.before, context.height).version;
     const bool is_first = add_approval(change, context.sender, changes, version);
     const bool alone = !is_first && context.sender == change.proposer &&
-                       are_others_absent(change, context, changes, version);
+                       context.time.seconds - change.iat.seconds >= kAbsenceSeconds &&
+                       are_others_absent(change, changes, version);
     if (!alone && !is_approved(change, changes, version)) {
         if (!is_first) return Fault::approved_before;
         changes.put(change_key(id), to_json(change));

@@ -38,6 +38,11 @@ struct Change {
 std::vector<base::WalletId> valid_approvals(const Change& change, const contract::RecordView& state,
                                             std::int64_t version);
 
+/// Returns true if no admin but the proposer has sent a transaction since the change.  From version
+/// 2 on, this includes the admins who have left since, and no admin may be new.
+bool are_others_absent(const Change& change, const contract::RecordView& state,
+                       std::int64_t version);
+
 /// The number of approvals that a change needs.
 constexpr std::size_t approvals_needed(std::size_t admins) { return admins / 2 + 1; }
 
@@ -60,8 +65,7 @@ base::RuleResult<void> propose_change(const base::Json& arguments, const TxConte
 /// approved, it applies the actions.  If one of them is no longer valid, the approval is refused.
 ///
 /// An admin who has left must not block the others.  So after kAbsenceSeconds the proposer
-/// can approve a change again, and apply it alone, if no other admin has sent a transaction since.
-/// From version 2 on, this includes the admins who have left since, and no admin may be new.
+/// can approve a change again, and apply it alone, if `are_others_absent`.
 base::RuleResult<void> approve_change(const base::Json& arguments, const TxContext& context,
                                       Overlay& changes, ValidationCache& cache);
 /// The action `withdraw_change` {`change`}, for the admin who proposed it.

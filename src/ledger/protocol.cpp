@@ -7,6 +7,7 @@
 
 #include "base/assert.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/notice.hpp"
 
 namespace ledger {
 
@@ -138,10 +139,8 @@ base::RuleResult<void> set_params(const Json& arguments, const TxContext& contex
     const auto rules = change_rules(*arguments.find("changes"), now, planned, context.difficulty);
     if (!rules) return rules.error();
     Plan plan{*rules, {context.height.value + *after}, std::nullopt};
-    // A miner can date its blocks ahead, but must not shorten the notice by that.
     if (now.version >= 2)
-        plan.not_before = {context.time.seconds + *after * now.params.interval_seconds +
-                           now.params.future_seconds_max};
+        plan.not_before = {context.time.seconds + notice_seconds(*after, now.params)};
     write_plan(changes, plan);
     return {};
 }

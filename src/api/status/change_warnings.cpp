@@ -64,20 +64,6 @@ Json warn_of_ended_approval(const ledger::Wallet& admin) {
     return warning;
 }
 
-/// Whether the proposer can apply the change alone if nobody else sends a transaction.  See
-/// ledger::approve_change.
-bool is_proposer_alone(const ledger::Change& change, const chain::ValidBlock& tip,
-                       const std::vector<base::WalletId>& admins) {
-    const auto is_absent = [&](const base::WalletId& admin) {
-        return admin == change.proposer ||
-               ledger::last_seq(tip.state, admin).height <= change.height.value;
-    };
-    if (!std::ranges::binary_search(admins, change.proposer)) return false;
-    if (tip.rules.version < 2) return std::ranges::all_of(admins, is_absent);
-    return std::ranges::includes(change.admins, admins) &&
-           std::ranges::all_of(change.admins, is_absent);
-}
-
 Json warn_of_absence(const ledger::Change& change, const ledger::State& state) {
     const base::Time from{change.iat.seconds + ledger::kAbsenceSeconds};
     auto warning = make_warning(
@@ -136,7 +122,8 @@ Json::Array warn_of_change(const std::string& id, const ledger::Change& change,
         if (!replaced || replaced->contains(approver))
             warnings.push_back(warn_of_key(*wallet, replaced.has_value()));
     }
-    if (is_proposer_alone(change, tip, admins))
+    if (std::ranges::binary_search(admins, change.proposer) &&
+        ledger::are_others_absent(change, tip.state, tip.rules.version))
         warnings.push_back(warn_of_absence(change, tip.state));
     return warnings;
 }

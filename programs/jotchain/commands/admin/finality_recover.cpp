@@ -10,12 +10,12 @@
 #include <algorithm>
 
 #include "api/status/change_warnings.hpp"
-#include "api/status/time_text.hpp"
 #include "chain/follow_up.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/members.hpp"
 #include "client/records.hpp"
+#include "client/rule_changes.hpp"
 #include "client/transactions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/params.hpp"
@@ -96,14 +96,9 @@ Situation read_situation(const std::string& url) {
     const auto interval = number_of(params, "checkpoint_interval");
     const ledger::Rules known{number_of(now, "protocol_version"),
                               {.checkpoint_interval = interval}};
-    auto unfinal_max = kCheckpointsMax * interval;
-    situation.notice = fmt::format("{} blocks", ledger::kNoticeBlocks);
-    if (chain::has_follow_ups(known)) {
-        unfinal_max = chain::follow_up_window(known.params);  // a leader can add these at once
-        const auto seconds = (ledger::kNoticeBlocks * number_of(params, "interval_seconds")) +
-                             number_of(params, "future_seconds_max");
-        situation.notice += ", but not within " + api::duration_text(seconds);
-    }
+    const auto unfinal_max = chain::has_follow_ups(known) ? chain::follow_up_window(known.params)
+                                                          : kCheckpointsMax * interval;
+    situation.notice = describe_notice(now, ledger::kNoticeBlocks);
     situation.is_stalled = situation.height - situation.final > unfinal_max;
     situation.short_timeout = std::max<std::int64_t>(100, 10 * interval);
     return situation;
