@@ -178,6 +178,7 @@ TEST_F(Leaders, a_leader_that_keeps_failing_gets_no_time_and_no_votes_for_an_hou
 
 TEST_F(Leaders, a_witness_votes_for_a_distrusted_leader_that_nobody_replaces) {
     start("alice");
+    for (int i = 0; i < 2; ++i) add_block_of_censor(true);  // makes the first blocks final
     for (int i = 0; i < LeaderFailures::kFailuresMin; ++i) {
         wait(kIdleSeconds);
         wait(kPatienceSeconds);
