@@ -47,6 +47,12 @@ void start_and_elect(ScenarioRun& run) {
     run.measurements() = {};
 }
 
+void start_load(ScenarioRun& run, std::int64_t interval) {
+    start_and_elect(run);
+    run.set_submission_interval(interval);
+    run.run_until("the load begins", [&] { return !run.is_settled(); });
+}
+
 void lone_writes(ScenarioRun& run) {
     start_and_elect(run);
     run.run_for(100 * kSeconds);
@@ -55,8 +61,7 @@ void lone_writes(ScenarioRun& run) {
 }
 
 void steady_load(ScenarioRun& run) {
-    start_and_elect(run);
-    run.set_submission_interval(200 * kMilliseconds);
+    start_load(run, 200 * kMilliseconds);
     run.run_for(kMinutes);
     run.finish();
     expect_no_failed_leader(run);
@@ -76,8 +81,7 @@ void slow_links(ScenarioRun& run) {
 /// The parameters allow 256 transactions per second in version 2, and half of that in
 /// version 1.
 void overload(ScenarioRun& run) {
-    start_and_elect(run);
-    run.set_submission_interval(kMilliseconds);
+    start_load(run, kMilliseconds);
     run.run_for(3 * kSeconds);
     expect(run, run.network().node(0).view().pending_count > 512, "The network has kept up.");
     run.finish();
