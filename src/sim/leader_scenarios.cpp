@@ -133,6 +133,15 @@ void leader_censors(ScenarioRun& run) {
     abuse_lead(run);
 }
 
+/// Only one witness has users, and its only honest peer must tell the others.
+void leader_censors_remote(ScenarioRun& run) {
+    for (const ScenarioRun::NodeIndex index : {1U, 2U, 3U}) run.remove_users(index);
+    run.network().schedule(3 * kSeconds, [&run] {
+        for (const ScenarioRun::NodeIndex index : {2U, 3U}) run.network().disconnect(0, index);
+    });
+    leader_censors(run);
+}
+
 void leader_races(ScenarioRun& run) {
     CensoringLeader attacker{run.network().node(kBadLeader)};
     run.network().schedule(kSeconds, [&] { attacker.race(run.network()); });
@@ -206,8 +215,10 @@ std::vector<Scenario> leader_scenarios() {
         {"leader_killed", "the leader loses power, six times", honest, four, leader_killed},
         {"leader_censors", "a leader leaves out all transactions", with_attacker, four,
          leader_censors},
-        {"leader_races", "the same, and it adds 16 blocks per second", with_attacker, four,
-         leader_races},
+        {"leader_censors_remote", "the same, and users reach only one witness directly",
+         with_attacker, four, leader_censors_remote},
+        {"leader_races", "a leader leaves out all transactions, and adds 16 blocks per second",
+         with_attacker, four, leader_races},
         {"leader_withholds", "a leader adds no follow-up blocks", with_attacker, four,
          leader_withholds},
         {"leader_equivocates", "a leader sends different checkpoints to two halves of the network",

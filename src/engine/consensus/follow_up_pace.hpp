@@ -17,7 +17,7 @@ class FollowUpPace {
     /// The time from one block to the next under steady load.  A transaction waits for up to two
     /// checkpoints, so it is final after about a second.
     static std::int64_t interval_ms(const ledger::Params& params) {
-        return std::max(600 / (params.checkpoint_interval + 1),
+        return std::max(800 / (params.checkpoint_interval + 1),
                         1'000 / chain::kBlocksPerSecondMax + 1);
     }
 

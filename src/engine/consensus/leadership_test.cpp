@@ -103,7 +103,9 @@ TEST_F(Leaders, the_leader_slows_down_after_a_burst) {
     EXPECT_EQ(view().pending_count, 4U);
     wait(1);
     while (nodes.node(kFounder).draft) nodes.mine_block(kFounder);
-    EXPECT_EQ(view().tip->height().value, before + FollowUpPace::kBurstBlocks + 3);
+    EXPECT_EQ(view().tip->height().value, before + FollowUpPace::kBurstBlocks + 2);
+    wait(1);
+    while (nodes.node(kFounder).draft) nodes.mine_block(kFounder);
     EXPECT_TRUE(is_all_final());
 }
 

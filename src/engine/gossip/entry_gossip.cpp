@@ -12,8 +12,8 @@ using base::Fault;
 void EntryGossip::receive(wire::PeerId from, const wire::Inv& message) {
     wire::Get wanted;
     for (const auto& id : message.ids)
-        if (find_entry(id, pool_, chain_) == nullptr && chain_.tip()->find_entry(id) == nullptr &&
-            !pool_.has_failed(id, now_))
+        if (pool_.find(id) == nullptr && !chain_.votes().contains(id) &&
+            chain_.tip()->find_entry(id) == nullptr && !pool_.has_failed(id, now_))
             wanted.ids.push_back(id);
     if (!wanted.ids.empty()) outbox_.send(from, wanted);
 }

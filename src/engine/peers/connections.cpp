@@ -146,6 +146,16 @@ void Connections::send_all(const wire::Message& message, std::optional<wire::Pee
     outbox_.send_each(peers, message);
 }
 
+std::vector<wire::PeerId> Connections::relay_targets() const {
+    const auto& tip = *chain_.tip();
+    const auto is_leader = [&](auto peer) { return wallets_.wallet_of(peer) == tip.miner_wallet; };
+    auto peers = peers_.ready();
+    if (chain::is_follow_up(tip) && chain::allows_follow_up(tip) &&
+        (wallet_key_ == tip.miner() || std::ranges::any_of(peers, is_leader)))
+        std::erase_if(peers, [&](auto peer) { return is_member(peer) && !is_leader(peer); });
+    return peers;
+}
+
 /// If every node passed on every vote, N witnesses would cause N^3 messages for each checkpoint.
 /// But only the leader waits for the votes for a follow-up block.  Other members get them from the
 /// witnesses, or with the next block.
@@ -157,12 +167,7 @@ void Connections::relay_votes(std::vector<base::EntryId> ids, std::optional<wire
         return found == chain_.votes().end() ||
                tip.contains(*chain_.find(found->second.vote.target.id));
     };
-    const auto is_leader = [&](auto peer) { return wallets_.wallet_of(peer) == tip.miner_wallet; };
-    auto peers = peers_.ready();
-    if (chain::is_follow_up(tip) && chain::allows_follow_up(tip) &&
-        std::ranges::all_of(ids, is_for_our_chain) &&
-        (wallet_key_ == tip.miner() || std::ranges::any_of(peers, is_leader)))
-        std::erase_if(peers, [&](auto peer) { return is_member(peer) && !is_leader(peer); });
+    auto peers = std::ranges::all_of(ids, is_for_our_chain) ? relay_targets() : peers_.ready();
     if (except) std::erase(peers, *except);
     outbox_.send_each(peers, wire::Inv{std::move(ids)});
 }

@@ -54,6 +54,9 @@ class Connections : public Handler {
     void send_hello_to_all();
     void send_all(const wire::Message& message, std::optional<wire::PeerId> except = std::nullopt);
     void send_own_vote(const std::string& token);
+    /// The peers that must hear at once of an entry from another peer, in the order of their ids.
+    /// Other members need not if this node is the leader, or is connected to it.
+    [[nodiscard]] std::vector<wire::PeerId> relay_targets() const;
     /// Announces votes of other witnesses that the chain has just accepted.
     void relay_votes(std::vector<base::EntryId> ids,
                      std::optional<wire::PeerId> except = std::nullopt);

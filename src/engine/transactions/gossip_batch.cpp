@@ -3,6 +3,15 @@
 
 namespace engine {
 
+void GossipBatch::move_relayed_to(GossipBatch& other) {
+    std::erase_if(items_, [&](const Item& item) {
+        if (!item.from) return false;
+        other.add(item);
+        ids_.erase(item.id);
+        return true;
+    });
+}
+
 std::vector<base::EntryId> GossipBatch::pushed() const {
     std::vector<base::EntryId> ids;
     for (const auto& item : items_)

@@ -24,6 +24,8 @@ class GossipBatch {
     void announce(const base::EntryId& id, std::optional<wire::PeerId> from) {
         add({id, from, false});
     }
+    /// Moves the transactions that have come from peers to another batch.
+    void move_relayed_to(GossipBatch& other);
     [[nodiscard]] bool empty() const { return items_.empty(); }
 
     /// The transactions whose tokens are sent without a request.

@@ -2,6 +2,7 @@
 #include "engine/transactions/transactions.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "engine/peers/answers.hpp"
@@ -139,6 +140,9 @@ void Transactions::tick() {
     keep_lost(pool_.expire(now_, cache_));
     lost_.clean_up(*chain_.tip(), now_);
     early_transactions_.expire(now_);
+    // Witnesses must know a transaction that the leader leaves out.
+    announce(relayed_.front(), connections_.peers().ready(), {});
+    relayed_.front() = std::exchange(relayed_.back(), {});
 }
 
 std::vector<std::string> Transactions::tip_changed(const chain::ValidBlock& old_tip,
@@ -161,14 +165,27 @@ void Transactions::add_early_transactions_after_block() {
 
 void Transactions::send_batch(const base::BlockId& head) {
     if (batch_.empty()) return;
-    const auto batch = std::exchange(batch_, {});
+    auto batch = std::exchange(batch_, {});
     const auto targets = connections_.push_targets(head);
     if (!targets.empty())
         for (auto& part : answer(wire::Get{batch.pushed()}, pool_, chain_))
             outbox_.push_each(targets, std::move(part));
+    const auto urgent = connections_.relay_targets();
+    announce(batch, urgent, targets);
+
+    // The other members usually have a transaction from its first node, or soon get it in a block.
+    std::vector<wire::PeerId> others;
+    std::ranges::set_difference(connections_.peers().ready(), urgent, std::back_inserter(others));
+    if (others.empty()) return;
+    batch.move_relayed_to(relayed_.back());
+    announce(batch, others, targets);
+}
+
+void Transactions::announce(const GossipBatch& batch, const std::vector<wire::PeerId>& peers,
+                            const std::vector<wire::PeerId>& push_targets) {
     const auto is_pending = [this](const base::EntryId& id) { return pool_.find(id) != nullptr; };
-    for (const auto peer : connections_.peers().ready()) {
-        const bool is_target = std::ranges::binary_search(targets, peer);
+    for (const auto peer : peers) {
+        const bool is_target = std::ranges::binary_search(push_targets, peer);
         for (auto& ids : batch.announcements(peer, is_target, is_pending))
             outbox_.send(peer, std::move(ids));
     }

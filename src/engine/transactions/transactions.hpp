@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -57,6 +58,8 @@ class Transactions : public Handler {
     void keep_early_transaction(const std::string& token, wire::PeerId from);
     /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
     void add_early_transactions(base::WalletId wallet, std::int64_t seq);
+    void announce(const GossipBatch& batch, const std::vector<wire::PeerId>& peers,
+                  const std::vector<wire::PeerId>& push_targets);
     /// Keeps transactions that the pool has removed although the tip has not changed.
     void keep_lost(std::vector<RemovedTransaction> removed);
 
@@ -66,6 +69,8 @@ class Transactions : public Handler {
     LostTransactions lost_;
     EarlyTransactions early_transactions_;
     GossipBatch batch_;
+    /// Transactions of peers that not all members have heard of, from the last two ticks.
+    std::array<GossipBatch, 2> relayed_;
 };
 
 }  // namespace engine
