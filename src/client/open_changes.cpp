@@ -221,13 +221,19 @@ void OpenChanges::describe_set_params(const Json& action,
         const Json& before = name == "protocol_version"
                                  ? member_of(rules, name)
                                  : member_of(member_of(rules, "params"), name);
+        if (name == "protocol_version" && value != before &&
+            value == member_of(member_of(all, "now"), name)) {
+            sentences.push_back("Cancel the planned switch to protocol version " +
+                                base::write_json(before) + '.');
+            continue;
+        }
         sentences.push_back(fmt::format("Change {} from {} to {}, {} after the approval.", name,
                                         base::write_json(before), base::write_json(value), notice));
     }
     if (planned != nullptr)
-        sentences.push_back("The other changes of parameters that are planned " +
+        sentences.push_back("Other changes of parameters are planned " +
                             describe_plan_start(*planned) +
-                            " then apply at the same time as these, not earlier.");
+                            ". They then apply at the same time as these, not earlier.");
 }
 
 void OpenChanges::describe_action(const Json& action, ChangedRoles& changed,

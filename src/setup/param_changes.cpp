@@ -15,6 +15,8 @@ base::Json parse_param_changes(const std::vector<std::string>& changes, const ba
     for (const auto& change : changes) {
         const auto equals = std::min(change.find('='), change.size());
         const auto name = change.substr(0, equals);
+        if (name == "protocol_version")
+            throw client::UsageError{"Choose the version with --protocol-version NUMBER."};
         if (params.find(name) == nullptr) {
             std::vector<std::string> known;
             for (const auto& [other, value] : client::members_of(params)) known.push_back(other);

@@ -11,6 +11,7 @@
 #include "api/status/leader_advice.hpp"
 #include "api/status/mining_advice.hpp"
 #include "api/status/protocol_advice.hpp"
+#include "api/status/protocol_switch.hpp"
 #include "api/status/recovery_advice.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
@@ -292,6 +293,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     // The node lacks the later blocks, so the following advice would be wrong.
     if (!ledger::supports_protocol(view.tip->rules.version)) return sentences;
     if (info.storage.saver_stalled_seconds > 0) return sentences;  // it takes no blocks either
+    add(older_programs_advice(view, info));
     add(approval_advice(view, info));
     const auto peers = peer_advice(view, info);
     add(peers);

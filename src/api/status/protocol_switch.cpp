@@ -81,7 +81,7 @@ Json::Array warn_of_programs(std::int64_t version, const engine::View& view, con
     if (!older.empty())
         warnings.push_back(warn_of_wallets(
             "older_programs",
-            "These miners and witnesses still run an older program: {}. Upgrade their nodes first.",
+            "These miners and witnesses still run an older program: {}. Upgrade their nodes.",
             older, state));
     if (!unseen.empty())
         warnings.push_back(warn_of_wallets(
@@ -125,6 +125,21 @@ Json::Array warn_of_switch(const Json::Array& actions, const engine::View& view,
                         "more blocks than in a new network, which uses 1.",
                         interval)));
     return warnings;
+}
+
+std::string older_programs_advice(const engine::View& view, const NodeInfo& info) {
+    const auto& tip = *view.tip;
+    const auto plan = ledger::read_plan(tip.state);
+    const auto version = plan ? plan->rules.version : tip.rules.version;
+    if (version < 2 || !ledger::supports_protocol(version)) return {};
+    const auto warnings = warn_of_programs(version, view, info);
+    if (warnings.empty() || *warnings.front().find("code") != Json{"older_programs"}) return {};
+    const auto start = plan && version > tip.rules.version
+                           ? ' ' + describe_start(plan->from, plan->not_before)
+                           : "";
+    return fmt::format("The network uses protocol version {}{}, under which an older program can "
+                       "neither mine nor vote. {}",
+                       version, start, *warnings.front().find("message")->string());
 }
 
 std::string describe_start(base::Height from, std::optional<base::Time> not_before) {

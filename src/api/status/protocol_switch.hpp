@@ -15,6 +15,10 @@ namespace api {
 base::Json::Array warn_of_switch(const base::Json::Array& actions, const engine::View& view,
                                  const NodeInfo& info);
 
+/// Names the connected miners and witnesses whose program lacks the protocol version that applies
+/// or is planned.  Otherwise returns an empty text.
+std::string older_programs_advice(const engine::View& view, const NodeInfo& info);
+
 /// Says when the rules of a ledger::Plan apply, for example "from block 70 on".
 std::string describe_start(base::Height from, std::optional<base::Time> not_before);
 

@@ -156,4 +156,21 @@ TEST(OpenChange, cannot_be_applied_alone_in_version_2_after_an_admin_has_objecte
     }
 }
 
+TEST(ProtocolSwitch, status_names_older_programs_from_the_plan_on) {
+    SwitchingNetwork before{1};
+    before.connect("alice", 1);
+    before.connect("bob", 1);  // neither mines nor votes
+    EXPECT_EQ(older_programs_advice(before.view, before.info), "");
+    before.apply("founder", SwitchingNetwork::set_params(R"({"protocol_version":2})").front());
+    EXPECT_THAT(older_programs_advice(before.view, before.info),
+                testing::ContainsRegex("version 2 from block 67 on, .* program: alice\\. Upgrade"));
+
+    SwitchingNetwork after{2};
+    after.connect("alice", 2);
+    EXPECT_EQ(older_programs_advice(after.view, after.info), "");
+    after.connect("founder", 1);
+    EXPECT_THAT(older_programs_advice(after.view, after.info),
+                testing::ContainsRegex("version 2, .* program: founder\\. Upgrade"));
+}
+
 }  // namespace api

@@ -174,6 +174,11 @@ void ChainUpdates::tip_changed(const chain::ValidBlockPtr& old_tip, const Source
         for (auto& line : lost) outbox_.log(std::move(line));
         outbox_.log(name_of(tip.content.token) + " " + tip.id().hex() + ", " +
                     std::to_string(tip.content.entries.size()) + " entries");
+        if (tip.rules.version != old_tip->rules.version)
+            outbox_.log("The network uses protocol version " + std::to_string(tip.rules.version) +
+                        " now.");
+        if (tip.params() != old_tip->params())
+            outbox_.log("New parameters of the network apply now.");
     }
     // Peers compare their clocks with announced blocks, so a node that is catching up announces
     // only the last one.

@@ -42,6 +42,8 @@ code, output = run(second, "approve", change)
 assert code == 0 and re.search(r"New parameters of the network apply from block \d+ on\.", output), output
 second.kill()
 assert run(founder, *SWITCH, "--yes")[0] == 0
+code, output = run(founder, "network", "params", "--protocol-version", 1)
+assert code == 0 and "Cancel the planned switch to protocol version 2." in output, output
 founder.kill()
 
 modern.with_wallet_of(founder)
@@ -52,5 +54,6 @@ modern.cli("network", "params", "--set", "interval_seconds=3", "--after", 1000)
 output = modern.cli("network", "params", "--set", "interval_seconds=4", "--after", 1000)
 assert re.search(f"Another change is planned {START}", output), output
 assert re.search(rf"^interval_seconds +2 \({START}: 4\)$", modern.cli("network", "params"), re.M)
+assert "cannot go back" in modern.cli("network", "params", "--protocol-version", 1, code=1)
 output = run(modern, "status", node=modern)[1]
 assert re.search(r"^protocol +version 2\nleader +founder \(", output, re.M), output

@@ -90,6 +90,14 @@ void create_network(NetworkCreateOptions options) {
     if (network.founder.empty()) network.founder = "founder";
     check_name(network.name);
     check_name(network.founder);
+    if (const auto params = setup::params_of(network); network.protocol_version >= 2) {
+        if (params.miner_spacing > 1)
+            print_error("warning: With three or more miners, a miner_spacing above 1 excludes "
+                        "follow-up blocks, so a change needs seconds to become final.");
+        if (params.checkpoint_interval > 1)
+            print_error("warning: A checkpoint_interval above 1 makes finality slower, and can "
+                        "never be changed.");
+    }
     const auto signer = open_wallet(common);
 
     for (const Json& wallet : wallets)

@@ -25,7 +25,7 @@ void add_network_options(Command& command, setup::NewNetwork& options) {
                        "version of the protocol. Nodes of older releases can join only with 1, in "
                        "which a change needs many seconds to become final.");
     command.add_list("--set NAME=VALUE", options.changes,
-                     "give this parameter another value than its default. Repeat the option for "
+                     "set this parameter, whatever the other options say. Repeat the option for "
                      "each parameter.");
 }
 

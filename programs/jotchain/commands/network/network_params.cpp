@@ -59,6 +59,23 @@ void show_params(const CommonOptions& common, const Json& record) {
         row(name, value, next == nullptr ? nullptr : member_of(*next, "params").find(name));
 }
 
+/// Explains a protocol version that is not a new one.  Returns false for a new one.
+bool explain_old_version(std::int64_t wanted, const Json& record) {
+    const auto now = number_of(record, "protocol_version");
+    if (wanted < now)
+        throw RefusedError{fmt::format(
+            "The network uses protocol version {}, and cannot go back to an earlier one.", now)};
+    if (wanted > now) return false;
+    const Json* next = record.find("next");
+    print_error(
+        next != nullptr && number_of(*next, "protocol_version") != now
+            ? "note: This cancels the planned switch, if it is applied before that."
+            : fmt::format("note: The network uses protocol version {} already. If a switch "
+                          "is only proposed, its proposer cancels it with `jotchain withdraw`.",
+                          now));
+    return true;
+}
+
 void run_network_params(const NetworkParamsOptions& options) {
     const auto& common = options.common;
     const auto url = node_url(common);
@@ -71,6 +88,10 @@ void run_network_params(const NetworkParamsOptions& options) {
     const std::vector<Json> actions{Json::object(
         {{"action", "set_params"}, {"after", options.after}, {"changes", std::move(changes)}})};
     auto warnings = api::warn_of_parameters(actions, 0);
+    if (options.protocol_version && explain_old_version(*options.protocol_version, record))
+        std::erase_if(warnings, [](const Json& warning) {
+            return text_of(warning, "code") == "protocol_version";
+        });
     check_warnings(warnings);
     std::ranges::move(request_switch_warnings(url, actions), std::back_inserter(warnings));
     for (const Json& warning : warnings) print_error("warning: " + text_of(warning, "message"));
