@@ -54,6 +54,9 @@ void start_load(ScenarioRun& run, std::int64_t interval) {
 }
 
 void lone_writes(ScenarioRun& run) {
+    // The same four nodes have users, however many witnesses there are.
+    for (ScenarioRun::NodeIndex index = 4; index < run.network().size(); ++index)
+        run.remove_users(index);
     start_and_elect(run);
     run.run_for(100 * kSeconds);
     run.finish();

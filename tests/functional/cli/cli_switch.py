@@ -6,7 +6,7 @@ import subprocess
 
 from harness import ENV, JOTCHAIN, Node, wait_for
 
-SWITCH = "network", "params", "--protocol-version", "2"
+SWITCH = "network", "params", "--protocol-version", "2", "--after", "1000"
 UNSEEN = "cannot see which program they run: second."
 founder, second, modern = Node("founder"), Node("second"), Node("modern")
 founder.cli("wallet", "new", "--name", "founder")
