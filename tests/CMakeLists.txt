@@ -73,6 +73,7 @@ if(JOT_LONG_TESTS)
 else()
     jot_check(sim_attacks jotchain-sim --attack all --seeds 13)
 endif()
+jot_check(sim_attacks_version_1 jotchain-sim --attack all --seeds 13 --protocol-version 1)
 
 # Programs that the scripts below start.
 add_executable(jotchain_seeding_peer support/programs/seeding_peer.cpp)
@@ -116,7 +117,8 @@ set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
 set_tests_properties(docs_verify demo_story demo_json second_client_files readme_commands secrets_never_leak node_killed
     second_copy swarm_reconnects witness_new_key office_certificates site_checks office_changes office_members
     replicate_records proof_eras metrics_alerts members_change finality_recover status_problems contract_dev
-    simulated_networks_first sim_attacks package_mixed package_upgrades package_released PROPERTIES COST 1000)
+    simulated_networks_first sim_attacks sim_attacks_version_1
+    package_mixed package_upgrades package_released PROPERTIES COST 1000)
 set_tests_properties(package_installs PROPERTIES COST 800)
 set_tests_properties(simulated_networks_second second_client_random sim_scenarios sim_scenarios_version_1
     pentest_brief PROPERTIES COST 100)

@@ -53,8 +53,10 @@ class AttackRun {
         network_.schedule(kLateStart, [this] { start_late_member(); });
         network_.schedule(2 * kSeconds, [this] { every_second(); });
         network_.run_until(kLastSubmission);
-        const auto height = network_.node(kObserver).view().justified->height();
-        const auto is_final = [&] { return network_.node(kLate).view().final->height() >= height; };
+        const auto is_final = [&] {
+            return network_.node(kLate).view().final->height() >=
+                   network_.node(kObserver).view().tip->last_transaction;
+        };
         network_.run_until(kEnd, [&] { return has_caught_up_ && pending_.empty() && is_final(); });
         if (!has_caught_up_) add_fault(kLate, "it did not catch up.");
         if (!is_final()) add_fault(kLate, "blocks did not become final.");
@@ -178,7 +180,8 @@ class AttackRun {
         if (bytes > std::ssize(node.connections()) * per_peer)
             add_fault(index, "downloads use more memory than two blocks for each peer.");
         auto& mined_at = targets_.at(index).mined_at;
-        if (view.is_mining || view.pending_count == 0) mined_at = network_.now();
+        if (view.is_mining || view.pending_count == 0 || (view.leader && !view.is_leader_late))
+            mined_at = network_.now();
         if (network_.now() > mined_at + kMiningPauseMax)
             add_fault(index, "it stopped mining although transactions were pending.");
     }

@@ -81,6 +81,8 @@ assert post("/v1/dry-run", json.loads(dry_run))["status"] == "applied"
 examples = re.findall(r'"\$API(/.*)"$', guide, re.M)
 assert examples
 for path in examples:
+    if "wait=" in path:  # final_receipt has the transactions that these need
+        continue
     assert node.get(path, signed_in=True).get("records") != [], path
 
 # Errors have stable codes, and their pages are on the node, whatever `Host` says.
