@@ -42,7 +42,7 @@ code, output = run(second, "approve", change)
 assert code == 0 and re.search(r"New parameters of the network apply from block \d+ on\.", output), output
 second.kill()
 assert run(founder, *SWITCH, "--yes")[0] == 0
-code, output = run(founder, "network", "params", "--protocol-version", 1)
+code, output = run(founder, "network", "params", "--protocol-version", "1")
 assert code == 0 and "Cancel the planned switch to protocol version 2." in output, output
 founder.kill()
 

@@ -47,7 +47,7 @@ assert carol.cli("changes") == "No change is waiting for approval."
 change = propose(alice, "network", "params", "--set", "interval_seconds=2", "--set", "miner_spacing=3")
 assert "next" not in alice.get("/v1/state/params")
 listed = carol.cli("changes")
-for words in (f"Change {change}", "Change interval_seconds from 1 to 2, 64 blocks after the approval.",
+for words in (f"Change {change}", "Change interval_seconds from 1 to 2, 124 s and at least 64 blocks after the approval.",
               "Change miner_spacing from 1 to 3,", "Proposed by alice on ", "Approved by: alice.",
               "1 of 3 admins has approved; 2 must.", "It expires on "):
     assert words in listed, (words, listed)
@@ -76,7 +76,8 @@ assert "shows different actions" in bob.cli("approve", change, "--node", f"http:
 output = bob.cli("approve", change)
 assert "Change interval_seconds from 1 to 2" in output, output
 assert "Approved. The change was applied." in output.splitlines(), output
-assert "New parameters of the network apply from block" in output.splitlines()[-1], output
+assert output.splitlines()[-1].startswith("New parameters of the network apply from 2"), output
+assert "Z on, but not before block " in output.splitlines()[-1], output
 wait_for_same_head(admins)
 assert alice.get("/v1/state/params")["next"]["params"]["interval_seconds"] == 2
 assert "There is no open change" in carol.cli("approve", change, code=2)
