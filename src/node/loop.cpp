@@ -174,7 +174,12 @@ void Loop::serve() {
         note_progress();
     };
     lost_file_.load(restore_transaction);
-    pending_file_.load(restore_transaction);
+    // An abandoned transaction may become valid only on the pinned chain, so it waits for that.
+    const auto abandoned = abandoned_file_.ids();
+    pending_file_.load([&](engine::TransactionRestored event) {
+        if (event.was_lost || !abandoned.contains({base::sha256(event.token)}))
+            restore_transaction(std::move(event));
+    });
     try {
         pending_file_.update(node_.api.view());
         check_clock();

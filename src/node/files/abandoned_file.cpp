@@ -96,6 +96,12 @@ std::vector<engine::TransactionRestored> AbandonedFile::take_due(const engine::V
     return due;
 }
 
+std::set<base::EntryId> AbandonedFile::ids() const {
+    std::set<base::EntryId> ids;
+    for (const auto& transaction : transactions_) ids.insert(transaction.id);
+    return ids;
+}
+
 void AbandonedFile::update(const std::shared_ptr<const engine::LostList>& lost) {
     if (!empty() && std::exchange(lost_, lost) != lost) {
         std::set<base::EntryId> sent_again;

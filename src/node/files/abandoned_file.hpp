@@ -3,6 +3,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,7 @@ class AbandonedFile {
     void update(const std::shared_ptr<const engine::LostList>& lost);
 
     [[nodiscard]] bool empty() const { return transactions_.empty(); }
+    [[nodiscard]] std::set<base::EntryId> ids() const;
 
   private:
     struct Transaction {
