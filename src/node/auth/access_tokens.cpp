@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t kAccessFileBytesMax = 8 << 20;
 /// A token ends if it was not used for more blocks, because other logins wait while they are read.
-/// A leader cannot add so many in the lifetime of a token, even if it also uses the times of the
+/// A leader cannot add that many in the lifetime of a token, even if it also uses the times of the
 /// ten idle minutes before, and dates its blocks as far ahead as any network allows.
 constexpr std::int64_t kUncheckedBlocksMax =
     chain::kBlocksPerSecondMax * (ledger::kLoginSecondsMax + 600 + 300);
