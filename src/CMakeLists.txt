@@ -2,7 +2,7 @@
 jot_module(base      PURE HOT                                        LINKS OpenSSL::Crypto)
 jot_module(jose      PURE HOT USES base                              LINKS OpenSSL::Crypto)
 jot_module(oisc      PURE HOT USES base)
-jot_module(wire      PURE     USES base)
+jot_module(wire      PURE HOT USES base)
 jot_module(text      PURE     USES base                              LINKS PkgConfig::icu)
 jot_module(csv       PURE                                            TESTS_USE base)
 jot_module(sheets    PURE     USES base text csv                     LINKS PkgConfig::libzip PkgConfig::expat)
@@ -17,7 +17,7 @@ jot_module(lang      PURE     USES base oisc contract)
 jot_module(workbench PURE     USES contract lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire
                          TESTS_USE testnet lang)
-jot_module(engine    PURE     USES base contract ledger chain wire private_data
+jot_module(engine    PURE HOT USES base contract ledger chain wire private_data
                          TESTS_USE testnet disk chain_store)
 jot_module(api       PURE     USES base contract ledger chain private_data engine lang
                          TESTS_USE testnet)

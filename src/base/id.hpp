@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <bit>
 #include <compare>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -15,8 +17,18 @@ namespace base {
 template <class Kind>
 struct Id {
     Hash hash{};
-    auto operator<=>(const Id&) const = default;
+    bool operator==(const Id&) const = default;
+    /// The order of the bytes.  The first eight nearly always decide, which saves a call of memcmp.
+    std::strong_ordering operator<=>(const Id& other) const {
+        const auto order = first_bytes() <=> other.first_bytes();
+        return order != 0 ? order : hash <=> other.hash;
+    }
     [[nodiscard]] std::string hex() const { return base::hex(hash); }
+    [[nodiscard]] std::uint64_t first_bytes() const {
+        std::uint64_t bytes = 0;
+        std::memcpy(&bytes, hash.data(), sizeof bytes);
+        return std::endian::native == std::endian::little ? std::byteswap(bytes) : bytes;
+    }
 };
 
 using BlockId = Id<struct BlockKind>;      // SHA-256 of a block token's text

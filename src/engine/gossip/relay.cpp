@@ -36,7 +36,6 @@ const Relay::Announcement* Relay::find(wire::PeerId peer) const {
 
 bool Relay::Download::put(std::size_t position, std::string token) {
     bytes += std::ssize(token) + 1;
-    missing.erase(content.ids[position]);
     content.block.entries[position] = std::move(token);
     return bytes <= bytes_max;
 }
@@ -46,10 +45,13 @@ bool Relay::add_known_entries(wire::PeerId peer, const FindEntry& find_entry) {
     const auto& ids = download.content.ids;
     for (std::size_t i = 0; i < ids.size(); ++i) {
         if (!download.content.block.entries[i].empty()) continue;
-        if (const auto* token = find_entry(ids[i]); token == nullptr)
+        const auto* token = find_entry(ids[i]);
+        if (token == nullptr) {
             download.missing.emplace(ids[i], i);
-        else if (!download.put(i, *token))
-            return remove_peer(peer), false;
+            continue;
+        }
+        download.missing.erase(ids[i]);
+        if (!download.put(i, *token)) return remove_peer(peer), false;
     }
     return true;
 }
@@ -60,9 +62,12 @@ bool Relay::lacks(wire::PeerId peer, const base::EntryId& id) const {
 }
 
 bool Relay::add_entry(wire::PeerId peer, const base::EntryId& id, std::string token) {
-    if (!lacks(peer, id)) return true;
-    auto& download = announced_.at(peer);
-    const auto position = download.missing.at(id);
+    const auto found = announced_.find(peer);
+    if (found == announced_.end()) return true;
+    auto& download = found->second;
+    const auto entry = download.missing.extract(id);
+    if (entry.empty()) return true;
+    const auto position = entry.mapped();
     download.content.received.push_back(position);
     if (!download.put(position, std::move(token))) return remove_peer(peer), false;
     return true;
