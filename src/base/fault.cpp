@@ -141,6 +141,9 @@ constexpr std::array kRules{
     RULE(finality_stalled, "4.13", transactions, entry, 503,
          "Too many changes are not final, so the node takes no new ones until the witnesses vote "
          "again. `jotchain status` says what to do"),
+    RULE(wrong_organisation, "4.14", transactions, never, 403,
+         "These private values are only for certain organisations, and this node belongs to none "
+         "of them. Use a node of your own organisation"),
 
     // 5 actions
     RULE(unknown_action, "5.01", actions, entry, 422, "Unknown action"),
@@ -169,9 +172,9 @@ constexpr std::array kRules{
          "The cells or the gas_max of the function are outside the limits of the network"),
     RULE(no_such_wallet, "5.14", actions, entry, 422, "There is no such wallet, or it was revoked"),
     RULE(last_of_role, "5.15", actions, entry, 422,
-         "The last admin, the last miner and the last witness cannot lose their role"),
+         "The last admin, miner, witness or manager cannot lose this role"),
     RULE(role_full, "5.16", actions, entry, 422,
-         "No more wallets can have this role (64 admins, 64 witnesses or 256 miners)"),
+         "The limit for wallets with this role, for organisations or for their staff is reached"),
     RULE(bad_evidence, "5.17", actions, entry, 422,
          "The votes do not prove equivocation by a current witness"),
     RULE(bad_params, "5.18", actions, never, 422,
@@ -187,6 +190,22 @@ constexpr std::array kRules{
          "This admin already has 8 open changes. Withdraw one first"),
     RULE(registration_wallet, "5.23", actions, never, 422,
          "The wallet token was made for another purpose"),
+    RULE(name_owned, "5.24", actions, entry, 409,
+         "Another contract owns the name of this action or collection"),
+    RULE(missing_upload, "5.25", actions, entry, 422,
+         "A part of the contract was not uploaded, or has expired. Register the contract again"),
+    RULE(bad_contract, "5.26", actions, entry, 422,
+         "There is no such contract, or its parts do not belong together"),
+    RULE(no_such_organisation, "5.27", actions, entry, 422,
+         "There is no such organisation, or it is suspended"),
+    RULE(organisation_exists, "5.28", actions, never, 409,
+         "An organisation with this id exists already"),
+    RULE(not_own_staff, "5.29", actions, entry, 403,
+         "Only a manager of the wallet's organisation can do this"),
+    RULE(role_not_granted, "5.30", actions, entry, 403,
+         "The organisation may not give this role. The admins can grant it to the organisation"),
+    RULE(has_network_role, "5.31", actions, entry, 422,
+         "The admins must first take the roles admin, miner and witness from the wallet"),
 
     // 6 finality
     RULE(vote_target, "6.01", finality, entry, 422,

@@ -78,6 +78,7 @@ enum class Fault : std::uint8_t {
     low_disk_space,
     clock_jumped,
     finality_stalled,
+    wrong_organisation,
     // 5 actions and contracts
     unknown_action,
     missing_role,
@@ -102,6 +103,14 @@ enum class Fault : std::uint8_t {
     approved_before,
     too_many_changes,
     registration_wallet,
+    name_owned,
+    missing_upload,
+    bad_contract,
+    no_such_organisation,
+    organisation_exists,
+    not_own_staff,
+    role_not_granted,
+    has_network_role,
     // 6 finality
     vote_target,
     vote_source,

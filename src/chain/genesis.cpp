@@ -71,6 +71,7 @@ Header genesis_header(const GenesisOptions& options) {
                                    {"params", to_json(options.params)},
                                    {"protocol_version", options.version},
                                    {"witnesses", std::move(witnesses)}});
+    if (options.is_closed) header.network->set("closed", true);
     return header;
 }
 
@@ -80,8 +81,8 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
     const auto& network = token.header.network;
     if (token.header.height.value != 0 || !network)
         return Refusal{Fault::bad_genesis, "height must be 0, and the member network is required"};
-    if (!base::has_members(*network,
-                           {"founder", "name", "params", "protocol_version", "witnesses"}))
+    if (!base::has_members(*network, {"founder", "name", "params", "protocol_version", "witnesses"},
+                           {"closed"}))
         return Refusal{Fault::bad_genesis,
                        "network must have the members founder, name, params, protocol_version and "
                        "witnesses"};
@@ -109,9 +110,15 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
         return Refusal{Fault::bad_genesis, "kid is not the key of the founder"};
     const auto witnesses = parse_witnesses(*network->find("witnesses"));
     if (!witnesses) return witnesses.error();
-    const GenesisOptions options{
-        *name,      *founder_name, *key, *params, token.header.difficulty, token.header.iat,
-        *witnesses, *version};
+    const GenesisOptions options{*name,
+                                 *founder_name,
+                                 *key,
+                                 *params,
+                                 token.header.difficulty,
+                                 token.header.iat,
+                                 *witnesses,
+                                 *version,
+                                 *version >= 2 && network->find("closed") != nullptr};
     Header expected = genesis_header(options);
     expected.nonce = token.header.nonce;
     if (payload(expected) != token.jws.payload || !block.entries.empty())
@@ -135,6 +142,11 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
 std::string network_name(const ValidBlock& genesis) {
     JOT_ASSERT(genesis.header().network.has_value());
     return *genesis.header().network->find("name")->string();
+}
+
+bool is_closed(const ValidBlock& genesis) {
+    JOT_ASSERT(genesis.header().network.has_value());
+    return genesis.header().network->find("closed") != nullptr;
 }
 
 }  // namespace chain

@@ -19,6 +19,7 @@ struct GenesisOptions {
     /// Keys of the other first witnesses, whose wallets block 2 must register.
     std::vector<base::KeyId> witnesses = {};
     std::int64_t version = 1;  // of the protocol
+    bool is_closed = false;    // only members get its blocks; needs version 2
 };
 
 /// Returns the header of block 0, without the nonce.
@@ -31,5 +32,7 @@ base::RuleResult<ValidBlockPtr> validate_genesis(const Block& block,
 
 /// The name of the network, from its block 0.
 std::string network_name(const ValidBlock& genesis);
+/// Returns true if only members may read the network.  That changes no consensus rule.
+bool is_closed(const ValidBlock& genesis);
 
 }  // namespace chain

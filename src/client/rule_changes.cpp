@@ -11,7 +11,7 @@
 #include "client/client.hpp"
 #include "client/node_reply.hpp"
 #include "ledger/limits.hpp"
-#include "ledger/notice.hpp"
+#include "ledger/protocol.hpp"
 
 namespace client {
 

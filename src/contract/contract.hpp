@@ -20,6 +20,7 @@ namespace contract {
 struct Limits {
     std::int64_t cells_max = 65'536;
     std::int64_t gas_per_tx_max = 1'000'000;
+    std::int64_t port_list_max = latest_port_list().number();
 };
 
 /// A function of a contract, from the valid payload of a `function+jwt` token.
@@ -33,6 +34,9 @@ struct Function {
     std::int64_t gas_max = 0;
     std::vector<std::string> collections;  // sorted; the program can access only these
     std::vector<std::string> roles;  // sorted; a caller needs one of them, or none if this is empty
+    // These follow from the contracts that own the collections.  Both lists are sorted.
+    std::vector<std::string> read_only = {};
+    std::vector<std::string> hidden = {};
 };
 
 /// Parses the payload of a `function+jwt` token, which has exactly these members: name, version,
@@ -94,6 +98,7 @@ struct Call {
     base::Time time;                            // `iat` of this block
     std::int64_t gas = 0;                       // limit
     std::int64_t record_bytes_max = 16 * 1024;  // of the text of a record that the program writes
+    std::string_view organisation = {};         // of the caller; empty if it has none
 };
 
 struct CallResult {

@@ -168,7 +168,17 @@ base::RuleResult<Json> seal(const Json& schema, const Json& arguments,
             return Refusal{Fault::bad_arguments, at + ": a private value has at most 12,000 bytes"};
         return sealed_value(disclosures.back().digest);
     };
-    return replace_private(schema, arguments, "", seal_one);
+    auto sealed = replace_private(schema, arguments, "", seal_one);
+    // With this in the signed transaction, no later version of the function can widen the readers.
+    if (sealed && sealed->members() && has_readers_argument(schema) &&
+        !sealed->find(kReadersArgument))
+        sealed->set(kReadersArgument, Json::Array{});
+    return sealed;
+}
+
+bool has_readers_argument(const Json& schema) {
+    const Json* properties = schema.find("properties");
+    return properties != nullptr && properties->find(kReadersArgument) != nullptr;
 }
 
 base::RuleResult<std::vector<std::string>> check_disclosures(

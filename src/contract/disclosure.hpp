@@ -22,6 +22,13 @@ inline constexpr std::size_t kDisclosureBytesMax = 16 * 1024;
 inline constexpr std::size_t kSaltBytes = 16;
 inline constexpr std::size_t kDigestLength = 43;
 
+/// The argument that restricts the private values of a call to the organisation of its sender.  It
+/// lists further organisations that may read them.  See ledger::organisations_of_values.
+inline constexpr const char* kReadersArgument = "@readers";
+inline constexpr std::int64_t kFurtherReadersMax = 8;
+/// Returns true if the schema of a function has this argument.
+bool has_readers_argument(const base::Json& schema);
+
 struct Disclosure {
     std::string text;
     std::string digest;
@@ -61,7 +68,8 @@ std::optional<base::Json> plain_schema(const base::Json& schema);
 
 /// Replaces each private value in `arguments` by its digest, and appends the disclosures.  A value
 /// that already is `[{"...":DIGEST}]` or `[]` remains.  Refuses with `bad_arguments` if a private
-/// value is neither null nor fits its schema.  Does not check the other values.
+/// value is neither null nor fits its schema.  Does not check the other values.  Adds an empty
+/// kReadersArgument if it is missing and the schema has it.
 base::RuleResult<base::Json> seal(const base::Json& schema, const base::Json& arguments,
                                   const std::function<std::string(std::size_t)>& random_bytes,
                                   std::vector<Disclosure>& disclosures);

@@ -104,7 +104,7 @@ base::RuleResult<Function> parse_function(const Json& payload, const Limits& lim
     if (!image) return image.error();
     function.image = std::move(*image);
     function.ports = port_list(function.image.ports);
-    if (function.ports == nullptr)
+    if (function.ports == nullptr || function.image.ports > limits.port_list_max)
         return Refusal{Fault::bad_image,
                        "image: unknown list of ports " + std::to_string(function.image.ports)};
     function.cells = *payload.find("cells")->integer();

@@ -103,7 +103,7 @@ inline Records sample_records() {
 inline Call sample_call(std::int64_t gas = 1'000'000) {
     static const Json action = Json::object({{"action", "f"}, {"id", "S1"}});
     static const std::vector<std::string> roles{"registrar"};
-    return {&action, {}, roles, {12}, {1'700'000'000}, gas, 64 * 1024};
+    return {&action, {}, roles, {12}, {1'700'000'000}, gas, 64 * 1024, "alpha"};
 }
 
 inline CallResult run(const Moves& moves, std::int64_t gas = 1'000'000) {

@@ -38,9 +38,13 @@ PortHandler::PortHandler(const Function& function, const Call& call, const Recor
       records_{records},
       memory_{memory},
       caller_text_{base::text(call.caller)},
+      organisation_text_{call.organisation},
       values_{function.image.constants},
       args_{values_.add_reference(*call.action)},
-      caller_{values_.add_reference(caller_text_)} {}
+      caller_{values_.add_reference(caller_text_)},
+      organisation_{function.ports->find(Port::ORGANISATION)
+                        ? values_.add_reference(organisation_text_)
+                        : 0} {}
 
 std::int64_t PortHandler::count_bytes(ChargedBytes charged, Word v) const {
     const auto size = [&](Word handle) {
@@ -158,6 +162,7 @@ PortAnswer PortHandler::run_port(const PortRow& row, Word v, std::int64_t& gas) 
         case Port::STK:
         case Port::ARGS:
         case Port::CALLER:
+        case Port::ORGANISATION:
         case Port::HEIGHT:
         case Port::TIME: return trap("this port does not exist");  // `in` and `out` handle these
     }

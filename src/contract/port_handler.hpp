@@ -51,6 +51,10 @@ class PortHandler {
                 return oisc::PortAnswer::ok;
             case Port::ARGS: value = args_; return oisc::PortAnswer::ok;
             case Port::CALLER: value = caller_; return oisc::PortAnswer::ok;
+            case Port::ORGANISATION:
+                if (organisation_ == 0) return read(port, value, gas);  // the list lacks the port
+                value = organisation_;
+                return oisc::PortAnswer::ok;
             case Port::HEIGHT: return read_block(call_.height.value, value);
             case Port::TIME: return read_block(call_.time.seconds, value);
             default: return read(port, value, gas);
@@ -141,6 +145,7 @@ class PortHandler {
     const RecordView& records_;  // as they were before the call
     oisc::Memory<Word>& memory_;
     base::Json caller_text_;
+    base::Json organisation_text_;
     Values values_;
     RecordKey record_key_;  // of the current access; as a member, its strings keep their memory
     std::vector<Word> stack_;
@@ -150,6 +155,7 @@ class PortHandler {
     Word pointer_ = 0;
     Word args_ = 0;
     Word caller_ = 0;
+    Word organisation_ = 0;
 };
 
 /// Subtracts the price from `gas`.  If there is not enough, it subtracts nothing and returns false.

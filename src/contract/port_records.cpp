@@ -41,6 +41,11 @@ PortAnswer PortHandler::access_record(const PortRow& row, Word v, std::int64_t& 
         return trap("the record key does not have 1 to 128 bytes, or has control characters");
     if (!std::ranges::binary_search(function_.collections, *collection))
         return trap("the function does not declare this collection");
+    if (std::ranges::binary_search(function_.hidden, *collection))
+        return trap("another contract owns this collection, and does not share it");
+    if ((row.port == Port::PUT || row.port == Port::DEL) &&
+        std::ranges::binary_search(function_.read_only, *collection))
+        return trap("only the contract that owns this collection can change it");
     record_key_.collection = *collection;
     record_key_.key = *key;
     if (row.port == Port::PUT) return put_record(v);

@@ -125,6 +125,13 @@ constexpr PortRow describe(Port port) {
         case WALLET:
             return {port, "WALLET", write, gas(300),
                     "R = 1 if v is the id of a registered wallet that is not revoked, otherwise 0"};
+        case ORGANISATION:
+            return {port,
+                    "ORGANISATION",
+                    read,
+                    gas(0),
+                    "id of the caller's organisation, or the empty string",
+                    2};
     }
     return {};
 }

@@ -57,6 +57,7 @@ enum class Port : std::int64_t {
     MKBOOL = -50,
     SLICE = -51,
     WALLET = -52,
+    ORGANISATION = -53,
 };
 
 /// How a program can use a port: it reads operand A and writes operand B.

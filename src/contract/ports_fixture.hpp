@@ -37,6 +37,8 @@ inline PortCases context_port_cases(const std::string& caller) {
         {"the time", Moves{{TIME, MKINT}} + kEmitResult, "1700000000"},
         {"a role that the caller has", Moves{{"registrar", ROLE}} + kEmitNumber, "1"},
         {"a role that the caller does not have", Moves{{"admin", ROLE}} + kEmitNumber, "0"},
+        {"the organisation of the caller", Moves{{ORGANISATION, TEXT}} + kEmitResult,
+         R"("\"alpha\"")"},
         {"a registered wallet", Moves{{Json{kRegisteredWallet}, WALLET}} + kEmitNumber, "1"},
         {"a revoked wallet", Moves{{Json{kRevokedWallet}, WALLET}} + kEmitNumber, "0"},
         {"an unregistered wallet", Moves{{Json{std::string(43, 'N')}, WALLET}} + kEmitNumber, "0"},

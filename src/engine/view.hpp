@@ -30,6 +30,7 @@ struct PendingTransaction {
     base::Time exp;
     std::uint64_t arrival = 0;         // transactions with lower numbers arrived earlier
     ledger::DigestIndex digests = {};  // the private values that it writes
+    base::WalletId account = wallet;   // whose limits it uses: see account_of
 };
 
 /// The last token, block, message or file that this node refused.

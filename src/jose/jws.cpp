@@ -14,7 +14,7 @@ namespace {
 
 using base::Fault;
 
-constexpr std::array<std::pair<Typ, std::string_view>, 10> kTyps{{
+constexpr std::array<std::pair<Typ, std::string_view>, 11> kTyps{{
     {Typ::block, "block+jwt"},
     {Typ::transaction, "transaction+jwt"},
     {Typ::wallet, "wallet+jwt"},
@@ -25,6 +25,7 @@ constexpr std::array<std::pair<Typ, std::string_view>, 10> kTyps{{
     {Typ::login, "login+jwt"},
     {Typ::access, "at+jwt"},
     {Typ::reader, "reader+jwt"},
+    {Typ::contract, "contract+jwt"},
 }};
 
 struct JwsHeader {

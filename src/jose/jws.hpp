@@ -12,7 +12,19 @@
 namespace jose {
 
 /// The type of a token: the member `typ` of the protected header (RFC 8725 section 3.11).
-enum class Typ { block, transaction, wallet, function, vote, proof, link, login, access, reader };
+enum class Typ {
+    block,
+    transaction,
+    wallet,
+    function,
+    vote,
+    proof,
+    link,
+    login,
+    access,
+    reader,
+    contract
+};
 /// Returns the text of the type, such as "block+jwt".  That of `access` is "at+jwt" (RFC 9068).
 std::string_view name(Typ typ);
 

@@ -8,6 +8,7 @@
 #include "contract/contract.hpp"
 #include "lang/builtins.hpp"
 #include "lang/expressions.hpp"
+#include "lang/ownership.hpp"
 
 namespace lang {
 
@@ -21,11 +22,13 @@ class Checker {
         : file_{file}, types_{types}, diagnostics_{diagnostics}, expressions_{diagnostics} {}
 
     void run() {
+        expressions_.knows_organisation = !file_.name.empty();
         declare_collections();
         declare_constants();
         declare_functions();
         for (auto& function : file_.functions) check_function(function);
         check_recursion();
+        check_ownership(file_, diagnostics_);
         for (auto& test : file_.tests)
             for (auto& step : test.steps) check_step(step);
     }
@@ -56,6 +59,7 @@ class Checker {
                        "the protocol uses the collection " + quoted(collection.name) + " itself",
                        "choose another name");
             collection.type = types_.resolve(collection.type_expr);
+            if (collection.is_owned) collection.type = with_owner(collection.type);
             expressions_.collections[collection.name] = collection.type;
         }
     }
@@ -63,7 +67,8 @@ class Checker {
     void declare_constants() {
         for (auto& constant : file_.constants) {
             add_name(constant.name, constant.position);
-            if (is_block_value(constant.name))
+            if (is_block_value(constant.name) ||
+                (constant.name == "organisation" && !file_.name.empty()))
                 report(constant.position,
                        "the name " + quoted(constant.name) + " is already in use",
                        "choose another name");

@@ -9,6 +9,7 @@
 #include "contract/disclosure.hpp"
 #include "lang/checker.hpp"
 #include "lang/clearing.hpp"
+#include "lang/description.hpp"
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
@@ -52,6 +53,19 @@ bool has_valid_private_schemas(const Json& schema) {
            });
 }
 
+void add_readers_argument(Json& params) {
+    auto properties = *params.find("properties");
+    properties.set(
+        contract::kReadersArgument,
+        Json::object(
+            {{"description", "Further organisations that may read the private values."},
+             {"items", Json::object({{"maxLength", 64}, {"minLength", 1}, {"type", "string"}})},
+             {"maxItems", contract::kFurtherReadersMax},
+             {"minItems", 0},
+             {"type", "array"}}));
+    params.set("properties", std::move(properties));
+}
+
 std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const Function& action,
                                                          const TypeTable& types) {
     auto params = types.schema(arguments_type(action));
@@ -64,6 +78,7 @@ std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const
         return std::unexpected{Diagnostic{
             action.position, "nodes could not check a private parameter of " + quoted(action.name),
             "its type is nested too deeply, or has more than 64 allowed values"}};
+    if (action.takes_own_values()) add_readers_argument(*params);
     auto generated = generate(file, action);
     if (!generated)
         return std::unexpected{Diagnostic{action.position,
@@ -114,7 +129,7 @@ std::optional<Diagnostic> check_registration(const CompiledAction& action, Posit
     };
     const auto read = base::parse_json(base::write_json(token));
     if (!read) return explain({read.fault(), ""});
-    constexpr contract::Limits limits{.cells_max = 65'536, .gas_per_tx_max = base::kJsonIntegerMax};
+    const contract::Limits limits{.cells_max = 65'536, .gas_per_tx_max = base::kJsonIntegerMax};
     const auto function = contract::parse_function(*read, limits);
     if (!function) return explain(function.error());
     return std::nullopt;
@@ -152,6 +167,8 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     check(contract.file, types, diagnostics);
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     compile_actions(contract, types, only, diagnostics);
+    if (!contract.file.name.empty() && only.empty())
+        contract.collections = describe_collections(contract.file, source, types, diagnostics);
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     if (contract.actions.empty())
         return std::unexpected{std::vector<Diagnostic>(
@@ -203,6 +220,15 @@ Json payload(const CompiledAction& action, std::string_view source) {
          {"version", action.version}});
     if (!source.empty()) payload.set("source", std::string{source});
     return payload;
+}
+
+Json contract_payload(const Contract& contract, std::string_view source,
+                      const std::vector<std::string>& function_ids) {
+    return Json::object({{"collections", contract.collections},
+                         {"functions", Json::Array(function_ids.begin(), function_ids.end())},
+                         {"name", contract.file.name},
+                         {"source", base::hex(base::sha256(source))},
+                         {"version", contract.file.version}});
 }
 
 std::vector<int> source_lines(const Json& function_payload) {

@@ -40,6 +40,7 @@ struct Contract {
     std::vector<Test> tests;
     File file;
     std::vector<Diagnostic> warnings;
+    base::Json collections = {};  // the member of the contract token; null if `file` has no name
 };
 
 /// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.
@@ -50,6 +51,11 @@ std::string with_version(std::string_view source, std::int64_t version);
 
 /// Returns the payload of the function token without `iat`, and without `source` if it is empty.
 base::Json payload(const CompiledAction& action, std::string_view source);
+
+/// Returns the payload of the contract token without `iat`.  `function_ids` are the ids of the
+/// tokens of its actions, in hex.  Requires: the source declares a `contract`.
+base::Json contract_payload(const Contract& contract, std::string_view source,
+                            const std::vector<std::string>& function_ids);
 
 /// Returns the source lines of a registered function, for line_at.  Compiles the source in its
 /// token for this.  The list is empty if there is no source, or if it compiles to another image.

@@ -90,6 +90,10 @@ Json::Array find_tested_calls(const File& file, const Function& action) {
 
 }  // namespace
 
+std::string comment_above(std::string_view source, int line) {
+    return join_comment(find_comment_lines(source), line - 1);
+}
+
 Documentation read_documentation(std::string_view source, std::string_view action) {
     std::vector<Diagnostic> diagnostics;
     const auto file = parse(source, diagnostics);

@@ -19,4 +19,7 @@ struct Documentation {
 /// source has a syntax error or lacks the action.
 Documentation read_documentation(std::string_view source, std::string_view action);
 
+/// Returns the comment directly above a line, as one paragraph.
+std::string comment_above(std::string_view source, int line);
+
 }  // namespace lang

@@ -162,6 +162,7 @@ Operand ExpressionCode::value(const Expr& expr) {
 Operand ExpressionCode::name(const Expr& expr) {
     if (expr.variable >= 0) return variable(expr.variable);
     if (expr.text == "caller") return Builder::port(Port::CALLER);
+    if (expr.text == "organisation") return Builder::port(Port::ORGANISATION);
     return Builder::port(expr.text == "height" ? Port::HEIGHT : Port::TIME);
 }
 
@@ -371,8 +372,17 @@ void ExpressionCode::assign(const Expr& target, const Expr& expr) {
         result = save(result);
         // The record is read and then written.  Its key must be computed only once.
         keys_[root] = save(value(root->parts[1]));
+        if (is_owned(*root)) owners_.check(collection(*root), keys_[root]);
+    } else if (root->collection && is_owned(target)) {
+        result = save(result);
+        keys_[root] = save(value(root->parts[1]));
+        result = owners_.set_owner(collection(target), keys_[root], result);
     }
     put_into(target, result);
+}
+
+bool ExpressionCode::is_owned(const Expr& record) const {
+    return std::ranges::find(file_.collections, record.parts[0].text, &Collection::name)->is_owned;
 }
 
 /// A member is assigned by storing a changed copy of its record, and so on up to the variable or
@@ -394,7 +404,11 @@ void ExpressionCode::put_into(const Expr& target, Operand result) {
 }
 
 void ExpressionCode::delete_record(const Expr& record) {
-    const auto key = record_key(record);
+    auto key = record_key(record);
+    if (is_owned(record)) {
+        key = save(key);
+        owners_.check(collection(record), key);
+    }
     call_port(Port::DEL, collection(record), key);
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "lang/builder.hpp"
+#include "lang/owner_code.hpp"
 #include "lang/syntax.hpp"
 
 namespace lang {
@@ -14,7 +15,8 @@ namespace lang {
 /// Generates the instructions of expressions.
 class ExpressionCode {
   public:
-    ExpressionCode(const File& file, Builder& builder) : file_{file}, builder_{builder} {}
+    ExpressionCode(const File& file, Builder& builder, OwnerCode& owners)
+        : file_{file}, builder_{builder}, owners_{owners} {}
 
     void begin_function(const Function& function);
     /// Makes the temporary cells of the previous statement available again.
@@ -79,9 +81,11 @@ class ExpressionCode {
     Operand binary(const Expr& expr);
     Operand compare(const Expr& expr, bool& inverted);
     void put_into(const Expr& target, Operand value);
+    [[nodiscard]] bool is_owned(const Expr& record) const;
 
     const File& file_;
     Builder& builder_;
+    OwnerCode& owners_;
     std::map<std::string, Operand> entries_;                  // by name of the function
     std::map<std::string, std::vector<Operand>> parameters_;  // by name of the function
     std::vector<Operand> variables_;                          // of the current function

@@ -5,6 +5,7 @@
 
 #include "base/nearest.hpp"
 #include "lang/builtins.hpp"
+#include "lang/ownership.hpp"
 
 namespace lang {
 
@@ -86,7 +87,7 @@ const int* ExpressionChecker::find_variable(const std::string& name) const {
 
 void ExpressionChecker::declare_variable(const std::string& name, int variable, Position position) {
     if (find_variable(name) != nullptr || constants.contains(name) || collections.contains(name) ||
-        is_block_value(name))
+        is_block_value(name) || (name == "organisation" && knows_organisation))
         report(position, "the name " + quoted(name) + " is already in use", "choose another name");
     scopes_.back()[name] = variable;
 }
@@ -171,11 +172,14 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
         expr.position = position;
         return expr.type;
     }
+    if (expr.text == "organisation" && knows_organisation) return basic_type(text);
     if (expr.text == "none") {
         expr.kind = Expr::Kind::list;
         return make_private_type(basic_type(unknown));
     }
-    if (collections.contains(expr.text)) {
+    if (expr.text == "organisation" && !collections.contains(expr.text)) {
+        report(expr.position, "only a contract knows `organisation`", kContractHint);
+    } else if (collections.contains(expr.text)) {
         report(expr.position, quoted(expr.text) + " is a collection and has no value itself",
                "name one of its records, as in " + expr.text + "[id]");
     } else {

@@ -19,6 +19,7 @@ class ExpressionChecker {
     std::map<std::string, Type> collections;
     std::map<std::string, const Expr*> constants;
     std::map<std::string, Function*> functions;
+    bool knows_organisation = false;  // older sources may use this name for anything
 
     void begin_function(Function& function) {
         function_ = &function;

@@ -27,7 +27,8 @@ bool never_falls_through(const std::vector<Statement>& body) {
 
 class Generator {
   public:
-    explicit Generator(const File& file) : code_{file, builder_} {}
+    Generator(const File& file, bool for_any_owner)
+        : owners_{builder_, for_any_owner}, code_{file, builder_, owners_} {}
 
     GeneratedCode run(const Function& action) {
         generate_function(action);
@@ -61,6 +62,8 @@ class Generator {
         builder_.place(code_.entry(function));
         code_.begin_function(function);
         if (function.is_action) load_arguments(function);
+        // The values of a caller without an organisation would not be restricted.
+        if (function.is_action && function.takes_own_values()) owners_.require_staff();
         generate_body(function.body);
         builder_.set_line(function.position.line);
         if (!always_returns(function.body)) generate_return();
@@ -181,6 +184,7 @@ class Generator {
     }
 
     Builder builder_;
+    OwnerCode owners_;
     ExpressionCode code_;
     const Function* function_ = nullptr;
     std::vector<Loop> loops_;
@@ -192,7 +196,7 @@ class Generator {
 
 std::optional<GeneratedCode> generate(const File& file, const Function& action) {
     try {
-        return Generator{file}.run(action);
+        return Generator{file, action.for_any_owner}.run(action);
     } catch (const TooLarge&) {
         return std::nullopt;
     }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/json.hpp"
+#include "contract/contract.hpp"
 #include "lang/cursor.hpp"
 
 namespace lang {
@@ -39,12 +40,25 @@ class Parser {
             if (token.text == "const") return parse_constant();
             if (token.text == "test") return parse_test();
             if (token.text == "version") return parse_version();
+            if (token.text == "contract") return parse_contract();
         }
-        const bool named = token.text == "contract" || token.text == "module";
         cursor_.fail(token.position, "a declaration must begin here",
-                     named ? "a contract has no name: begin the file with `version 1;`"
-                           : "declarations are `version`, `type`, `collection`, `const`, "
-                             "`function`, `action` and `test`");
+                     token.text == "module"
+                         ? "begin the file with `contract NAME version 1;`"
+                         : "declarations are `contract`, `version`, `type`, `collection`, `const`, "
+                           "`function`, `action` and `test`");
+    }
+
+    void parse_contract() {
+        const Position position = cursor_.next().position;
+        if (!file_.name.empty()) cursor_.fail(position, "a file can declare only one contract");
+        const Token name = cursor_.expect_name("a contract");
+        if (!contract::is_name(name.text))
+            cursor_.fail(name.position, quoted(name.text) + " is not a valid name for a contract",
+                         "use lower-case letters, digits and `_`, and begin with a letter");
+        file_.name = name.text;
+        if (cursor_.peek_is("version")) return parse_version();
+        cursor_.expect(";", "write `contract NAME version 1;`, and the declarations below it");
     }
 
     void parse_version() {
@@ -88,6 +102,10 @@ class Parser {
         type.position = cursor_.peek().position;
         if (cursor_.accept("private")) {
             type.name = "private";
+            type.is_for_owner = cursor_.accept("(");
+            if (type.is_for_owner)
+                for (const char* word : {"owner", ")"})
+                    cursor_.expect(word, "write `private(owner)` before the type");
             type.item.push_back(parse_type());
             return type;
         }
@@ -127,8 +145,20 @@ class Parser {
     void parse_collection() {
         cursor_.next();
         const Token name = cursor_.expect_name("a collection");
+        Collection collection{name.position, name.text, {}};
+        do {
+            if (cursor_.accept("owned"))
+                collection.is_owned = true;
+            else if (cursor_.accept("shared"))
+                collection.is_shared = true;
+            else if (cursor_.accept("foreign"))
+                collection.is_foreign = true;
+            else
+                break;
+        } while (cursor_.accept(","));
         cursor_.expect(":", "add the type of its records, as in `collection students: Student;`");
-        file_.collections.push_back({name.position, name.text, parse_type()});
+        collection.type_expr = parse_type();
+        file_.collections.push_back(std::move(collection));
         cursor_.expect(";");
     }
 
@@ -162,6 +192,9 @@ class Parser {
             do function.roles.push_back(cursor_.expect_name("a role").text);
             while (cursor_.accept(","));
         }
+        function.for_any_owner = cursor_.accept("for");
+        if (function.for_any_owner)
+            for (const char* word : {"any", "owner"}) cursor_.expect(word, "write `for any owner`");
         if (cursor_.accept("gas")) function.gas = cursor_.expect_integer("the gas limit");
         function.body = parse_block();
         file_.functions.push_back(std::move(function));
@@ -328,6 +361,8 @@ class Parser {
             step.parts.push_back(parse_expression(cursor_));
             cursor_.expect("by", "add the wallet that calls, as in `vote(\"P1\") by \"alice\";`");
             step.caller = cursor_.expect_string("the name of the calling wallet");
+            if (cursor_.accept("of"))
+                step.organisation = cursor_.expect_string("the id of an organisation");
             if (cursor_.accept("as")) {
                 do step.roles.push_back(cursor_.expect_name("a role").text);
                 while (cursor_.accept(","));

@@ -38,6 +38,8 @@ struct Type {
     /// counts twice.
     std::size_t size = 1;
     bool has_private = false;  // the type is private, or has private members or items
+    bool has_common = false;   // one of these is not `private(owner)`
+    bool has_own = false;      // one of these is
 
     [[nodiscard]] bool is(Kind other) const { return kind == other; }
     [[nodiscard]] bool is_word() const { return is(Kind::integer) || is(Kind::boolean); }
@@ -61,6 +63,7 @@ struct TypeExpr {
     std::vector<TypeExpr> item;        // of "[]" and `private`: exactly one
     struct Member;
     std::vector<Member> members;  // of "{}"
+    bool is_for_owner = false;    // `private(owner)`
 };
 struct TypeExpr::Member {
     Position position;
@@ -143,10 +146,18 @@ struct Function {
     /// Of an action: callers need one of these roles.  If there are none, anyone may call it.
     std::vector<std::string> roles;
     std::optional<std::int64_t> gas;  // of an action
+    bool for_any_owner = false;       // the action may change the records of all organisations
     std::vector<Statement> body;
     // Set by the checker:
     std::vector<Variable> variables;  // the parameters first
     Type result_type;
+
+    /// Returns true if a parameter is or contains a `private(owner)` value.
+    [[nodiscard]] bool takes_own_values() const {
+        for (std::size_t i = 0; i < parameters.size(); ++i)
+            if (variables.at(i).type.has_own) return true;
+        return false;
+    }
 };
 
 struct TypeDeclaration {
@@ -160,7 +171,10 @@ struct Collection {
     Position position;
     std::string name;
     TypeExpr type_expr;
-    Type type = {};  // set by the checker
+    Type type = {};           // set by the checker
+    bool is_owned = false;    // each record belongs to an organisation
+    bool is_shared = false;   // other contracts may read it
+    bool is_foreign = false;  // it is not part of this contract, which only reads it
 };
 
 struct Constant {
@@ -173,7 +187,7 @@ struct Constant {
 struct Step {
     enum class Kind {
         given,   // given parts[0] = parts[1];
-        call,    // parts[0] by "caller" as roles fails "refusal";
+        call,    // parts[0] by "caller" of "organisation" as roles fails "refusal";
         expect,  // expect parts[0];
         event,   // expect event parts[0] [, parts[1]];
     };
@@ -181,6 +195,7 @@ struct Step {
     Position position;
     std::vector<Expr> parts;
     std::string caller;
+    std::string organisation;  // of the caller; may be empty
     std::vector<std::string> roles;
     std::optional<std::string> refusal;  // the message with which the call must fail
 };
@@ -192,6 +207,7 @@ struct Test {
 };
 
 struct File {
+    std::string name;  // of `contract NAME`; if it is empty, the actions are single functions
     std::int64_t version = 1;
     std::vector<TypeDeclaration> types;
     std::vector<Collection> collections;

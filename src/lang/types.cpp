@@ -52,10 +52,12 @@ Type basic_type(Type::Kind kind) { return {kind, name_of(kind), nullptr, nullptr
 
 Type make_record_type(std::vector<Field> fields, std::string name) {
     std::size_t size = 1;
-    bool has_private = false;
+    bool has_common = false;
+    bool has_own = false;
     for (const Field& field : fields) {
         size += field.type.size;
-        has_private = has_private || field.type.has_private;
+        has_common = has_common || field.type.has_common;
+        has_own = has_own || field.type.has_own;
     }
     std::ranges::sort(fields, {}, &Field::name);
     return {record,
@@ -63,21 +65,26 @@ Type make_record_type(std::vector<Field> fields, std::string name) {
             std::make_shared<const std::vector<Field>>(std::move(fields)),
             nullptr,
             size,
-            has_private};
+            has_common || has_own,
+            has_common,
+            has_own};
 }
 
 Type make_list_type(Type item) {
-    const std::string name = '[' + item.name + ']';
-    const auto size = item.size + 1;
-    const bool has_private = item.has_private;
-    return {list, name, nullptr, std::make_shared<const Type>(std::move(item)), size, has_private};
+    Type type{list,          '[' + item.name + ']', nullptr,         nullptr,
+              item.size + 1, item.has_private,      item.has_common, item.has_own};
+    type.item = std::make_shared<const Type>(std::move(item));
+    return type;
 }
 
-Type make_private_type(Type plain) {
+Type make_private_type(Type plain, bool is_for_owner) {
     const bool is_named = !plain.is(unknown) && plain.name != name_of(record);
-    const std::string name = is_named ? "private " + plain.name : "a private value";
+    const std::string word = is_for_owner ? "private(owner)" : "private";
+    const std::string name = is_named ? word + ' ' + plain.name : "a " + word + " value";
+    const bool has_common = !is_for_owner && !plain.is(unknown);  // `none` fits both kinds
     const auto size = plain.size + 1;
-    return {sealed, name, nullptr, std::make_shared<const Type>(std::move(plain)), size, true};
+    return {sealed, name, nullptr,    std::make_shared<const Type>(std::move(plain)),
+            size,   true, has_common, is_for_owner};
 }
 
 const Field* find_field(const Type& type, std::string_view name) {
@@ -96,6 +103,8 @@ bool is_assignable(const Type& from, const Type& to) {
     if (from.is(unknown) || to.is(unknown)) return true;
     if (to.is(value)) return !from.is(none) && !from.has_private;
     if (from.kind != to.kind) return false;
+    if (to.is(sealed) && ((from.has_own && to.has_common) || (from.has_common && to.has_own)))
+        return false;
     if (to.is(list) || to.is(sealed))
         return from.item == to.item || is_assignable(*from.item, *to.item);
     if (!to.is(record) || from.fields == to.fields) return true;
@@ -141,7 +150,7 @@ Type TypeTable::resolve(const TypeExpr& type_expr) {
 Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     if (type_expr.name == "[]") return make_list_type(resolve(type_expr.item.at(0)));
     if (type_expr.name == "private" && !type_expr.item.empty())
-        return resolve_private(type_expr.item[0]);
+        return resolve_private(type_expr.item[0], type_expr.is_for_owner);
     if (type_expr.name == "{}")
         return make_record_type(resolve_members(type_expr.members), "a record");
     for (const auto kind : {integer, boolean, text, value})
@@ -155,7 +164,7 @@ Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     return basic_type(unknown);
 }
 
-Type TypeTable::resolve_private(const TypeExpr& plain) {
+Type TypeTable::resolve_private(const TypeExpr& plain, bool is_for_owner) {
     Type type = resolve(plain);
     if (type.has_private)
         report(plain.position, "a private value cannot contain another private value",
@@ -163,7 +172,7 @@ Type TypeTable::resolve_private(const TypeExpr& plain) {
     if (contains_value(type))
         report(plain.position, "a private value cannot contain a `value`",
                "declare a type: nodes check a private value before they store it");
-    return make_private_type(std::move(type));
+    return make_private_type(std::move(type), is_for_owner);
 }
 
 Type TypeTable::resolve_declaration(Entry& entry) {
@@ -247,6 +256,11 @@ std::vector<TypeExpr::Member> TypeTable::all_members(const TypeDeclaration& type
     return members;
 }
 
+std::vector<TypeExpr::Member> TypeTable::members_of(const TypeExpr& type_expr) const {
+    const auto entry = entries_.find(type_expr.name);
+    return entry == entries_.end() ? type_expr.members : all_members(*entry->second.declaration);
+}
+
 std::optional<Json> TypeTable::schema(const TypeExpr& type_expr) const {
     std::size_t bytes = kSchemaBytesMax;
     auto json = schema(type_expr, bytes);
@@ -271,10 +285,11 @@ Json TypeTable::object_schema(const std::vector<TypeExpr::Member>& members,
 }
 
 Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
-    const auto& [position, name, min, max, choices, item, members] = type_expr;
+    const auto& [position, name, min, max, choices, item, members, is_for_owner] = type_expr;
     std::size_t length = std::string_view{R"({"type":"boolean"})"}.size();  // the shortest schema
     for (const auto& choice : choices) length += choice.size() + 3;
     if (!take(bytes, length)) return {};
+    if (name == "value") return Json::object();  // only in the description of a collection
     if (name == "bool") return Json::object({{"type", "boolean"}});
     if (name == "int")
         return Json::object({{"maximum", max.value_or(base::kJsonIntegerMax)},

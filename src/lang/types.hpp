@@ -14,7 +14,7 @@ namespace lang {
 Type basic_type(Type::Kind kind);
 Type make_record_type(std::vector<Field> fields, std::string name);
 Type make_list_type(Type item);
-Type make_private_type(Type plain);
+Type make_private_type(Type plain, bool is_for_owner = false);
 /// Returns a member of a record type, or null if it has no such member.
 const Field* find_field(const Type& type, std::string_view name);
 
@@ -45,6 +45,8 @@ class TypeTable {
     /// (SPEC, section 5, "Schemas").  Returns nullopt if it is longer than kSchemaBytesMax.
     /// Requires that `resolve` reported no error.
     [[nodiscard]] std::optional<base::Json> schema(const TypeExpr& type_expr) const;
+    /// The members of a record type in the order of the source.  Other types have none.
+    [[nodiscard]] std::vector<TypeExpr::Member> members_of(const TypeExpr& type_expr) const;
 
   private:
     struct Entry {
@@ -53,7 +55,7 @@ class TypeTable {
         Type type;
     };
     Type resolve_name(const TypeExpr& type_expr);
-    Type resolve_private(const TypeExpr& plain);
+    Type resolve_private(const TypeExpr& plain, bool is_for_owner);
     Type resolve_declaration(Entry& entry);
     void check_limits(const TypeExpr& type_expr, const Type& type);
     [[nodiscard]] std::vector<std::string> names() const;

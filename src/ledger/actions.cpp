@@ -6,9 +6,15 @@
 #include <utility>
 
 #include "ledger/approvals.hpp"
+#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/uploads.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
+#include "ledger/organisations/admin_actions.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "ledger/organisations/record_lists.hpp"
+#include "ledger/organisations/staff_actions.hpp"
 #include "ledger/protocol.hpp"
 #include "ledger/witnesses.hpp"
 
@@ -21,38 +27,30 @@ using base::WalletId;
 
 // When an action needs approval.  approvals.hpp gives the reasons.
 
-/// Returns true for a role that one admin alone cannot give.
-bool is_powerful(std::string_view role) {
-    return role == "admin" || role == "miner" || role == "witness" || role.starts_with("reads_");
-}
-
-/// The strings in a list that has not been validated yet.
-std::vector<std::string> strings_in(const Json* list) {
-    std::vector<std::string> strings;
-    if (list == nullptr || list->array() == nullptr) return strings;
-    for (const Json& item : *list->array())
-        if (item.string() != nullptr) strings.push_back(*item.string());
-    return strings;
+/// Returns true if the list has a role that one admin alone cannot give.
+bool has_powerful_role(const Json* roles, const contract::RecordView& state) {
+    return std::ranges::any_of(strings_in(roles), [&](const std::string& role) {
+        return is_network_role(role) || role.starts_with("reads_") ||
+               is_role_of_organisations(state, role);
+    });
 }
 
 /// Returns true if the argument `wallet` names a wallet with a role that keeps the network running.
 bool concerns_operator(const Json& action, const WalletId&, const contract::RecordView& state) {
     const auto wallet =
         find_active_wallet(state, action.find("wallet") ? *action.find("wallet") : Json{});
-    return wallet && std::ranges::any_of(wallet->roles, [](const std::string& role) {
-               return role == "admin" || role == "miner" || role == "witness";
-           });
+    return wallet && std::ranges::any_of(wallet->roles, is_network_role);
 }
 
-bool registers_powerful_wallet(const Json& action, const WalletId&, const contract::RecordView&) {
-    return std::ranges::any_of(strings_in(action.find("roles")), is_powerful);
+bool registers_powerful_wallet(const Json& action, const WalletId&,
+                               const contract::RecordView& state) {
+    return has_powerful_role(action.find("roles"), state);
 }
 
-bool changes_powerful_roles(const Json& action, const WalletId&, const contract::RecordView&) {
-    return std::ranges::any_of(strings_in(action.find("give")), is_powerful) ||
-           std::ranges::any_of(strings_in(action.find("take")), [](const std::string& role) {
-               return is_powerful(role) && !role.starts_with("reads_");
-           });
+bool changes_powerful_roles(const Json& action, const WalletId&,
+                            const contract::RecordView& state) {
+    return has_powerful_role(action.find("give"), state) ||
+           std::ranges::any_of(strings_in(action.find("take")), is_network_role);
 }
 
 bool concerns_other_wallet(const Json& action, const WalletId& sender,
@@ -80,6 +78,27 @@ constexpr std::array kActions{
     ProtocolAction{"set_params", 4'000, Permission::admin, set_params, always},
     ProtocolAction{"set_roles", 4'000, Permission::admin, set_roles, changes_powerful_roles},
     ProtocolAction{"withdraw_change", 4'000, Permission::admin, withdraw_change, kNotInChanges},
+    // From version 2 on.
+    ProtocolAction{"contract.register", kRegisterContractGas, Permission::admin, register_contract,
+                   always},
+    ProtocolAction{"contract.retire", 40'000, Permission::admin, retire_contract, always},
+    ProtocolAction{"contract.upload", kRegisterFunctionGas, Permission::admin, upload_part,
+                   kNotInChanges},
+    ProtocolAction{"organisation.appoint", 20'000, Permission::admin, appoint_manager, always},
+    ProtocolAction{"organisation.confirm", 20'000, Permission::staff, confirm_appointment,
+                   kNotInChanges},
+    ProtocolAction{"organisation.create", 40'000, Permission::admin, create_organisation, always},
+    ProtocolAction{"organisation.grant", 20'000, Permission::admin, grant_roles, always},
+    ProtocolAction{"organisation.leave", 100'000, Permission::manager, leave_organisation,
+                   kNotInChanges},
+    ProtocolAction{"organisation.resume", 20'000, Permission::admin, resume_organisation, always},
+    ProtocolAction{"organisation.suspend", 100'000, Permission::admin, suspend_organisation,
+                   always},
+    ProtocolAction{"staff.add", 40'000, Permission::manager, add_staff, kNotInChanges},
+    ProtocolAction{"staff.restore", 20'000, Permission::manager, restore_staff, kNotInChanges},
+    ProtocolAction{"staff.revoke", 20'000, Permission::manager, revoke_staff, kNotInChanges},
+    ProtocolAction{"staff.set_manager", 20'000, Permission::manager, set_manager, kNotInChanges},
+    ProtocolAction{"staff.set_roles", 20'000, Permission::manager, set_staff_roles, kNotInChanges},
 };
 
 }  // namespace
@@ -91,30 +110,36 @@ const ProtocolAction* find_protocol_action(std::string_view name) {
     return action == kActions.end() ? nullptr : action;
 }
 
-std::int64_t gas_of(const ProtocolAction& action, const base::Json& arguments) {
+const ProtocolAction* find_proposed_action(const Json& item, std::int64_t version) {
+    const auto* name = item.find("action");
+    const auto* action = name == nullptr || name->string() == nullptr
+                             ? nullptr
+                             : find_protocol_action(*name->string());
+    return action != nullptr && action->first_version() <= version ? action : nullptr;
+}
+
+std::int64_t gas_of(const ProtocolAction& action, const base::Json& arguments,
+                    std::int64_t version) {
     auto gas = action.gas;
     const auto* proposed = arguments.find("actions");
     if (action.apply != propose_change || proposed == nullptr || proposed->array() == nullptr)
         return gas;
     // They are executed when they are proposed, and again when enough admins have approved.
-    for (const auto& item : *proposed->array()) {
-        const auto* name = item.find("action");
-        const auto* found = name == nullptr || name->string() == nullptr
-                                ? nullptr
-                                : find_protocol_action(*name->string());
-        if (found != nullptr) gas += 2 * found->gas;
-    }
+    for (const auto& item : *proposed->array())
+        if (const auto* found = find_proposed_action(item, version)) gas += 2 * found->gas;
     return gas;
 }
 
 bool may_use(const ProtocolAction& action, const base::Json& arguments, const Wallet& sender) {
-    if (sender.has_role("admin")) return true;
     switch (action.permission) {
-        case Permission::admin: return false;
+        case Permission::admin: return sender.has_role("admin");
         case Permission::admin_or_owner: {
             const auto* wallet = arguments.find("wallet");
-            return wallet != nullptr && *wallet == base::Json{base::text(sender.id)};
+            return sender.has_role("admin") ||
+                   (wallet != nullptr && *wallet == base::Json{base::text(sender.id)});
         }
+        case Permission::manager: return sender.staff && sender.staff->is_manager;
+        case Permission::staff: return sender.staff.has_value();
         case Permission::any_wallet: return true;
     }
     std::unreachable();

@@ -12,6 +12,8 @@ namespace ledger {
 enum class Permission {
     admin,
     admin_or_owner,  // admins, and the wallet that the argument `wallet` names
+    manager,         // of any organisation
+    staff,           // of any organisation
     any_wallet,
 };
 
@@ -31,14 +33,22 @@ struct ProtocolAction {
     Permission permission;
     Apply* apply;
     NeedsApproval* needs_approval;  // null if a proposed change cannot contain the action
+
+    /// The actions of version 2 have a dot in their names, which no function of version 1 can have.
+    [[nodiscard]] constexpr std::int64_t first_version() const {
+        return name.contains('.') ? 2 : 1;
+    }
 };
 
 std::span<const ProtocolAction> protocol_actions();
-/// Returns null if the protocol does not define an action with this name.
+/// Returns null if the protocol does not define an action with this name in any version.
 const ProtocolAction* find_protocol_action(std::string_view name);
+/// Finds an item of a proposed change, which need not be valid, among the actions of this version.
+const ProtocolAction* find_proposed_action(const base::Json& item, std::int64_t version);
 
 /// The gas of the action.  `propose_change` also pays for the actions that it proposes.
-std::int64_t gas_of(const ProtocolAction& action, const base::Json& arguments);
+std::int64_t gas_of(const ProtocolAction& action, const base::Json& arguments,
+                    std::int64_t version = 2);
 
 /// Returns true if this wallet may use the action with these arguments.
 bool may_use(const ProtocolAction& action, const base::Json& arguments, const Wallet& sender);

@@ -13,6 +13,7 @@
 #include "ledger/approvals.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/protocol.hpp"
 #include "ledger/unsigned_tx.hpp"
 
 namespace ledger {
@@ -28,7 +29,13 @@ namespace {
 struct CheckedAction {
     const ProtocolAction* protocol = nullptr;
     std::shared_ptr<const contract::Function> function;
+    std::int64_t gas = 0;  // that is charged first
 };
+
+const char* describe_permission(Permission permission) {
+    if (permission == Permission::manager) return "a manager of an organisation";
+    return permission == Permission::staff ? "staff of an organisation" : "admin";
+}
 
 /// Returns false if an earlier transaction of this block has taken away the key or the role that
 /// lets the sender use this action.  Otherwise a removed admin, or the thief of a replaced key,
@@ -47,13 +54,19 @@ base::RuleResult<CheckedAction> check_action(const Json& action, const Wallet& s
                                              ValidationCache& cache) {
     const std::string& name = *action.find("action")->string();
     if (const auto* protocol = find_protocol_action(name)) {
+        const auto version = rules_at(context.before, context.height).version;
+        if (version < protocol->first_version())
+            return Refusal{Fault::unknown_action,
+                           name +
+                               " needs protocol version 2. See `jotchain network params --help`"};
         if (!may_use(*protocol, action, sender))
-            return Refusal{Fault::missing_role, name + ": admin"};
+            return Refusal{Fault::missing_role,
+                           name + ": " + describe_permission(protocol->permission)};
         if (!may_still_use(*protocol, action, sender, changes))
             return Refusal{Fault::missing_role,
                            name + ": an earlier transaction has revoked the wallet, replaced its "
                                   "key or taken its role"};
-        return CheckedAction{protocol, nullptr};
+        return CheckedAction{protocol, nullptr, gas_of(*protocol, action, version)};
     }
     auto function = find_function(context.before, name, cache);
     if (function == nullptr)
@@ -109,17 +122,19 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
         }
         const auto& function = *actions[i].function;
         const auto gas = std::min(context.params.tx_gas_max - receipt.gas, function.gas_max);
-        auto result = contract::call(function,
-                                     {&tx.actions[i], sender.id, sender.roles, context.height,
-                                      context.time, gas, context.params.record_bytes_max},
-                                     changes);
+        auto result =
+            contract::call(function,
+                           {&tx.actions[i], sender.id, sender.roles, context.height, context.time,
+                            gas, context.params.record_bytes_max, sender.organisation()},
+                           changes);
         receipt.gas += result.gas;
         receipt.has_read_block |= result.has_read_block;
         if (result.status != Status::applied) {
             fail(receipt, static_cast<int>(i), std::move(result));
             return {};
         }
-        find_digest_changes(tx.actions[i], changes, result.diff, receipt.digests);
+        find_digest_changes(tx.actions[i], changes, result.diff, receipt.digests,
+                            organisations_of_values(tx.actions[i], function, sender, changes));
         changes.apply(std::move(result.diff));
         for (auto& event : result.events) {
             event.action = static_cast<int>(i);
@@ -212,7 +227,7 @@ base::RuleResult<Receipt> apply_unsigned_tx(const Transaction& tx, const TxConte
     for (const Json& action : tx.actions) {
         auto checked = check_action(action, *sender, context, changes, cache);
         if (!checked) return checked.error();
-        if (checked->protocol != nullptr) receipt.gas += gas_of(*checked->protocol, action);
+        receipt.gas += checked->gas;
         actions.push_back(std::move(*checked));
     }
     if (receipt.gas > context.params.tx_gas_max) return Fault::fixed_gas;

@@ -18,11 +18,12 @@ namespace ledger {
 
 class TxVerifiers;
 
-/// A decoded function, and the texts of the two records from which it was read.  If a state has the
+/// A decoded function, and the texts of the records from which it was read.  If a state has the
 /// same texts, it has the same function.
 struct CachedFunction {
     std::string current;  // functions/NAME
     std::string record;   // functions/NAME@VERSION
+    std::string owners;   // of its collections
     std::shared_ptr<const contract::Function> function;
 };
 

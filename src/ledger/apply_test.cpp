@@ -21,9 +21,11 @@ Json deny(const std::string& reason) {
 
 }  // namespace
 
-TEST(Actions, names_of_protocol_actions_are_reserved) {
+TEST(Actions, no_function_can_have_the_name_of_a_protocol_action) {
     for (const auto& action : protocol_actions())
-        EXPECT_TRUE(contract::is_reserved_action(action.name)) << action.name;
+        EXPECT_TRUE(action.first_version() == 1 ? contract::is_reserved_action(action.name)
+                                                : !contract::is_name(action.name))
+            << action.name;
 }
 
 TEST(Transactions, applies_a_transaction_and_returns_its_events) {

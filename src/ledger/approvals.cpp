@@ -8,6 +8,7 @@
 #include "ledger/actions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
+#include "ledger/organisations/record_lists.hpp"
 #include "ledger/protocol.hpp"
 
 namespace ledger {
@@ -23,22 +24,6 @@ constexpr base::Height kFirstApprovalHeight{3};
 
 RecordKey change_key(const std::string& id) { return {"changes", id}; }
 RecordKey open_key(const WalletId& admin) { return {"open_changes", base::text(admin)}; }
-
-template <class Id>
-Json ids_to_json(const std::vector<Id>& ids) {
-    Json::Array texts;
-    for (const auto& id : ids) texts.emplace_back(base::text(id));
-    return texts;
-}
-
-/// A missing list is empty.
-template <class Id>
-std::vector<Id> ids_from_json(const Json* list) {
-    std::vector<Id> ids;
-    if (list == nullptr) return ids;
-    for (const Json& text : *list->array()) ids.push_back(*base::id_from_text<Id>(*text.string()));
-    return ids;
-}
 
 Json to_json(const Change& change) {
     auto json = Json::object({{"actions", change.actions},
@@ -75,9 +60,7 @@ std::optional<base::KeyId> later_key(const contract::RecordView& state, const Wa
 bool add_approval(Change& change, const WalletId& sender, const contract::RecordView& state,
                   std::int64_t version) {
     if (version >= 2) change.approvals = valid_approvals(change, state, version);
-    const auto at = std::ranges::lower_bound(change.approvals, sender);
-    const bool is_new = at == change.approvals.end() || *at != sender;
-    if (is_new) change.approvals.insert(at, sender);
+    const bool is_new = insert_sorted(change.approvals, sender);
     if (version < 2) return is_new;
     change.keys.clear();
     for (const auto& admin : change.approvals)
@@ -197,11 +180,9 @@ base::RuleResult<void> propose_change(const Json& arguments, const TxContext& co
     if (!base::has_members(arguments, {"action", "actions"}) || actions->array() == nullptr ||
         actions->array()->empty() || actions->array()->size() > kActionsMax)
         return Refusal{Fault::bad_arguments, "/actions"};
+    const auto version = rules_at(context.before, context.height).version;
     for (const Json& action : *actions->array()) {
-        const auto* name = action.find("action");
-        const auto* row = name == nullptr || name->string() == nullptr
-                              ? nullptr
-                              : find_protocol_action(*name->string());
+        const auto* row = find_proposed_action(action, version);
         if (row == nullptr || row->needs_approval == nullptr)
             return Refusal{Fault::bad_arguments,
                            "/actions: a change consists of actions of the protocol"};
@@ -209,7 +190,6 @@ base::RuleResult<void> propose_change(const Json& arguments, const TxContext& co
     if (!context.is_only_action)
         return Refusal{Fault::bad_arguments, "it must be the only action of its transaction"};
 
-    const auto version = rules_at(context.before, context.height).version;
     Change change{*actions->array(), {}, context.height, context.time, context.sender};
     if (version >= 2) change.admins = wallets_with_role(changes, "admin");
     add_approval(change, context.sender, changes, version);

@@ -8,10 +8,17 @@
 
 #include "contract/disclosure.hpp"
 #include "ledger/apply.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "ledger/organisations/record_lists.hpp"
 
 namespace ledger {
 
 namespace {
+
+constexpr std::string_view kReaderRolePrefix = "reads_";
+// Bits of the number that says which optional members an encoded value has.
+constexpr std::int64_t kHasRemoved = 1;
+constexpr std::int64_t kHasOrganisations = 2;
 
 std::set<std::string_view> digests_in(std::optional<std::string_view> json) {
     std::set<std::string_view> digests;
@@ -48,12 +55,21 @@ struct DigestEncoder {
         put_number(std::ssize(text));
         bytes += text;
     }
+    void put_texts(const std::set<std::string>& texts) {
+        put_number(std::ssize(texts));
+        for (const auto& text : texts) put_text(text);
+    }
     void put_value(const PrivateValue& value) {
         put_hash(value.transaction.hash);
         put_hash(value.sender.hash);
         put_text(value.digest);
-        put_number(value.removed ? 1 : 0);
+        put_number((value.removed ? kHasRemoved : 0) |
+                   (value.organisations.empty() ? 0 : kHasOrganisations));
         if (value.removed) put_number(value.removed->seconds);
+        if (!value.organisations.empty()) {
+            put_texts(value.organisations);
+            put_texts(value.first_collections);
+        }
         put_number(std::ssize(value.collections));
         for (const auto& [collection, records] : value.collections) {
             put_text(collection);
@@ -84,12 +100,22 @@ struct DigestDecoder {
         return hash;
     }
     std::string take_text() { return std::string{take(static_cast<std::size_t>(take_number()))}; }
+    std::set<std::string> take_texts() {
+        std::set<std::string> texts;
+        for (auto left = take_number(); left > 0; --left) texts.insert(take_text());
+        return texts;
+    }
     PrivateValue take_value() {
         PrivateValue value;
         value.transaction.hash = take_hash();
         value.sender.hash = take_hash();
         value.digest = take_text();
-        if (take_number() != 0) value.removed = base::Time{take_number()};
+        const auto has = take_number();
+        if ((has & kHasRemoved) != 0) value.removed = base::Time{take_number()};
+        if ((has & kHasOrganisations) != 0) {
+            value.organisations = take_texts();
+            value.first_collections = take_texts();
+        }
         for (auto left = take_number(); left > 0; --left) {
             auto& records = value.collections[take_text()];
             records = static_cast<int>(take_number());
@@ -104,8 +130,24 @@ ValueId value_id(const base::EntryId& transaction, std::string_view digest) {
     return {base::sha256_of({base::view(transaction.hash), digest})};
 }
 
+std::set<std::string> organisations_of_values(const base::Json& action,
+                                              const contract::Function& function,
+                                              const Wallet& sender,
+                                              const contract::RecordView& state) {
+    if (!sender.staff || !contract::has_readers_argument(function.params.document())) return {};
+    std::set organisations{sender.staff->organisation};
+    auto named = strings_in(action.find(contract::kReadersArgument));
+    named.resize(std::min<std::size_t>(named.size(), contract::kFurtherReadersMax));
+    // The admins could create an organisation with an unknown id later.
+    for (auto& id : named)
+        if (contract::is_name(id) && state.get(organisation_key(id)))
+            organisations.insert(std::move(id));
+    return organisations;
+}
+
 void find_digest_changes(const base::Json& action, const contract::RecordView& before,
-                         const RecordDiff& diff, std::vector<DigestChange>& changes) {
+                         const RecordDiff& diff, std::vector<DigestChange>& changes,
+                         const std::set<std::string>& organisations) {
     using enum DigestChange::Kind;
     std::multimap<std::string_view, const RecordKey*> gained;
     std::multimap<std::string_view, const RecordKey*> lost;
@@ -118,11 +160,14 @@ void find_digest_changes(const base::Json& action, const contract::RecordView& b
     const auto arguments = gained.empty() ? "" : base::write_json(action);
     const auto given = digests_in(arguments);
     for (const auto& [digest, record] : gained) {
-        if (given.contains(digest))
+        if (given.contains(digest)) {
             changes.push_back({written, *record, std::string{digest}});
-        else if (lost.contains(digest))
+            for (const auto& id : organisations)
+                changes.push_back({restricted, *record, std::string{digest}, organisation_key(id)});
+        } else if (lost.contains(digest)) {
             changes.push_back(
                 {moved, *record, std::string{digest}, *lost.lower_bound(digest)->second});
+        }
     }
     for (const auto& [digest, record] : lost)
         changes.push_back({removed, *record, std::string{digest}});
@@ -132,9 +177,40 @@ bool may_read(const Wallet& wallet, std::string_view collection) {
     return !wallet.revoked && wallet.has_role("reads_" + std::string{collection});
 }
 
+bool may_read_own(const Wallet& wallet, std::string_view collection) {
+    return !wallet.revoked && wallet.staff &&
+           std::ranges::binary_search(wallet.staff->roles, "reads_" + std::string{collection});
+}
+
+std::vector<std::string> readable_collections(const Wallet& wallet) {
+    std::vector<std::string> collections;
+    for (const auto& role : wallet.listed_roles())
+        if (!wallet.revoked && role.starts_with(kReaderRolePrefix))
+            collections.push_back(role.substr(kReaderRolePrefix.size()));
+    return collections;
+}
+
 bool may_read(const Wallet& wallet, const PrivateValue& value) {
-    return std::ranges::any_of(value.collections,
-                               [&](const auto& entry) { return may_read(wallet, entry.first); });
+    if (value.organisations.empty())
+        return std::ranges::any_of(
+            value.collections, [&](const auto& entry) { return may_read(wallet, entry.first); });
+    return wallet.staff && value.organisations.contains(wallet.staff->organisation) &&
+           std::ranges::any_of(value.first_collections, [&](const std::string& collection) {
+               return may_read_own(wallet, collection);
+           });
+}
+
+std::string reading_rights(const Wallet* wallet) {
+    if (wallet == nullptr) return {};
+    std::string rights;
+    for (const auto& collection : readable_collections(*wallet))
+        rights += collection + (may_read(*wallet, collection) ? '+' : ' ');
+    return rights.append(wallet->organisation());
+}
+
+bool may_give(const base::WalletId& node, const Wallet& wallet, const PrivateValue& value) {
+    return may_read(wallet, value) &&
+           (value.organisations.empty() || is_confirmed_for(node, wallet));
 }
 
 void DigestIndex::apply(const base::EntryId& transaction, std::span<const DigestChange> changes,
@@ -153,6 +229,14 @@ void DigestIndex::apply(const base::EntryId& transaction, std::span<const Digest
                     add(change, *id, *find(*id));
                 break;
             case DigestChange::Kind::removed: remove(change, time); break;
+            case DigestChange::Kind::restricted: {
+                const auto id = value_id(transaction, change.digest);
+                auto value = *find(id);
+                value.organisations.insert(change.from.key.substr(organisation_key("").key.size()));
+                value.first_collections.insert(change.record.collection);
+                values_ = values_.put(id.hash, std::move(value));
+                break;
+            }
         }
 }
 

@@ -11,6 +11,7 @@
 #pragma once
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -30,6 +31,7 @@ struct DigestChange {
         written,  // it comes from the arguments
         moved,    // the call has removed it from the record `from`
         removed,
+        restricted,  // follows `written`: the organisation with the record `from` may read it
     };
     Kind kind = Kind::written;
     RecordKey record;
@@ -37,9 +39,20 @@ struct DigestChange {
     RecordKey from = {};
 };
 
+/// Returns the organisations that may read the private values of a call: that of the sender, and
+/// those that the sender names.  It is empty if the values are not restricted to organisations.
+///
+/// It depends on what the sender has signed, and not on what the contract writes.  So no later
+/// contract can give another organisation access.
+std::set<std::string> organisations_of_values(const base::Json& action,
+                                              const contract::Function& function,
+                                              const Wallet& sender,
+                                              const contract::RecordView& state);
+
 /// Appends the changes of a call, the removals last.  `before` is the state before the call.
 void find_digest_changes(const base::Json& action, const contract::RecordView& before,
-                         const RecordDiff& diff, std::vector<DigestChange>& changes);
+                         const RecordDiff& diff, std::vector<DigestChange>& changes,
+                         const std::set<std::string>& organisations = {});
 
 /// What the ledger knows about a private value.
 struct PrivateValue {
@@ -47,13 +60,27 @@ struct PrivateValue {
     std::string digest;
     /// How many records of each collection have it.  After its removal, the last collection.
     std::map<std::string, int> collections = {};
-    std::optional<base::Time> removed = {};  // time of the block since which no record has it
-    base::WalletId sender = {};              // of the transaction
+    std::optional<base::Time> removed = {};    // time of the block since which no record has it
+    base::WalletId sender = {};                // of the transaction
+    std::set<std::string> organisations = {};  // that may read it; empty: it is not restricted
+    /// If it is restricted: the collections into which its transaction wrote it.  Their roles open
+    /// it, wherever a contract moves it.
+    std::set<std::string> first_collections = {};
 };
 
-/// Returns true if the wallet is not revoked and has the role `reads_COLLECTION`.
+/// Returns true if the wallet is not revoked and has the role `reads_COLLECTION`.  That opens the
+/// values that are not restricted to organisations.
 bool may_read(const Wallet& wallet, std::string_view collection);
+/// Returns true if the wallet may read the values of its own organisation in this collection.
+bool may_read_own(const Wallet& wallet, std::string_view collection);
+/// The collections in which the wallet may read values of either kind.
+std::vector<std::string> readable_collections(const Wallet& wallet);
 bool may_read(const Wallet& wallet, const PrivateValue& value);
+/// Returns a text that changes whenever `may_read` can change for this wallet, which may be null.
+std::string reading_rights(const Wallet* wallet);
+/// Returns true if the node with the wallet `node` may give the value to this wallet.  It ignores
+/// staff whose rights rest on an appointment that is not confirmed.
+bool may_give(const base::WalletId& node, const Wallet& wallet, const PrivateValue& value);
 
 struct Receipt;
 

@@ -38,6 +38,7 @@ inline constexpr std::int64_t kNoticeBlocksMax = 10'000'000;
 inline constexpr std::int64_t kTxGas = 100;
 inline constexpr std::int64_t kTokenByteGas = 8;  // every node stores and sends the token
 inline constexpr std::int64_t kRegisterFunctionGas = 40'000;
+inline constexpr std::int64_t kRegisterContractGas = 60'000;
 
 static_assert(kHeaderBytesMax <= jose::kTokenBytesMax, "a block token is a token");
 

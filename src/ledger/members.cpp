@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "ledger/limits.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "ledger/organisations/record_lists.hpp"
 
 namespace ledger {
 
@@ -30,30 +32,31 @@ bool contains(const Roles& roles, std::string_view role) {
     return std::ranges::find(roles, role) != roles.end();
 }
 
-/// What a valid `wallet+jwt` registers.
-struct Registration {
-    jose::PublicKey key;
-    std::string name;
-};
-
 /// Rule 5.23.  Everyone can read a wallet token while it waits for a block or for approval. Without
 /// this rule, any wallet could take the key for itself with `set_key`.
-base::RuleResult<void> check_purpose(const Json* sub, const base::WalletId* new_key_of) {
-    if (new_key_of == nullptr) {
-        if (sub == nullptr) return {};
-        return Refusal{Fault::registration_wallet, "it is the new key of an existing wallet"};
-    }
-    const auto id = base::text(*new_key_of);
-    if (sub != nullptr && *sub == Json{id}) return {};
+base::RuleResult<void> check_purpose(const Json* sub, const std::string& subject) {
+    if (subject.empty() ? sub == nullptr : sub != nullptr && *sub == Json{subject}) return {};
+    if (subject.empty())
+        return Refusal{Fault::registration_wallet,
+                       "it is the new key of an existing wallet, or for an organisation"};
+    if (subject.contains('.'))
+        return Refusal{Fault::registration_wallet, "its member `sub` must be " + subject +
+                                                       ". See `jotchain wallet token --help`"};
     return Refusal{Fault::registration_wallet,
                    "the owner of the new key can make the right one with `jotchain wallet token "
                    "--network ID --new-key-of " +
-                       id + '`'};
+                       subject + '`'};
 }
 
-/// `new_key_of` is null if the token registers a new wallet.
-base::RuleResult<Registration> check_wallet_token(const Json& token,
-                                                  const base::WalletId* new_key_of,
+/// Rule 5.29.  The admins decide nothing about staff but their network roles.
+base::RuleResult<void> refuse_staff(const Wallet& wallet) {
+    if (!wallet.staff) return {};
+    return Refusal{Fault::not_own_staff, "it belongs to " + wallet.staff->organisation};
+}
+
+}  // namespace
+
+base::RuleResult<Registration> check_wallet_token(const Json& token, const std::string& subject,
                                                   const TxContext& context,
                                                   ValidationCache& cache) {
     const auto* text = token.string();
@@ -90,7 +93,7 @@ base::RuleResult<Registration> check_wallet_token(const Json& token,
                        "the token does not name a network. Its owner can make another one with "
                        "`jotchain wallet token --network ID`"};
     if (aud != nullptr && *aud != Json{context.network.hex()}) return Fault::registration_network;
-    if (const auto valid = check_purpose(payload->find("sub"), new_key_of); !valid)
+    if (const auto valid = check_purpose(payload->find("sub"), subject); !valid)
         return valid.error();
     return Registration{*key, *name};
 }
@@ -108,6 +111,8 @@ base::RuleResult<Roles> parse_roles(const Json& value) {
     return roles;
 }
 
+namespace {
+
 RecordKey role_key(std::string_view role) { return {"roles", std::string{role}}; }
 
 /// Updates the records roles/ROLE when the roles of a wallet change.  Refuses with `role_full` and
@@ -124,34 +129,29 @@ base::RuleResult<void> update_role_records(const base::WalletId& id, const Roles
             std::erase(wallets, id);
             if (wallets.empty()) return Refusal{Fault::last_of_role, std::string{role}};
         }
-        Json::Array ids;
-        for (const auto& wallet : wallets) ids.emplace_back(base::text(wallet));
-        changes.put(role_key(role), Json::object({{"wallets", std::move(ids)}}));
+        changes.put(role_key(role), Json::object({{"wallets", ids_to_json(wallets)}}));
     }
     return {};
 }
 
-/// Sets one member of the record of a wallet.
-void set_member(const base::WalletId& id, const char* name, const Json& value, Overlay& changes) {
+}  // namespace
+
+void set_wallet_member(const base::WalletId& id, const char* name, const Json& value,
+                       Overlay& changes) {
     const RecordKey key{"wallets", base::text(id)};
     auto record = *base::parse_json(*changes.get(key));
-    record.set(name, value);
+    if (value.is_null())
+        record.erase(name);
+    else
+        record.set(name, value);
     changes.put(key, record);
 }
-
-Json to_json(const Roles& roles) { return Json::Array(roles.begin(), roles.end()); }
-
-}  // namespace
 
 std::vector<base::WalletId> wallets_with_role(const contract::RecordView& state,
                                               std::string_view role) {
     const auto record = state.get(role_key(role));
     if (!record) return {};
-    std::vector<base::WalletId> ids;
-    const auto json = base::parse_json(*record);
-    for (const Json& id : *json->find("wallets")->array())
-        ids.push_back(*base::id_from_text<base::WalletId>(*id.string()));
-    return ids;
+    return ids_from_json<base::WalletId>(base::parse_json(*record)->find("wallets"));
 }
 
 base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std::string name,
@@ -160,14 +160,11 @@ base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, 
     if (const auto updated = update_role_records(id, {}, roles, changes); !updated) return updated;
     changes.put({"wallets", base::text(id)}, Json::object({{"jwk", jose::to_jwk(key)},
                                                            {"name", std::move(name)},
-                                                           {"roles", to_json(roles)}}));
+                                                           {"roles", strings_to_json(roles)}}));
     changes.put({"keys", base::text(id)}, Json::object({{"wallet", base::text(id)}}));
     return {};
 }
 
-namespace {
-
-/// Returns the wallet with this id, even if it is revoked.
 base::RuleResult<Wallet> find_any_wallet(const contract::RecordView& state, const Json& id) {
     const auto* text = id.string();
     const auto wallet_id = text == nullptr ? base::Result<base::WalletId>{Fault::bad_base64url}
@@ -177,8 +174,6 @@ base::RuleResult<Wallet> find_any_wallet(const contract::RecordView& state, cons
     if (!wallet) return Refusal{Fault::no_such_wallet, *text};
     return std::move(*wallet);
 }
-
-}  // namespace
 
 base::RuleResult<Wallet> find_active_wallet(const contract::RecordView& state, const Json& id) {
     auto wallet = find_any_wallet(state, id);
@@ -194,7 +189,7 @@ base::RuleResult<void> register_wallet(const Json& arguments, const TxContext& c
         return Refusal{Fault::bad_arguments, "register_wallet takes the arguments roles and token"};
     const auto roles = parse_roles(*arguments.find("roles"));
     if (!roles) return roles.error();
-    const auto registration = check_wallet_token(*arguments.find("token"), nullptr, context, cache);
+    const auto registration = check_wallet_token(*arguments.find("token"), "", context, cache);
     if (!registration) return registration.error();
     const auto key = base::text(registration->key.id());
     if (changes.get({"keys", key})) return Refusal{Fault::key_used, key};
@@ -207,9 +202,10 @@ base::RuleResult<void> revoke_wallet(const Json& arguments, const TxContext& con
         return Refusal{Fault::bad_arguments, "revoke_wallet takes the argument wallet"};
     const auto wallet = find_active_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
+    if (const auto allowed = refuse_staff(*wallet); !allowed) return allowed;
     if (const auto updated = update_role_records(wallet->id, wallet->roles, {}, changes); !updated)
         return updated;
-    set_member(wallet->id, "revoked", context.height.value, changes);
+    set_wallet_member(wallet->id, "revoked", context.height.value, changes);
     return {};
 }
 
@@ -220,12 +216,10 @@ base::RuleResult<void> restore_wallet(const Json& arguments, const TxContext& /*
     const auto wallet = find_any_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
     if (!wallet->revoked) return Refusal{Fault::no_such_wallet, "the wallet is not revoked"};
+    if (const auto allowed = refuse_staff(*wallet); !allowed) return allowed;
     if (const auto updated = update_role_records(wallet->id, {}, wallet->roles, changes); !updated)
         return updated;
-    const RecordKey key{"wallets", base::text(wallet->id)};
-    auto record = *base::parse_json(*changes.get(key));
-    record.erase("revoked");
-    changes.put(key, record);
+    set_wallet_member(wallet->id, "revoked", {}, changes);
     return {};
 }
 
@@ -241,14 +235,17 @@ base::RuleResult<void> set_roles(const Json& arguments, const TxContext& /*conte
     if (!give) return give.error();
     const auto take = parse_roles(*arguments.find("take"));
     if (!take) return take.error();
+    if (!std::ranges::all_of(*give, is_network_role) ||
+        !std::ranges::all_of(*take, is_network_role))
+        if (const auto allowed = refuse_staff(*wallet); !allowed) return allowed;
     Roles roles;
-    std::ranges::set_union(wallet->roles, *give, std::back_inserter(roles));
+    std::ranges::set_union(wallet->listed_roles(), *give, std::back_inserter(roles));
     std::erase_if(roles, [&](const std::string& role) { return contains(*take, role); });
     if (roles.size() > kRolesMax) return Fault::bad_role;
     if (const auto updated = update_role_records(wallet->id, wallet->roles, roles, changes);
         !updated)
         return updated;
-    set_member(wallet->id, "roles", to_json(roles), changes);
+    set_wallet_member(wallet->id, "roles", strings_to_json(roles), changes);
     return {};
 }
 
@@ -260,8 +257,12 @@ base::RuleResult<void> set_key(const Json& arguments, const TxContext& context, 
         return Refusal{Fault::bad_arguments, "set_key takes the arguments token and wallet"};
     const auto wallet = find_active_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
+    if (wallet->staff && wallet->id != context.sender)
+        return Refusal{Fault::not_own_staff,
+                       "nobody but its owner replaces the key of a member of staff; a manager can "
+                       "revoke the wallet and add a new one"};
     const auto registration =
-        check_wallet_token(*arguments.find("token"), &wallet->id, context, cache);
+        check_wallet_token(*arguments.find("token"), base::text(wallet->id), context, cache);
     if (!registration) return registration.error();
     const auto id = base::text(wallet->id);
     const auto key = base::text(registration->key.id());
@@ -269,16 +270,16 @@ base::RuleResult<void> set_key(const Json& arguments, const TxContext& context, 
     changes.put({"keys", base::text(wallet->key.id())},
                 Json::object({{"jwk", jose::to_jwk(wallet->key)}, {"wallet", id}}));
     changes.put({"keys", key}, Json::object({{"wallet", id}}));
-    set_member(wallet->id, "jwk", jose::to_jwk(registration->key), changes);
+    set_wallet_member(wallet->id, "jwk", jose::to_jwk(registration->key), changes);
     return {};
 }
 
 base::RuleResult<void> remove_witness_role(const Wallet& wallet, Overlay& changes) {
-    auto roles = wallet.roles;
+    auto roles = wallet.listed_roles();
     std::erase(roles, "witness");
     if (const auto updated = update_role_records(wallet.id, wallet.roles, roles, changes); !updated)
         return updated;
-    set_member(wallet.id, "roles", to_json(roles), changes);
+    set_wallet_member(wallet.id, "roles", strings_to_json(roles), changes);
     return {};
 }
 

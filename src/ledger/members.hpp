@@ -19,6 +19,23 @@ namespace ledger {
 base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, std::string name,
                                   const std::vector<std::string>& roles);
 
+/// What a valid `wallet+jwt` registers.
+struct Registration {
+    jose::PublicKey key;
+    std::string name;
+};
+/// `subject` is the member `sub` that the token must have, or empty if it must have none.
+base::RuleResult<Registration> check_wallet_token(const base::Json& token,
+                                                  const std::string& subject,
+                                                  const TxContext& context, ValidationCache& cache);
+/// Refuses with `bad_role`.
+base::RuleResult<std::vector<std::string>> parse_roles(const base::Json& value);
+/// Sets one member of the record of a wallet.  Null removes it.
+void set_wallet_member(const base::WalletId& id, const char* name, const base::Json& value,
+                       Overlay& changes);
+
+/// Returns the wallet with this id, even if it is revoked.
+base::RuleResult<Wallet> find_any_wallet(const contract::RecordView& state, const base::Json& id);
 /// Returns the wallet with this id.  Refuses with `no_such_wallet`, including when the wallet is
 /// revoked.
 base::RuleResult<Wallet> find_active_wallet(const contract::RecordView& state,

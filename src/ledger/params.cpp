@@ -66,7 +66,7 @@ static_assert(kBlockTokenBytes + kTokenBytes + 2 <= limits_of("block_bytes_max")
               "the largest transaction must fit into the smallest block");
 static_assert((bytes_of_ids(kWitnessesMax) + 4'096) * 4 / 3 + 1'024 <= kBlockTokenBytes,
               "block 0 must have space for all first witnesses, and 4 KiB for the rest");
-static_assert(kTxGas + kTokenByteGas * kTokenBytes + 4'000 + 2 * kRegisterFunctionGas <=
+static_assert(kTxGas + kTokenByteGas * kTokenBytes + 4'000 + 2 * kRegisterContractGas <=
                   limits_of("tx_gas_max").min,
               "the lowest tx_gas_max must allow the largest token, even if it proposes a function");
 static_assert(limits_of("tx_gas_max").min <= limits_of("block_gas_max").min);

@@ -7,7 +7,6 @@
 
 #include "base/assert.hpp"
 #include "ledger/limits.hpp"
-#include "ledger/notice.hpp"
 
 namespace ledger {
 

@@ -27,6 +27,12 @@ struct Plan {
 };
 std::optional<Plan> read_plan(const contract::RecordView& state);
 
+/// Returns how long `set_params` with this `after` waits from protocol version 2 on.  A miner can
+/// date its blocks ahead, but must not shorten the notice by that.
+inline std::int64_t notice_seconds(std::int64_t after, const Params& params) {
+    return after * params.interval_seconds + params.future_seconds_max;
+}
+
 /// Returns the rules for a block at `height` whose parent has this state: the record `params/now`,
 /// or `params/next` if that applies from this height on.
 Rules rules_at(const contract::RecordView& state, base::Height height);

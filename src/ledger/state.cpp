@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "base/assert.hpp"
+#include "ledger/organisations/organisation.hpp"
 #include "ledger/state_version.hpp"
 
 namespace ledger {
@@ -37,7 +38,8 @@ std::int64_t take_number_after(std::string_view prefix, std::string_view& record
     return number;
 }
 
-Wallet read_wallet(const base::WalletId& id, std::string_view record) {
+Wallet read_wallet(const contract::RecordView& state, const base::WalletId& id,
+                   std::string_view record) {
     const auto json = parse_record(record);
     const auto key = jose::PublicKey::from_jwk(*json.find("jwk"));
     JOT_ASSERT(key.has_value());
@@ -45,7 +47,13 @@ Wallet read_wallet(const base::WalletId& id, std::string_view record) {
     for (const base::Json& role : *json.find("roles")->array())
         wallet.roles.push_back(*role.string());
     if (const auto* revoked = json.find("revoked")) wallet.revoked = *revoked->integer();
+    if (json.find("organisation") != nullptr) read_staff(state, json, wallet);
     return wallet;
+}
+
+base::Hash hash_organisation(const contract::RecordView& state, const Wallet& wallet) {
+    if (!wallet.staff) return {};
+    return base::sha256(state.get(organisation_key(wallet.organisation())).value_or(""));
 }
 
 /// Returns the wallet that a record keys/THUMBPRINT names.
@@ -180,7 +188,7 @@ bool Wallet::has_role(std::string_view role) const {
 std::optional<Wallet> find_wallet(const contract::RecordView& state, const base::WalletId& id) {
     const auto record = state.get({"wallets", base::text(id)});
     if (!record) return std::nullopt;
-    return read_wallet(id, *record);
+    return read_wallet(state, id, *record);
 }
 
 std::optional<Wallet> find_wallet_by_key(const contract::RecordView& state,
@@ -198,12 +206,15 @@ std::shared_ptr<const Wallet> WalletCache::find_by_key(const contract::RecordVie
     const auto id = same_id ? cached->second.wallet->id : read_wallet_id(*key_record);
     const auto wallet_record = state.get({"wallets", base::text(id)});
     JOT_ASSERT(wallet_record.has_value());
-    if (same_id && cached->second.wallet_record == *wallet_record) return cached->second.wallet;
-    auto wallet = std::make_shared<const Wallet>(read_wallet(id, *wallet_record));
+    if (same_id && cached->second.wallet_record == *wallet_record &&
+        cached->second.organisation_record == hash_organisation(state, *cached->second.wallet))
+        return cached->second.wallet;
+    auto wallet = std::make_shared<const Wallet>(read_wallet(state, id, *wallet_record));
     if (wallet->key.id() != key) return nullptr;  // the wallet has replaced this key
     if (wallets_.size() >= kWalletCacheMax) wallets_.clear();
-    wallets_.insert_or_assign(
-        key, CachedWallet{std::string{*key_record}, std::string{*wallet_record}, wallet});
+    wallets_.insert_or_assign(key,
+                              CachedWallet{std::string{*key_record}, std::string{*wallet_record},
+                                           hash_organisation(state, *wallet), wallet});
     return wallet;
 }
 

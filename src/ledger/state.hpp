@@ -128,21 +128,42 @@ class Overlay final : public contract::RecordView {
     RecordDiff diff_;
 };
 
-/// The record of a registered wallet.
+/// The place of a wallet in its organisation.
+struct Staff {
+    std::string organisation;
+    bool is_manager = false;
+    std::vector<std::string> roles = {};  // sorted; also those that the organisation is not granted
+    /// The numbers of the appointments from outside on which its rights rest, sorted.
+    std::vector<std::int64_t> appointments = {};
+    /// For each of them that no manager has confirmed: the wallets of the nodes that accept it.
+    std::vector<std::vector<base::WalletId>> unconfirmed = {};
+};
+
+/// A registered wallet.  For staff, `roles` has only those that count, and `revoked` is also set
+/// while the organisation is suspended.
 struct Wallet {
     base::WalletId id;
     std::string name;
     jose::PublicKey key;
     std::vector<std::string> roles;       // sorted
     std::optional<std::int64_t> revoked;  // height of the block that revoked it
+    std::optional<Staff> staff = std::nullopt;
     [[nodiscard]] bool has_role(std::string_view role) const;
+    /// Empty if the wallet belongs to no organisation.
+    [[nodiscard]] std::string_view organisation() const {
+        return staff ? std::string_view{staff->organisation} : std::string_view{};
+    }
+    /// The roles in its record.
+    [[nodiscard]] const std::vector<std::string>& listed_roles() const {
+        return staff ? staff->roles : roles;
+    }
 };
 
 std::optional<Wallet> find_wallet(const contract::RecordView& state, const base::WalletId& id);
 /// Returns the wallet whose current key has this thumbprint, even if the wallet is revoked.
 std::optional<Wallet> find_wallet_by_key(const contract::RecordView& state, const base::KeyId& key);
 
-/// Decoded wallets, with the texts of the two records from which each was read.  If a state has the
+/// Decoded wallets, with the texts of the records from which each was read.  If a state has the
 /// same texts, it has the same wallet.
 class WalletCache {
   public:
@@ -158,6 +179,7 @@ class WalletCache {
     struct CachedWallet {
         std::string key_record;
         std::string wallet_record;
+        base::Hash organisation_record;  // its hash, because it can be long
         std::shared_ptr<const Wallet> wallet;
     };
     std::map<base::KeyId, CachedWallet> wallets_;

@@ -21,10 +21,6 @@ struct PrivateWriter::Changes {
 
 namespace {
 
-std::vector<std::string> usable_roles(const std::optional<ledger::Wallet>& wallet) {
-    return wallet && !wallet->revoked ? wallet->roles : std::vector<std::string>{};
-}
-
 /// Two writers with different roles would delete the rows of each other.  So each marks its session
 /// with an advisory lock, and looks for the marks of others.  Any user can take such a lock, so the
 /// key is random, and only sessions that may write the table count.
@@ -60,7 +56,8 @@ void PrivateWriter::update(const engine::View& view) {
     const auto& final = *view.final;
     const auto& snapshot = *view.private_values;
     auto wallet = ledger::find_wallet_by_key(final.state, snapshot.key);
-    const bool has_same_roles = usable_roles(wallet) == usable_roles(wallet_);
+    const bool has_same_roles = ledger::reading_rights(wallet ? &*wallet : nullptr) ==
+                                ledger::reading_rights(wallet_ ? &*wallet_ : nullptr);
     wallet_ = std::move(wallet);
     auto keys =
         height_ && has_same_roles ? find_changed_records(final) : find_all_records(final.state);
@@ -89,10 +86,8 @@ PrivateWriter::Keys PrivateWriter::find_all_records(const ledger::State& state) 
                                written_[key].emplace(row[2]);
                                keys.insert(std::move(key));
                            });
-    constexpr std::string_view kPrefix = "reads_";
-    for (const auto& role : usable_roles(wallet_)) {
-        if (!role.starts_with(kPrefix)) continue;
-        const auto name = role.substr(kPrefix.size());
+    if (!wallet_) return keys;
+    for (const auto& name : ledger::readable_collections(*wallet_)) {
         state.for_each_from({name, ""}, [&](auto collection, auto key, auto text) {
             if (collection != name) return false;
             if (!contract::find_digests(text).empty()) keys.insert({name, std::string{key}});
@@ -121,13 +116,15 @@ void PrivateWriter::compare(const ledger::RecordKey& key, const engine::View& vi
     std::set<std::string> before;
     if (auto old = written_.extract(key)) before = std::move(old.mapped());
     std::set<std::string> after;
-    const bool may_read = wallet_ && ledger::may_read(*wallet_, key.collection);
+    const bool may_read = wallet_ && (ledger::may_read(*wallet_, key.collection) ||
+                                      ledger::may_read_own(*wallet_, key.collection));
     const auto text = may_read ? final.state.get(key).value_or("") : std::string_view{};
     for (const auto found : contract::find_digests(text)) {
         const std::string digest{found};
         // A record that has only a copy of the digest has no right to the value.
         const auto* id = final.digests.find_id(key, digest);
         if (id == nullptr || after.contains(digest)) continue;
+        if (!ledger::may_read(*wallet_, *final.digests.find(*id))) continue;
         if (!before.contains(digest)) {
             const auto* stored = snapshot.is_current ? snapshot.values.find(id->hash) : nullptr;
             if (stored == nullptr) {

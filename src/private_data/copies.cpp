@@ -17,7 +17,7 @@ bool CopyCheck::counts(const Copy& copy, const ledger::PrivateValue& value) {
         return false;
     if (copy.kind != Copy::Kind::deposit) return true;
     const auto opener = readers_.find(copy.opener, situation_);
-    return opener && may_read(*opener->wallet, value) && outlives_this_disk(*opener);
+    return opener && may_give(own_wallet_, *opener->wallet, value) && outlives_this_disk(*opener);
 }
 
 bool CopyCheck::has_keeper(const Copy& copy, const ledger::PrivateValue& value) {
@@ -25,7 +25,7 @@ bool CopyCheck::has_keeper(const Copy& copy, const ledger::PrivateValue& value) 
     auto& keeper = known->second;
     if (is_new) keeper = ledger::find_wallet(situation_.tip->state, copy.keeper);
     return keeper && !keeper->revoked &&
-           (copy.kind != Copy::Kind::reader || may_read(*keeper, value));
+           (copy.kind != Copy::Kind::reader || may_give(own_wallet_, *keeper, value));
 }
 
 std::vector<const Readers::Reader*> CopyCheck::recipients(const ledger::PrivateValue& value) {
@@ -39,7 +39,7 @@ std::vector<const Readers::Reader*> CopyCheck::recipients(const ledger::PrivateV
     }
     std::vector<const Readers::Reader*> chosen;
     for (const auto& reader : *candidates_)
-        if (chosen.size() < kRecipientsMax && may_read(*reader.wallet, value))
+        if (chosen.size() < kRecipientsMax && may_give(own_wallet_, *reader.wallet, value))
             chosen.push_back(&reader);
     return chosen;
 }

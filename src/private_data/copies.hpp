@@ -41,8 +41,12 @@ class CopyCheck {
   public:
     /// `own` is this node.  `has_backup` says that its key for deposits is in a backup.
     CopyCheck(const Situation& situation, const Readers& readers, const wire::ReaderId& own,
-              bool has_backup)
-        : situation_{situation}, readers_{readers}, own_{own}, has_backup_{has_backup} {}
+              const base::WalletId& own_wallet, bool has_backup)
+        : situation_{situation},
+          readers_{readers},
+          own_{own},
+          own_wallet_{own_wallet},
+          has_backup_{has_backup} {}
 
     /// Returns true if the value could be recovered from this copy after the loss of this disk.
     [[nodiscard]] bool counts(const Copy& copy, const ledger::PrivateValue& value);
@@ -57,6 +61,7 @@ class CopyCheck {
     const Situation& situation_;
     const Readers& readers_;
     wire::ReaderId own_;
+    base::WalletId own_wallet_;
     bool has_backup_;
     std::optional<std::vector<Readers::Reader>> candidates_;  // the best opener first
     std::map<base::WalletId, std::optional<ledger::Wallet>> keepers_;

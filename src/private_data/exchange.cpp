@@ -49,9 +49,8 @@ bool is_confirmed_by_member(const ledger::Wallet& own, base::Time started,
                             const Situation& situation) {
     return std::ranges::any_of(situation.members, [&](const auto& entry) {
         const auto& member = *entry.second.wallet;
-        const bool reads_the_same = std::ranges::all_of(own.roles, [&](const std::string& role) {
-            return !role.starts_with("reads_") || member.has_role(role);
-        });
+        const bool reads_the_same =
+            std::ranges::includes(readable_collections(member), readable_collections(own));
         return entry.second.has_our_tip &&
                (member.has_role("witness") || reads_the_same ||
                 situation.now.seconds >= started.seconds + kCatchUpSeconds);
@@ -123,7 +122,7 @@ wire::PutPrivate Exchange::pack(std::span<const ValueId> ids, const ledger::Wall
         const auto* value = situation.find_used(id, stored.origin.transaction);
         if (value == nullptr) continue;
         std::vector<PrivateItem> items;
-        if (may_read(member, *value))
+        if (may_give(member, *value, situation))
             items.push_back({id, value->transaction, {}, stored.disclosure});
         else if (check != nullptr)
             for (const auto* reader : check->recipients(*value))
@@ -176,9 +175,9 @@ bool Exchange::suits(const ValueId& id, const ledger::Wallet& member, std::span<
     // A change of the keeper costs a write.
     if (copy && !stored.is_only_here && age < kAskOthersSeconds && copy->keeper != member.id)
         return false;
-    if (may_read(member, *value)) return true;
+    if (may_give(member, *value, situation)) return true;
     const auto is_reader = [&](PeerId peer) {
-        return may_read(*situation.members.at(peer).wallet, *value);
+        return may_give(*situation.members.at(peer).wallet, *value, situation);
     };
     const auto recipients = check.recipients(*value);
     if (recipients.empty() || std::ranges::any_of(idle, is_reader)) return false;
@@ -266,7 +265,7 @@ void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situati
         const auto* stored = values_.find(id);
         const auto* value = stored ? situation.find_used(id, stored->origin.transaction) : nullptr;
         // Anyone can compute the ids, so only a member that can have the value may confirm it.
-        if (value == nullptr || (!deposit && !may_read(keeper, *value))) continue;
+        if (value == nullptr || (!deposit && !may_give(keeper, *value, situation))) continue;
         const auto copy =
             deposit ? Copy{Copy::Kind::deposit, keeper.id, situation.now, deposit.mapped()}
                     : Copy{Copy::Kind::reader, keeper.id, situation.now};
@@ -314,7 +313,7 @@ void Exchange::on(PeerId from, const wire::GetPrivate& message, const Situation&
     wire::GetPrivate rest{{}, message.reader, Route::forwarded};
     for (const auto& id : message.ids) {
         const auto* value = situation.find_used(id);
-        if (!is_current_ || !value || !asker || !may_read(*asker, *value)) continue;
+        if (!is_current_ || !value || !asker || !may_give(*asker, *value, situation)) continue;
         std::vector<PrivateItem> items;
         if (const auto* stored = values_.find(id); !stored) {
             items = deposits_.find(id, message.reader);

@@ -72,6 +72,9 @@ class Exchange {
     void read_new_blocks(const Situation& situation);
 
     [[nodiscard]] std::shared_ptr<const Snapshot> snapshot() const { return snapshot_; }
+    /// Returns null if the key of this node is not that of a wallet.
+    [[nodiscard]] std::shared_ptr<const ledger::Wallet> own_wallet(
+        const Situation& situation) const;
 
   private:
     /// A member answers each `put_private` and `get_private`, in order.
@@ -112,7 +115,16 @@ class Exchange {
     /// Stores a value of a peer if it is true, and if this node may read it.
     bool accept(wire::PeerId from, const wire::PrivateItem& item, const Situation& situation);
     [[nodiscard]] CopyCheck copy_check(const Situation& situation) const {
-        return {situation, readers_, own_id_, circumstances_.has_backup};
+        return {situation, readers_, own_id_, own_wallet_id(situation), circumstances_.has_backup};
+    }
+    /// Returns true if this node may give the value to that wallet.
+    [[nodiscard]] bool may_give(const ledger::Wallet& wallet, const ledger::PrivateValue& value,
+                                const Situation& situation) const {
+        return ledger::may_give(own_wallet_id(situation), wallet, value);
+    }
+    [[nodiscard]] base::WalletId own_wallet_id(const Situation& situation) const {
+        const auto own = own_wallet(situation);
+        return own ? own->id : base::WalletId{};
     }
     void count_shortfall();
     void forward(wire::PeerId from, wire::GetPrivate request, const Situation& situation);
@@ -120,8 +132,6 @@ class Exchange {
     void update_peers(const Situation& situation);
     void send(wire::PeerId to, wire::PrivateMessage message);
     wire::PeerId choose(const std::vector<wire::PeerId>& peers) const;
-    [[nodiscard]] std::shared_ptr<const ledger::Wallet> own_wallet(
-        const Situation& situation) const;
     Output finish(const Situation& situation);
 
     base::KeyId key_;

@@ -17,12 +17,12 @@ void MissingValues::update(const chain::ValidBlockPtr& tip, const ledger::Wallet
             queue_.emplace(base::Time{}, id);
     };
     const auto old_tip = std::exchange(tip_, tip);
-    const auto roles = own && !own->revoked ? own->roles : std::vector<std::string>{};
+    const auto rights = ledger::reading_rights(own);
     const auto fork = old_tip ? chain::common_ancestor(*old_tip, *tip).height() : base::Height{};
     const auto is_in_memory = [&](const chain::ValidBlockPtr& end) {
         return end && (end->height() == fork || end->ancestor(fork.next()) != nullptr);
     };
-    if (std::exchange(roles_, roles) != roles || !is_in_memory(old_tip) || !is_in_memory(tip)) {
+    if (std::exchange(rights_, rights) != rights || !is_in_memory(old_tip) || !is_in_memory(tip)) {
         missing_.clear();
         queue_.clear();
         tip->digests.values().for_each([&](const base::Hash& id, const auto&) { check({id}); });

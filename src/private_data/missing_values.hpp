@@ -38,7 +38,7 @@ class MissingValues {
     std::map<ValueId, Schedule> missing_;
     std::set<std::pair<base::Time, ValueId>> queue_;
     chain::ValidBlockPtr tip_;
-    std::vector<std::string> roles_;
+    std::string rights_;
 };
 
 }  // namespace private_data

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "ledger/functions.hpp"
+#include "ledger/organisations/record_lists.hpp"
 
 namespace private_data {
 
@@ -32,6 +33,18 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
             result = base::Refusal{base::Fault::missing_disclosure, "digest " + value.digest};
     });
     return result;
+}
+
+base::RuleResult<void> check_receiver(const base::Json& action, const contract::Function& function,
+                                      const ledger::Wallet& sender, const ledger::Wallet* node,
+                                      const ledger::State& state) {
+    const auto readers = ledger::organisations_of_values(action, function, sender, state);
+    if (readers.empty()) return {};
+    for (const auto& id : ledger::strings_in(action.find(contract::kReadersArgument)))
+        if (!readers.contains(id)) return base::Refusal{base::Fault::no_such_organisation, id};
+    if (node == nullptr || !readers.contains(std::string{node->organisation()}))
+        return base::Fault::wrong_organisation;
+    return {};
 }
 
 }  // namespace private_data

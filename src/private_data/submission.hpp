@@ -15,4 +15,11 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
                                         const ledger::DigestIndex& written,
                                         const ledger::State& state, ledger::ValidationCache& cache);
 
+/// Refuses with `wrong_organisation` if the private values of a call are restricted to
+/// organisations and the node's wallet, which may be null, belongs to none of them.  Refuses with
+/// `no_such_organisation` if the call names an unknown one.
+base::RuleResult<void> check_receiver(const base::Json& action, const contract::Function& function,
+                                      const ledger::Wallet& sender, const ledger::Wallet* node,
+                                      const ledger::State& state);
+
 }  // namespace private_data

@@ -171,7 +171,8 @@ class PageReader {
     RecordPage sort_private_terms() {
         PrivateOrder records;
         for (auto id = collection_.first_record(); const auto& terms : *collection_.private_terms) {
-            if (terms.exists && is_selected(id)) records.emplace_back(terms.sort_key(member_), id);
+            if (terms.exists && is_selected(id))
+                records.emplace_back(collection_.visible(terms).sort_key(member_), id);
             ++id;
         }
         const auto clamp = [&](std::int64_t index) { return std::min(index, std::ssize(records)); };

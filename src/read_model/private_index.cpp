@@ -20,6 +20,7 @@ struct PrivateLoader {
     std::int64_t collection;
     std::string name;
     PrivateCollection& records;
+    std::string organisation;  // of this node
     Members members = read_members(database, collection);
     std::int64_t first = collection * kRecordsPerCollection;
 
@@ -70,9 +71,12 @@ struct PrivateLoader {
     base::Json open(const ledger::RecordKey& key, const std::string& digest, PrivateTerms& terms) {
         const auto* id = tip.digests.find_id(key, digest, height);
         if (id == nullptr) return {};
+        const auto& readers = tip.digests.find(*id)->organisations;
+        if (!readers.empty() && !readers.contains(organisation)) return {};
         const auto* stored = view.private_values->values.find(id->hash);
         terms.lacks_values |= stored == nullptr;
         if (stored == nullptr) return {};
+        (readers.empty() ? terms.has_common : terms.has_own) = true;
         auto value = contract::parse_disclosure(stored->disclosure)->value;
         append_words(value, terms.words);
         return value;
@@ -115,11 +119,13 @@ void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base
     const auto wallet = ledger::find_wallet_by_key(view.tip->state, values->key);
     for (auto row = database.query("SELECT id, name FROM collections"); row.next();) {
         const auto id = row.integer(0);
-        if (!wallet || !may_read(*wallet, row.view(1))) {
+        if (!wallet || !(may_read(*wallet, row.view(1)) || may_read_own(*wallet, row.view(1)))) {
             collections_.erase(id);
             continue;
         }
-        PrivateLoader loader{database, tip, height, view, id, row.text(1), collections_[id]};
+        PrivateLoader loader{
+            database, tip,         height,           view,
+            id,       row.text(1), collections_[id], std::string{wallet->organisation()}};
         if (block_) loader.reload_above(continues ? block_->height : final_);
         loader.load_new_records();
     }

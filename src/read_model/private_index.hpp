@@ -18,6 +18,8 @@ struct PrivateTerms {
     base::Height height{-1};  // of its last change
     bool exists = false;
     bool lacks_values = false;
+    bool has_common = false;       // a value that is not restricted to organisations
+    bool has_own = false;          // a value that is
     std::uint64_t beginnings = 0;  // the bits of all words; a search skips most records by them
     std::string words;             // each between spaces
     std::vector<std::pair<std::string, std::string>> sort_keys;  // with the name of the member

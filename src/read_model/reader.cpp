@@ -120,8 +120,8 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     const auto id =
         database_.find_integer("SELECT id FROM collections WHERE name = ?", {query.collection})
             .value_or(0);
-    const Collection collection{database_, id,
-                                query.reads_private ? private_index_.find(id) : nullptr};
+    const auto* terms = query.reads_private || query.reads_own ? private_index_.find(id) : nullptr;
+    const Collection collection{database_, id, terms, query.reads_private, query.reads_own};
     auto page = read_page(collection, query);
     if (!page) return page;
     if (!collection.members.contains(collection.resolve_sort(query.sort)))

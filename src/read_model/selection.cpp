@@ -43,12 +43,12 @@ RecordIds scan_private(const Collection& collection, const Selection& selected,
     RecordIds ids;
     if (selected) {
         for (const auto record : *selected)
-            if (matches(records.at(static_cast<std::size_t>(record - first))))
+            if (matches(collection.visible(records.at(static_cast<std::size_t>(record - first)))))
                 ids.push_back(record);
         return ids;
     }
     for (auto record = first; const auto& terms : records) {
-        if (matches(terms)) ids.push_back(record);
+        if (matches(collection.visible(terms))) ids.push_back(record);
         ++record;
     }
     return ids;

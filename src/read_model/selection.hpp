@@ -20,8 +20,16 @@ struct Collection {
     Database& database;
     std::int64_t id = 0;
     const PrivateCollection* private_terms = nullptr;  // null unless the caller may read them
+    bool reads_common = true;                          // see api::RecordQuery
+    bool reads_own = false;
     Members members = read_members(database, id);
 
+    /// Returns the terms as the caller may see them.  If the caller may not read one of its values,
+    /// the record behaves like one without any.
+    [[nodiscard]] const PrivateTerms& visible(const PrivateTerms& terms) const {
+        static const PrivateTerms kNone;
+        return (terms.has_common && !reads_common) || (terms.has_own && !reads_own) ? kNone : terms;
+    }
     [[nodiscard]] std::int64_t first_record() const;
     /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;

@@ -129,4 +129,35 @@ std::unique_ptr<chain::Chain> create_network(const chain::GenesisOptions& option
     return chain;
 }
 
+std::string sign_staff(jose::Signer& signer, std::string_view name, std::string_view organisation,
+                       const base::NetworkId& network, base::Time iat, ledger::Post post) {
+    const base::Time exp{iat.seconds + (std::int64_t{30} * 24 * 60 * 60)};
+    auto payload =
+        *base::parse_json(ledger::wallet_payload(name, signer.key(), &network, iat, exp));
+    payload.set("sub", ledger::staff_subject(organisation, post));
+    return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
+}
+
+ContractActions sign_contract(jose::Signer& admin, base::Json payload, const std::string& source,
+                              const std::vector<base::Json>& functions) {
+    using base::Json;
+    const auto sign = [&](jose::Typ typ, Json content) {
+        content.set("iat", 0);
+        return jose::sign_token(admin, typ, base::write_json(content));
+    };
+    ContractActions actions;
+    actions.uploads.push_back(Json::object({{"action", "contract.upload"}, {"source", source}}));
+    Json::Array ids;
+    for (const auto& function : functions) {
+        const auto token = sign(jose::Typ::function, function);
+        ids.emplace_back(base::hex(base::sha256(token)));
+        actions.uploads.push_back(Json::object({{"action", "contract.upload"}, {"token", token}}));
+    }
+    payload.set("functions", std::move(ids));
+    payload.set("source", base::hex(base::sha256(source)));
+    actions.registration = Json::object(
+        {{"action", "contract.register"}, {"token", sign(jose::Typ::contract, payload)}});
+    return actions;
+}
+
 }  // namespace testnet

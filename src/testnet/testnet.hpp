@@ -15,6 +15,7 @@
 #include "chain/draft.hpp"
 #include "chain/genesis.hpp"
 #include "jose/jws.hpp"
+#include "ledger/organisations/organisation.hpp"
 #include "ledger/tx.hpp"
 #include "ledger/vote.hpp"
 
@@ -31,6 +32,18 @@ std::string sign_wallet(jose::Signer& signer, std::string_view name, const base:
 /// Returns the action that gives a wallet this key.  It is valid for 30 days from `iat` on.
 base::Json set_key(const base::WalletId& wallet, jose::Signer& new_key,
                    const base::NetworkId& network, base::Time iat);
+/// Signs the token with which a wallet agrees to be staff.  It is valid for 30 days from `iat` on.
+std::string sign_staff(jose::Signer& signer, std::string_view name, std::string_view organisation,
+                       const base::NetworkId& network, base::Time iat,
+                       ledger::Post post = ledger::Post::staff);
+/// The actions that register a contract.  Each upload fits into a transaction.
+struct ContractActions {
+    std::vector<base::Json> uploads;
+    base::Json registration;
+};
+/// `payload` is that of the contract token without `functions`, `iat` and `source`.
+ContractActions sign_contract(jose::Signer& admin, base::Json payload, const std::string& source,
+                              const std::vector<base::Json>& functions);
 /// Signs a function and returns the action that registers it.
 base::Json register_function(jose::Signer& author, const base::Json& payload);
 /// Returns the action that changes the roles of a wallet to these.

@@ -85,8 +85,9 @@ CallReport call(const contract::Function& function, const Json& action, const Ca
         report.refusal = good.error().detail;
         return report;
     }
-    const contract::Call context{&action,      caller.id,  caller.roles,
-                                 block.height, block.time, function.gas_max};
+    contract::Call context{&action,      caller.id,  caller.roles,
+                           block.height, block.time, function.gas_max};
+    context.organisation = caller.organisation;
     report.result = interpreter ? contract::call(function, context, before, interpreter)
                                 : contract::call(function, context, before);
     switch (report.result.status) {

@@ -38,6 +38,7 @@ class Records final : public contract::RecordView {
 struct Caller {
     base::WalletId id;
     std::vector<std::string> roles;  // sorted
+    std::string organisation = {};
 };
 
 /// Returns the id of the wallet with this name in tests: the SHA-256 hash of the name.

@@ -247,6 +247,8 @@ void run_random_calls(const lang::Contract& contract, std::int64_t calls, std::u
         action->set("action", function.name);
         Caller caller{test_wallet_id(kCallers.at(random.below(kCallers.size()))), {}};
         if (!random.one_in(8)) caller.roles = function.roles;
+        if (!contract.file.name.empty() && !random.one_in(8))
+            caller.organisation = random.one_in(4) ? "beta" : "alpha";
         const auto report = call(function, *action, caller, {}, records);
         if (!visit({*action, caller, records, report, number})) return;
         records.apply(report.result.diff);

@@ -95,7 +95,7 @@ class Run {
             if (!argument) return argument.error();
             json.set(action->parameters.at(i), *argument);
         }
-        Caller caller{test_wallet_id(step.caller), step.roles};
+        Caller caller{test_wallet_id(step.caller), step.roles, step.organisation};
         std::ranges::sort(caller.roles);
         const auto& function = functions_.at(expr.text);
         CallReport report;

@@ -19,7 +19,8 @@ void add_documentation(Json& function) {
     lang::Documentation found;
     if (const Json* source = function.find("source")) {
         found = lang::read_documentation(*source->string(), *function.find("name")->string());
-        auto contract = Json::object({{"id", base::hex(base::sha256(*source->string()))}});
+        auto contract = function.find("contract") ? *function.find("contract") : Json::object();
+        contract.set("id", base::hex(base::sha256(*source->string())));
         if (!found.contract.empty()) contract.set("description", found.contract);
         function.set("contract", std::move(contract));
     }

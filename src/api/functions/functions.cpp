@@ -4,6 +4,7 @@
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
 #include "lang/compiler.hpp"
+#include "ledger/contracts/registration.hpp"
 
 namespace api {
 
@@ -105,6 +106,11 @@ std::optional<Json> function_document(const chain::ValidBlock& tip, std::string_
     const auto id = *document->find("token")->string();
     document->set("id", id);
     document->erase("token");
+    if (const Json* contract = document->find("contract")) {
+        const auto& source = *contract->find("id")->string();
+        document->set("source", ledger::find_contract_source(tip.state, source).value());
+        return document;
+    }
     if (height < first_with_receipts(tip)) return document;
     const auto token = token_in(tip.block_at(height), id);
     if (!token) return std::nullopt;

@@ -200,6 +200,13 @@ Json wallet_document(const engine::View& view, const ledger::Wallet& wallet) {
                       {"name", wallet.name},
                       {"next_seq", next},
                       {"roles", Json::Array(wallet.roles.begin(), wallet.roles.end())}});
+    if (const auto& staff = wallet.staff) {
+        const auto reads = readable_collections(wallet);
+        document.set("organisation", staff->organisation);
+        document.set("manager", staff->is_manager);
+        document.set("confirmed", staff->unconfirmed.empty());
+        document.set("reads", Json::Array(reads.begin(), reads.end()));
+    }
     if (wallet.revoked) document.set("revoked", *wallet.revoked);
     document.set("lost", lost_ids(view, wallet.id));
     return document;

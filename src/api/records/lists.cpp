@@ -45,8 +45,10 @@ Outcome make_query(ListParameters& parameters, decltype(Query::answer) answer) {
 
 void set_sender(Json& item, const std::string& wallet, const ledger::State& state) {
     item.set("wallet", wallet);
-    const auto record = state.get({"wallets", wallet});
-    item.set("name", record ? *base::parse_json(*record)->find("name") : Json{""});
+    const auto record = *base::parse_json(state.get({"wallets", wallet}).value_or("{}"));
+    item.set("name", record.find("name") ? *record.find("name") : Json{""});
+    if (const Json* organisation = record.find("organisation"))
+        item.set("organisation", *organisation);
 }
 
 /// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
@@ -88,8 +90,10 @@ RecordQuery parse_record_query(ListParameters& parameters, std::string collectio
     return query;
 }
 
-Response answer_records(const RecordQuery& query, Queries& queries, const engine::View& view,
+Response answer_records(RecordQuery query, Queries& queries, const engine::View& view,
                         PrivateReader* reader) {
+    query.reads_private = reader != nullptr && reader->reads_common();
+    query.reads_own = reader != nullptr && reader->reads_own();
     const auto page = queries.list_records(query);
     if (!page) return problem(400, "Bad Request", page.error());
     const auto at = query.at.value_or(queries.height());
@@ -111,8 +115,7 @@ Response answer_records(const RecordQuery& query, Queries& queries, const engine
 
 Outcome query_records(const NodeRequest& request, bool is_private) {
     ListParameters parameters{request.http.query};
-    auto query = parse_record_query(parameters, request.path.at("collection"));
-    query.reads_private = is_private;
+    const auto query = parse_record_query(parameters, request.path.at("collection"));
     return query_collection(request, parameters, is_private,
                             std::bind_front(answer_records, query));
 }

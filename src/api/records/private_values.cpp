@@ -9,6 +9,7 @@
 #include "api/records/old_blocks.hpp"
 #include "api/status/history_status.hpp"
 #include "contract/disclosure.hpp"
+#include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
 
 namespace api {
@@ -96,15 +97,39 @@ std::optional<Response> PrivateReader::refuse() const {
     // The node cannot tell which values belong to records from before its snapshot.
     if (view_.tip->first_height().value > 0) return problem(403, "Forbidden", kNoPrivateValuesYet);
     if (auto refusal = refuse_unready(view_)) return refusal;
-    const auto forbid = [&](const std::string& who) {
-        return problem(403, "Forbidden",
-                       who + " may not read the private values of " + collection_ +
-                           ". The admins can give it the role reads_" + collection_ +
-                           " with `jotchain roles`.");
+    if (reads_common() || reads_own()) return std::nullopt;
+    const auto forbid = [&](const std::string& who, const std::optional<ledger::Wallet>& wallet) {
+        return problem(
+            403, "Forbidden",
+            who + " may not read the private values of " + collection_ +
+                (wallet && wallet->staff ? ". A manager of its organisation" : ". The admins") +
+                " can give it the role reads_" + collection_ + " with `jotchain roles`.");
     };
-    if (!node_ || !may_read(*node_, collection_)) return forbid("The wallet of this node");
-    if (!caller_ || !may_read(*caller_, collection_)) return forbid("Your wallet");
-    return std::nullopt;
+    const auto has_role = [&](const std::optional<ledger::Wallet>& wallet) {
+        return wallet && (may_read(*wallet, collection_) || may_read_own(*wallet, collection_));
+    };
+    if (!has_role(node_)) return forbid("The wallet of this node", node_);
+    if (!has_role(caller_)) return forbid("Your wallet", caller_);
+    if (caller_->organisation() != node_->organisation())
+        return problem(403, "Forbidden",
+                       "This node shows the private values of " + collection_ +
+                           " only to its own organisation. Sign in on a node of yours.");
+    return problem(
+        403, "Forbidden",
+        "Your rights come from a manager whom the admins have appointed. Another manager "
+        "or the operator of this node must confirm that with `jotchain organisation "
+        "confirm`.");
+}
+
+bool PrivateReader::reads_common() const {
+    return node_ && caller_ && may_read(*node_, collection_) && may_read(*caller_, collection_);
+}
+
+bool PrivateReader::reads_own() const {
+    return node_ && caller_ && may_read_own(*node_, collection_) &&
+           may_read_own(*caller_, collection_) &&
+           caller_->organisation() == node_->organisation() &&
+           ledger::is_confirmed_for(node_->id, *caller_);
 }
 
 void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& tip,
@@ -152,13 +177,20 @@ Json PrivateReader::describe(const ledger::ValueId* id) const {
     if (value == nullptr)
         return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
     // The value may have moved to a collection that the caller may not read.
-    const bool is_allowed = may_read(*node_, *value) && may_read(*caller_, *value);
+    const bool is_allowed = may_read(*node_, *value) && may_give(node_->id, *caller_, *value) &&
+                            (value->organisations.empty() || reads_own());
+    auto item = Json::object({{"missing", "deleted"}});
     if (const auto* stored = is_allowed ? find_stored(view_, *id) : nullptr)
-        return Json::object({{"disclosure", stored->disclosure},
+        item = Json::object({{"disclosure", stored->disclosure},
                              {"value", contract::parse_disclosure(stored->disclosure)->value}});
-    if (value->removed || !is_allowed) return Json::object({{"missing", "deleted"}});
-    return Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
-                         {"missing", "not_delivered"}});
+    else if (!value->removed && is_allowed)
+        item = Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
+                             {"missing", "not_delivered"}});
+    else if (!value->removed && !value->organisations.empty())
+        item.set("missing", "not_for_you");
+    if (const auto& readers = value->organisations; !readers.empty())
+        item.set("organisations", Json::Array(readers.begin(), readers.end()));
+    return item;
 }
 
 Outcome get_private_record(const NodeRequest& request) {
@@ -210,13 +242,12 @@ std::optional<std::string> copies_of(const engine::View& view, const std::string
 }
 
 Json private_status(const engine::View& view) {
-    constexpr std::string_view kPrefix = "reads_";
     const auto& snapshot = *view.private_values;
     const auto& state = view.tip->state;
     Json::Array reads;
-    if (const auto own = ledger::find_wallet_by_key(state, snapshot.key); own && !own->revoked)
-        for (const auto& role : own->roles)
-            if (role.starts_with(kPrefix)) reads.emplace_back(role.substr(kPrefix.size()));
+    if (const auto own = ledger::find_wallet_by_key(state, snapshot.key))
+        for (auto& collection : readable_collections(*own))
+            reads.emplace_back(std::move(collection));
     Json::Array members;
     for (const auto& [id, height] : snapshot.deleted_by_members)
         if (const auto wallet = ledger::find_wallet(state, id))

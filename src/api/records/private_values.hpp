@@ -16,6 +16,11 @@ class PrivateReader {
     /// Returns an error unless both the node and the caller may read the values.  Only then may the
     /// other functions be used.
     [[nodiscard]] std::optional<Response> refuse() const;
+    /// Whether both may read the values that are not restricted to organisations.
+    [[nodiscard]] bool reads_common() const;
+    /// Whether both may read the values of the node's organisation.  Staff of other organisations
+    /// get no restricted values here, even those that they may read on their own nodes.
+    [[nodiscard]] bool reads_own() const;
     /// Adds the values of a record as it is after the block at this height of the chain of `tip`.
     void add(const ledger::Record& record, const chain::ValidBlock& tip, base::Height height);
     /// Adds the values of a version in the chain of `tip`.  Requires: it is not a deletion.

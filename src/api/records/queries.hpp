@@ -39,7 +39,8 @@ struct RecordQuery {
     std::string after = {};               // `next` of the previous page
     std::int64_t offset = 0;
     std::int64_t limit = 50;
-    bool reads_private = false;  // the caller may read the private values of the collection
+    bool reads_private = false;  // the caller may read the values that are not restricted
+    bool reads_own = false;      // the caller may read those of the node's organisation
 };
 
 struct RecordPage {

@@ -76,17 +76,18 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     // The cache may have verified the token on a branch that contains the wallet.
     if (sender == nullptr) return Refusal{Fault::unknown_wallet};
     if (const auto allowed = check_wallet_limit(sender->id); !allowed) return allowed.error();
-    if (is_charged && !failed_.may_execute(sender->id, now))
+    const auto account = account_of(*sender);
+    if (is_charged && !failed_.may_execute(account, now))
         return Refusal{Fault::pool_wallet_full, kTooManyFailed};
     // For a transaction that was executed and is not kept.
     const auto charge_and_remember = [&](std::int64_t gas) {
-        if (is_charged) failed_.charge(sender->id, gas, now);
+        if (is_charged) failed_.charge(account, gas, now);
         failed_gas_ += gas;
         failed_.add(id, now);
     };
     const bool is_limited = sender->roles.empty() && is_charged;
     const auto token_bytes = static_cast<std::int64_t>(token.size());
-    if (is_limited && !allowance_.covers(sender->id, token_bytes, now))
+    if (is_limited && !allowance_.covers(account, token_bytes, now))
         return Refusal{Fault::pool_wallet_full, kAllowanceUsedUp};
     ReadRecorder recorder{state_.get()};
     ledger::Overlay attempt{&recorder};
@@ -108,23 +109,23 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     digests.apply(id, receipt->digests, now);
     if (condition)
         if (const auto allowed = condition(**tx, digests); !allowed) {
-            failed_.charge(sender->id, receipt->gas, now);
+            failed_.charge(account, receipt->gas, now);
             return allowed.error();
         }
     // A byte that nodes store costs the same gas in a token and in a record of a contract.
     const auto stored = receipt->gas / ledger::kTokenByteGas;
-    if (is_limited && !allowance_.covers(sender->id, stored, now)) {
+    if (is_limited && !allowance_.covers(account, stored, now)) {
         charge_and_remember(receipt->gas);
         return Refusal{Fault::pool_wallet_full, kAllowanceUsedUp};
     }
-    if (!has_space(token.size()) && !make_space(sender->id, token.size())) {
+    if (!has_space(token.size()) && !make_space(account, token.size())) {
         charge_and_remember(receipt->gas);
         return Refusal{Fault::pool_full};
     }
-    if (is_limited) allowance_.spend(sender->id, stored, now);
+    if (is_limited) allowance_.spend(account, stored, now);
     state_->apply(attempt.diff());
-    PendingTransaction pending{std::string{token}, id,         sender->id, (*tx)->seq,
-                               receipt->gas,       (*tx)->exp, 0,          std::move(digests)};
+    PendingTransaction pending{std::string{token}, id, sender->id,         (*tx)->seq, receipt->gas,
+                               (*tx)->exp,         0,  std::move(digests), account};
     auto execution = RecordedExecution::record(**tx, recorder.take_reads(), std::move(*receipt),
                                                tip_->state, cache);
     append(std::move(pending), std::move(execution), now);
@@ -138,7 +139,7 @@ void Pool::append(PendingTransaction transaction, std::optional<RecordedExecutio
     if (empty() || transaction.exp < first_expiry_) first_expiry_ = transaction.exp;
     wallets_[transaction.wallet].emplace(transaction.seq, id);
     next_seq_ = next_seq_.put(transaction.wallet.hash, transaction.seq + 1);
-    bytes_.add(transaction.wallet, transaction.token.size());
+    bytes_.add(transaction.account, transaction.wallet, transaction.token.size());
     gas_ += transaction.gas;
     transaction.arrival = next_arrival_;
     pending_ = pending_.put(id.hash, std::move(transaction));
@@ -158,15 +159,16 @@ base::RuleResult<void> Pool::check_wallet_limit(const base::WalletId& wallet) co
 bool Pool::has_space(std::size_t token_bytes) const {
     const auto of_blocks = kPoolBlocks * static_cast<std::size_t>(tip_->params().block_entries_max);
     return size() < std::min(transactions_max_, std::max(kPoolMin, of_blocks)) &&
-           bytes_.total() + token_bytes <= kPoolBytesMax;
+           bytes_.accounts().total() + token_bytes <= kPoolBytesMax;
 }
 
-bool Pool::make_space(const base::WalletId& sender, std::size_t token_bytes) {
+bool Pool::make_space(const base::WalletId& account, std::size_t token_bytes) {
     while (!has_space(token_bytes)) {
-        const auto largest = bytes_.largest();
-        if (largest == sender || bytes_.of(largest) <= bytes_.of(sender) + token_bytes)
+        const auto& bytes = bytes_.accounts();
+        const auto largest = bytes.largest();
+        if (largest == account || bytes.of(largest) <= bytes.of(account) + token_bytes)
             return false;
-        remove_newest(largest);
+        remove_newest(bytes_.largest_wallet(largest));
     }
     return true;
 }
@@ -178,7 +180,7 @@ void Pool::remove_newest(const base::WalletId& wallet) {
     auto& queue = wallets_.at(wallet);
     const auto newest = std::prev(queue.end());
     const auto& removed = *pending_.find(newest->second.hash);
-    bytes_.remove(wallet, removed.token.size());
+    bytes_.remove(removed.account, wallet, removed.token.size());
     displaced_.push_back({removed.token, Refusal{Fault::pool_full}});
     gas_ -= removed.gas;
     arrivals_.erase(removed.arrival);

@@ -132,7 +132,7 @@ class Pool {
     [[nodiscard]] bool has_space(std::size_t token_bytes) const;
     /// Removes transactions of larger wallets until a token of this length fits in.  Returns false
     /// if the sender itself would become the largest wallet.
-    bool make_space(const base::WalletId& sender, std::size_t token_bytes);
+    bool make_space(const base::WalletId& account, std::size_t token_bytes);
     void remove_newest(const base::WalletId& wallet);
     void clear();
     /// Fills the pool again, first with `reverted` and then with its own transactions.  Leaves out
@@ -154,7 +154,7 @@ class Pool {
     std::uint64_t next_arrival_ = 0;
     std::int64_t gas_ = 0;
     std::int64_t failed_gas_ = 0;
-    WalletBytes bytes_;
+    AccountBytes bytes_;
     ByteAllowance allowance_;
     FailedTransactions failed_;
     /// Wallets of which `remove_newest` has removed transactions.  They cannot send until the next

@@ -3,6 +3,7 @@
 
 #include <ranges>
 
+#include "ledger/functions.hpp"
 #include "private_data/exchange.hpp"
 #include "private_data/submission.hpp"
 
@@ -16,8 +17,19 @@ base::RuleResult<void> PrivateValues::check(const TokenSubmitted& event,
                                             const ledger::DigestIndex& written) const {
     if (!event.disclosures.empty() && exchange_ == nullptr)
         return Refusal{Fault::no_private_store, "start it with a wallet and --member"};
-    return private_data::check_submission(tx, event.disclosures, written, chain_.tip()->state,
-                                          cache_);
+    const auto& state = chain_.tip()->state;
+    if (const auto sender = cache_.wallets.find_by_key(state, tx.jws.kid);
+        sender && sender->staff && !event.disclosures.empty()) {
+        const auto own = exchange_->own_wallet(situation());
+        for (const auto& action : tx.actions) {
+            const auto function =
+                ledger::find_function(state, *action.find("action")->string(), cache_);
+            if (function == nullptr) continue;
+            auto valid = private_data::check_receiver(action, *function, *sender, own.get(), state);
+            if (!valid) return valid;
+        }
+    }
+    return private_data::check_submission(tx, event.disclosures, written, state, cache_);
 }
 
 void PrivateValues::submit(const TokenSubmitted& event) {

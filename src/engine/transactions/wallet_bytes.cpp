@@ -28,6 +28,22 @@ void WalletBytes::set(const base::WalletId& wallet, std::size_t bytes) {
         ranking_.emplace(bytes, wallet);
 }
 
+base::WalletId account_of(const ledger::Wallet& wallet) {
+    return wallet.staff ? base::WalletId{base::sha256(wallet.organisation())} : wallet.id;
+}
+
+void AccountBytes::add(const base::WalletId& account, const base::WalletId& wallet,
+                       std::size_t bytes) {
+    accounts_.add(account, bytes);
+    if (account != wallet) staff_[account].add(wallet, bytes);
+}
+
+void AccountBytes::remove(const base::WalletId& account, const base::WalletId& wallet,
+                          std::size_t bytes) {
+    accounts_.remove(account, bytes);
+    if (account != wallet) staff_.at(account).remove(wallet, bytes);
+}
+
 base::Bucket& WalletAllowance::account(const base::WalletId& wallet, base::Time now) {
     const auto now_ms = now.seconds * 1'000;
     if (accounts_.size() >= clean_up_at_) {

@@ -8,6 +8,7 @@
 
 #include "base/bucket.hpp"
 #include "base/id.hpp"
+#include "ledger/state.hpp"
 
 namespace engine {
 
@@ -32,6 +33,28 @@ class WalletBytes {
     std::map<base::WalletId, std::size_t> bytes_;
     std::set<std::pair<std::size_t, base::WalletId>> ranking_;
     std::size_t total_ = 0;
+};
+
+/// Returns the id under which the limits of the pool count a wallet.  All staff of an organisation
+/// have the same one.  Otherwise a manager could multiply his share by adding wallets.
+base::WalletId account_of(const ledger::Wallet& wallet);
+
+/// Counts the bytes of each account, and within it those of each wallet.
+class AccountBytes {
+  public:
+    void add(const base::WalletId& account, const base::WalletId& wallet, std::size_t bytes);
+    void remove(const base::WalletId& account, const base::WalletId& wallet, std::size_t bytes);
+    void clear() { *this = {}; }
+
+    [[nodiscard]] const WalletBytes& accounts() const { return accounts_; }
+    /// Requires: the account has bytes.
+    [[nodiscard]] base::WalletId largest_wallet(const base::WalletId& account) const {
+        return staff_.contains(account) ? staff_.at(account).largest() : account;
+    }
+
+  private:
+    WalletBytes accounts_;
+    std::map<base::WalletId, WalletBytes> staff_;  // only of organisations
 };
 
 /// Gives each wallet an allowance that refills steadily.

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a contract tells pages, commands and clients about its collections (SPEC, section 5,
+// "Contracts").
+#pragma once
+#include <string_view>
+#include <vector>
+
+#include "base/json.hpp"
+#include "lang/types.hpp"
+
+namespace lang {
+
+/// Returns the member `collections` of the contract token.  Reports a description that no token
+/// could contain.  Requires: the checker has accepted the file.
+base::Json describe_collections(const File& file, std::string_view source, const TypeTable& types,
+                                std::vector<Diagnostic>& diagnostics);
+
+}  // namespace lang

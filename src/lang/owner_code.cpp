@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/owner_code.hpp"
+
+#include "lang/ownership.hpp"
+
+namespace lang {
+
+using contract::Port;
+
+Operand OwnerCode::cell(std::optional<Operand>& made) {
+    if (!made) made = builder_.new_cell();
+    return *made;
+}
+
+void OwnerCode::call_or_jump(Port port, const Operand& x, const Operand& v, const Operand& label) {
+    builder_.append(x, Builder::port(Port::X));
+    builder_.append(v, Builder::port(port));
+    builder_.append(cell(result_), cell(result_));
+    builder_.append(Builder::port(Port::R), cell(result_), label);
+}
+
+void OwnerCode::fail(const char* message) {
+    builder_.append(builder_.handle(message), Builder::port(Port::FAIL));
+}
+
+void OwnerCode::require_staff() {
+    const auto is_staff = builder_.new_label();
+    call_or_jump(Port::SAME, Builder::port(Port::ORGANISATION), builder_.handle(""), is_staff);
+    fail("only the staff of an organisation can do this");
+    builder_.place(is_staff);
+}
+
+void OwnerCode::check(const Operand& collection, const Operand& key) {
+    if (for_any_owner_) return;
+    const auto is_foreign = builder_.new_label();
+    const auto is_allowed = builder_.new_label();
+    require_staff();
+    call_or_jump(Port::GET, collection, key, is_allowed);
+    call_or_jump(Port::FIELD, cell(result_), builder_.handle(kOwnerMember), is_foreign);
+    call_or_jump(Port::SAME, cell(result_), Builder::port(Port::ORGANISATION), is_foreign);
+    builder_.jump(is_allowed);
+    builder_.place(is_foreign);
+    fail("this record belongs to another organisation");
+    builder_.place(is_allowed);
+}
+
+Operand OwnerCode::set_owner(const Operand& collection, const Operand& key, const Operand& value) {
+    auto owner = Builder::port(Port::ORGANISATION);
+    check(collection, key);
+    if (for_any_owner_) {
+        const auto is_new = builder_.new_label();
+        const auto has_owner = builder_.new_label();
+        call_or_jump(Port::GET, collection, key, is_new);
+        call_or_jump(Port::FIELD, cell(result_), builder_.handle(kOwnerMember), is_new);
+        builder_.store(cell(owner_), Builder::port(Port::R));
+        builder_.jump(has_owner);
+        builder_.place(is_new);
+        require_staff();
+        builder_.store(cell(owner_), owner);
+        builder_.place(has_owner);
+        owner = cell(owner_);
+    }
+    builder_.append(value, Builder::port(Port::X));
+    builder_.append(builder_.handle(kOwnerMember), Builder::port(Port::Y));
+    builder_.append(owner, Builder::port(Port::SET));
+    return Builder::port(Port::R);
+}
+
+}  // namespace lang

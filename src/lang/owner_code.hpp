@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+
+#include "lang/builder.hpp"
+
+namespace lang {
+
+/// Generates the instructions that protect the records of `owned` collections.  All operands that
+/// it gets must be handles that no port changes.
+class OwnerCode {
+  public:
+    /// With `for_any_owner`, the action may change the records of all organisations.
+    OwnerCode(Builder& builder, bool for_any_owner)
+        : builder_{builder}, for_any_owner_{for_any_owner} {}
+
+    /// Refuses the call unless the caller belongs to an organisation.
+    void require_staff();
+    /// Refuses the call if the record exists and belongs to another organisation, or to none.
+    void check(const Operand& collection, const Operand& key);
+    /// Does the same, and returns R, which has `value` with the owner of the record.  That of a new
+    /// record is the caller's organisation.
+    Operand set_owner(const Operand& collection, const Operand& key, const Operand& value);
+
+  private:
+    /// Uses a port with two operands, and jumps if its result is 0.
+    void call_or_jump(contract::Port port, const Operand& x, const Operand& v,
+                      const Operand& label);
+    void fail(const char* message);
+    /// The two cells are made only when needed, so other programs keep their addresses.
+    Operand cell(std::optional<Operand>& made);
+
+    Builder& builder_;
+    bool for_any_owner_;
+    std::optional<Operand> result_;
+    std::optional<Operand> owner_;
+};
+
+}  // namespace lang

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/ownership.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "lang/types.hpp"
+
+namespace lang {
+
+namespace {
+
+constexpr const char* kOneKindHint = "use either `private` or `private(owner)` for all of them";
+
+class OwnershipChecker {
+  public:
+    OwnershipChecker(const File& file, std::vector<Diagnostic>& diagnostics)
+        : file_{file}, diagnostics_{diagnostics} {}
+
+    void check_collection(const Collection& collection) {
+        const auto& type = collection.type;
+        const auto at = collection.position;
+        const bool is_own = collection.is_owned || collection.is_shared;
+        if (file_.name.empty() && (is_own || collection.is_foreign || type.has_own))
+            return report(at, "only a contract can say who owns or reads a collection",
+                          kContractHint);
+        if (collection.is_foreign && collection.is_shared)
+            report(at, "only the contract that owns a collection can share it");
+        if (type.has_own && type.has_common)
+            report(at, quoted(collection.name) + " has two kinds of private values", kOneKindHint);
+        if (type.has_own && !collection.is_owned)
+            report(at, "`private(owner)` needs records that have an owner",
+                   "write `collection " + collection.name + " owned: …`");
+        if (!collection.is_owned || type.is(Type::Kind::unknown)) return;
+        if (!type.is(Type::Kind::record))
+            return report(at, "the values of an `owned` collection must be records");
+        if (!find_field(type, kOwnerMember)->type.is(Type::Kind::text))
+            report(at, "the member `owner` of an `owned` collection must be a string");
+    }
+
+    void check_function(const Function& function) {
+        const auto at = function.position;
+        check_writes(function.body);
+        if (function.for_any_owner && !function.is_action)
+            return report(at, "only actions can be `for any owner`");
+        if (!function.is_action || !(function.for_any_owner || function.takes_own_values())) return;
+        if (file_.name.empty()) return report(at, "only a contract knows owners", kContractHint);
+        if (!function.takes_own_values()) return;
+        if (function.for_any_owner)
+            report(at, "an action `for any owner` cannot take a `private(owner)` value",
+                   "the value would belong to the caller's organisation, not to the owner");
+        for (std::size_t i = 0; i < function.parameters.size(); ++i)
+            if (function.variables.at(i).type.has_common)
+                return report(at, quoted(function.name) + " takes two kinds of private values",
+                              kOneKindHint);
+    }
+
+  private:
+    void report(Position position, std::string message, std::string hint = {}) {
+        diagnostics_.push_back({position, std::move(message), std::move(hint)});
+    }
+
+    void check_writes(const std::vector<Statement>& body) {
+        for (const auto& statement : body) {
+            if (statement.kind == Statement::Kind::assign ||
+                statement.kind == Statement::Kind::delete_statement)
+                check_target(statement.parts.front());
+            check_writes(statement.body);
+            check_writes(statement.else_body);
+        }
+    }
+
+    void check_target(const Expr& target) {
+        if (target.kind == Expr::Kind::member) return check_target(target.parts.front());
+        if (!target.collection) return;
+        const auto& name = target.parts.front().text;
+        if (std::ranges::find(file_.collections, name, &Collection::name)->is_foreign)
+            report(target.position, quoted(name) + " is `foreign`, so it cannot be changed",
+                   "only the contract that owns a collection can change it");
+    }
+
+    const File& file_;
+    std::vector<Diagnostic>& diagnostics_;
+};
+
+}  // namespace
+
+Type with_owner(const Type& type) {
+    if (!type.is(Type::Kind::record) || find_field(type, kOwnerMember) != nullptr) return type;
+    auto fields = *type.fields;
+    fields.push_back({kOwnerMember, basic_type(Type::Kind::text), true});
+    return make_record_type(std::move(fields), type.name);
+}
+
+void check_ownership(const File& file, std::vector<Diagnostic>& diagnostics) {
+    OwnershipChecker checker{file, diagnostics};
+    for (const auto& collection : file.collections) checker.check_collection(collection);
+    for (const auto& function : file.functions) checker.check_function(function);
+}
+
+}  // namespace lang

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Checks what a contract says about owners: of its collections, of their records, and of private
+// values.
+#pragma once
+#include <vector>
+
+#include "lang/syntax.hpp"
+
+namespace lang {
+
+inline constexpr const char* kContractHint = "begin the file with `contract NAME version 1;`";
+/// The member of a record in an `owned` collection that has the id of its organisation.
+inline constexpr const char* kOwnerMember = "owner";
+
+/// Adds the member `owner` to a record type that lacks it.  It is optional, so that an action need
+/// not set it.
+Type with_owner(const Type& type);
+
+/// Requires: the checker has set the types of the file.
+void check_ownership(const File& file, std::vector<Diagnostic>& diagnostics);
+
+}  // namespace lang

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ledger/organisations/organisation.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "ledger/organisations/record_lists.hpp"
+
+namespace ledger {
+
+using base::Json;
+using base::WalletId;
+
+namespace {
+
+RecordKey organisation_list_key() { return {"roles", "organisations"}; }
+RecordKey granted_role_key(std::string_view role) {
+    return {"roles", "granted." + std::string{role}};
+}
+
+}  // namespace
+
+std::string staff_subject(std::string_view organisation, Post post) {
+    const std::string id{organisation};
+    if (post == Post::staff) return "organisation." + id;
+    return (post == Post::manager ? "manager." : "first_manager.") + id;
+}
+
+RecordKey organisation_key(std::string_view id) {
+    return {"roles", "organisation." + std::string{id}};
+}
+
+std::optional<Organisation> find_organisation(const contract::RecordView& state,
+                                              std::string_view id) {
+    const auto text = contract::is_name(id) ? state.get(organisation_key(id)) : std::nullopt;
+    if (!text) return std::nullopt;
+    const auto record = *base::parse_json(*text);
+    Organisation organisation{std::string{id}, *record.find("name")->string(),
+                              ids_from_json<WalletId>(record.find("managers")),
+                              strings_in(record.find("roles")), *record.find("staff")->integer()};
+    for (const Json& item : *record.find("appointments")->array())
+        organisation.appointments.push_back(
+            {*base::id_from_text<WalletId>(*item.find("manager")->string()),
+             *item.find("confirmed")->boolean(), ids_from_json<WalletId>(item.find("nodes"))});
+    if (const Json* height = record.find("suspended")) organisation.suspended = *height->integer();
+    return organisation;
+}
+
+void put_organisation(Overlay& changes, const Organisation& organisation) {
+    Json::Array appointments;
+    for (const auto& [manager, is_confirmed, nodes] : organisation.appointments)
+        appointments.push_back(Json::object({{"confirmed", is_confirmed},
+                                             {"manager", base::text(manager)},
+                                             {"nodes", ids_to_json(nodes)}}));
+    auto record = Json::object({{"appointments", std::move(appointments)},
+                                {"managers", ids_to_json(organisation.managers)},
+                                {"name", organisation.name},
+                                {"roles", strings_to_json(organisation.roles)},
+                                {"staff", organisation.staff}});
+    if (organisation.suspended) record.set("suspended", *organisation.suspended);
+    changes.put(organisation_key(organisation.id), record);
+}
+
+std::vector<std::string> organisation_ids(const contract::RecordView& state) {
+    const auto text = state.get(organisation_list_key());
+    return text ? strings_in(base::parse_json(*text)->find("ids")) : std::vector<std::string>{};
+}
+
+void add_organisation_id(Overlay& changes, const std::string& id) {
+    auto ids = organisation_ids(changes);
+    ids.push_back(id);
+    changes.put(organisation_list_key(), Json::object({{"ids", strings_to_json(ids)}}));
+}
+
+bool is_role_of_organisations(const contract::RecordView& state, std::string_view role) {
+    return contract::is_name(role) && state.get(granted_role_key(role)).has_value();
+}
+
+void mark_role_of_organisations(Overlay& changes, std::string_view role) {
+    changes.put(granted_role_key(role), Json::object());
+}
+
+bool is_network_role(std::string_view role) {
+    return role == "admin" || role == "miner" || role == "witness";
+}
+
+void read_staff(const contract::RecordView& state, const Json& record, Wallet& wallet) {
+    const auto organisation =
+        find_organisation(state, *record.find("organisation")->string()).value();
+    Staff staff{organisation.id, std::ranges::binary_search(organisation.managers, wallet.id),
+                wallet.roles};
+    if (const Json* numbers = record.find("appointments"))
+        for (const Json& number : *numbers->array()) {
+            staff.appointments.push_back(*number.integer());
+            const auto& appointment =
+                organisation.appointments.at(static_cast<std::size_t>(*number.integer() - 1));
+            if (!appointment.is_confirmed) staff.unconfirmed.push_back(appointment.nodes);
+        }
+    std::erase_if(wallet.roles, [&](const std::string& role) {
+        return !is_network_role(role) && !std::ranges::binary_search(organisation.roles, role);
+    });
+    if (!wallet.revoked) wallet.revoked = organisation.suspended;
+    wallet.staff = std::move(staff);
+}
+
+bool is_confirmed_for(const WalletId& node, const Wallet& wallet) {
+    return !wallet.staff || wallet.id == node ||
+           std::ranges::all_of(wallet.staff->unconfirmed, [&](const auto& nodes) {
+               return std::ranges::binary_search(nodes, node);
+           });
+}
+
+}  // namespace ledger

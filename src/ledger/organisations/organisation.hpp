@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Organisations (protocol version 2).
+//
+// The admins decide which organisations exist and which roles each may give.  Everything about its
+// staff is decided by its managers.  So a majority of competitors cannot act in its name.
+//
+// There is one exception.  If all managers have lost their keys, the admins appoint a new one.  A
+// majority could use that to read the organisation's private values.  So each wallet lists the
+// appointments on which its rights rest, and nodes give it no such value until these are confirmed.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "ledger/state.hpp"
+
+namespace ledger {
+
+inline constexpr std::size_t kOrganisationsMax = 256;
+// Limits of one organisation.
+inline constexpr std::int64_t kStaffMax = 10'000;  // with revoked wallets
+inline constexpr std::size_t kManagersMax = 16;
+inline constexpr std::size_t kGrantedRolesMax = 64;
+inline constexpr std::size_t kAppointmentsMax = 16;
+inline constexpr std::size_t kConfirmingNodesMax = 64;  // of one appointment
+
+/// The admins have appointed a manager from outside.
+struct Appointment {
+    base::WalletId manager;
+    bool is_confirmed = false;               // by a manager, for all nodes
+    std::vector<base::WalletId> nodes = {};  // sorted; each has confirmed it for itself
+};
+
+/// The record roles/organisation.ID.
+struct Organisation {
+    std::string id;
+    std::string name;
+    std::vector<base::WalletId> managers = {};   // sorted; none of them is revoked
+    std::vector<std::string> roles = {};         // that it may give, sorted
+    std::int64_t staff = 0;                      // the number of its wallets
+    std::vector<Appointment> appointments = {};  // their numbers begin with 1
+    std::optional<std::int64_t> suspended = {};  // height of the block
+};
+
+RecordKey organisation_key(std::string_view id);
+std::optional<Organisation> find_organisation(const contract::RecordView& state,
+                                              std::string_view id);
+void put_organisation(Overlay& changes, const Organisation& organisation);
+/// The record roles/organisations: all ids, in the order of their creation.
+std::vector<std::string> organisation_ids(const contract::RecordView& state);
+void add_organisation_id(Overlay& changes, const std::string& id);
+
+/// Returns true if the admins have ever granted this role to an organisation.
+bool is_role_of_organisations(const contract::RecordView& state, std::string_view role);
+void mark_role_of_organisations(Overlay& changes, std::string_view role);
+
+/// What the signer of a wallet token agrees to become.  If one token served all purposes, the
+/// admins could create an organisation with a manager of their own, who then adds the expected one.
+enum class Post : std::uint8_t {
+    staff,          // staff.add
+    first_manager,  // organisation.create
+    manager,        // organisation.appoint
+};
+/// Returns the member `sub` of such a token.
+std::string staff_subject(std::string_view organisation, Post post = Post::staff);
+
+/// Returns true for `admin`, `miner` and `witness`.  Only the admins give and take these roles.
+bool is_network_role(std::string_view role);
+
+/// Completes a wallet whose record names an organisation.
+void read_staff(const contract::RecordView& state, const base::Json& record, Wallet& wallet);
+
+/// Returns true unless the rights of the wallet rest on an appointment that is confirmed neither by
+/// a manager nor by the wallet `node`.
+bool is_confirmed_for(const base::WalletId& node, const Wallet& wallet);
+
+}  // namespace ledger
