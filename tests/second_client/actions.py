@@ -1,8 +1,9 @@
 """SPEC section 5: the actions of the protocol."""
 import collections
 
+from authority import find_access, read_wallet
 from encoding import canonical, is_integer, require
-from finality import find_voting_key, has_role, sort_ids
+from finality import find_voting_key, find_wallet_by_key, has_role, sort_ids
 from image import image_of_text
 from params import FIXED, within_bounds
 from schema import check_params
@@ -51,7 +52,7 @@ def find_wallet(context, wallet_id):
 
 def find_active_wallet(context, wallet_id):
     wallet = find_wallet(context, wallet_id)
-    require("revoked" not in wallet, "5.14")
+    require("revoked" not in read_wallet(context.now, wallet_id), "5.14")
     return wallet
 
 
@@ -70,26 +71,36 @@ def update_role_records(context, wallet_id, roles):
         context.now.set("roles", role, {"wallets": after})
 
 
-def check_registration(context, text, new_key_of=None):
-    """Checks a wallet token, and rule 5.06 for its key. Returns the name and the key."""
+def open_registration(context, text, subject):
+    """Checks a wallet token. Returns the name and the key."""
+    require(isinstance(text, str), "5.03", "/token")
     token, key = open_wallet_token(text, context.params["key_bits_max"])
     payload = token.payload
     require(payload["iat"] <= context.iat <= payload["exp"]
             and payload["exp"] - payload["iat"] <= REGISTRATION_SECONDS_MAX, "5.07")
     require(payload["aud"] == context.network if "aud" in payload else context.height == 2, "5.08")
-    require(payload.get("sub") == new_key_of if new_key_of else "sub" not in payload, "5.23")
-    require(context.now.get("keys", key.kid) is None, "5.06")
+    require(payload.get("sub") == subject if subject else "sub" not in payload, "5.23")
     return payload["name"], key
+
+
+def check_registration(context, text, new_key_of=None):
+    """Checks a wallet token, and rule 5.06 for its key. Returns the name and the key."""
+    name, key = open_registration(context, text, new_key_of)
+    require(context.now.get("keys", key.kid) is None, "5.06")
+    return name, key
+
+
+def add_wallet(context, name, key, roles):
+    update_role_records(context, key.kid, roles)
+    context.now.set("keys", key.kid, {"wallet": key.kid})
+    context.now.set("wallets", key.kid, {"jwk": key.jwk, "name": name, "roles": roles})
 
 
 def register_wallet(context, action):
     require(set(action) == {"action", "token", "roles"}, "5.03")
     require(are_names(action["roles"]), "5.05", "/roles")
-    require(isinstance(action["token"], str), "5.03", "/token")
     name, key = check_registration(context, action["token"])
-    update_role_records(context, key.kid, action["roles"])
-    context.now.set("keys", key.kid, {"wallet": key.kid})
-    context.now.set("wallets", key.kid, {"jwk": key.jwk, "name": name, "roles": action["roles"]})
+    add_wallet(context, name, key, action["roles"])
 
 
 def set_roles(context, action):
@@ -97,6 +108,8 @@ def set_roles(context, action):
     wallet = find_active_wallet(context, action["wallet"])
     require(are_names(action["give"]), "5.05", "/give")
     require(are_names(action["take"]), "5.05", "/take")
+    require("organisation" not in wallet
+            or {*action["give"], *action["take"]} <= set(ROLE_WALLETS_MAX), "5.29")
     roles = sorted({*wallet["roles"], *action["give"]} - set(action["take"]))
     require(len(roles) <= ROLES_MAX, "5.05")
     update_role_records(context, action["wallet"], roles)
@@ -106,6 +119,7 @@ def set_roles(context, action):
 def revoke_wallet(context, action):
     check_arguments(action, wallet=str)
     wallet = find_active_wallet(context, action["wallet"])
+    require("organisation" not in wallet, "5.29")
     update_role_records(context, action["wallet"], [])
     context.now.set("wallets", action["wallet"], {**wallet, "revoked": context.height})
 
@@ -113,14 +127,17 @@ def revoke_wallet(context, action):
 def restore_wallet(context, action):
     check_arguments(action, wallet=str)
     wallet = dict(find_wallet(context, action["wallet"]))
-    require(wallet.pop("revoked", None) is not None, "5.14")
+    require("revoked" in read_wallet(context.now, action["wallet"]), "5.14")
+    require("organisation" not in wallet, "5.29")
+    del wallet["revoked"]
     update_role_records(context, action["wallet"], wallet["roles"])
     context.now.set("wallets", action["wallet"], wallet)
 
 
 def set_key(context, action):
-    check_arguments(action, wallet=str, token=str)
+    check_arguments(action, wallet=str, token=object)
     wallet = find_active_wallet(context, action["wallet"])
+    require("organisation" not in wallet or action["wallet"] == context.sender, "5.29")
     _, key = check_registration(context, action["token"], action["wallet"])
     old = key_of_modulus(wallet["jwk"]["n"])
     context.now.set("keys", old.kid, {"jwk": old.jwk, "wallet": action["wallet"]})
@@ -128,33 +145,55 @@ def set_key(context, action):
     context.now.set("wallets", action["wallet"], {**wallet, "jwk": key.jwk})
 
 
-def register_function(context, action):
-    check_arguments(action, token=str)
-    token = open_token(action["token"], ("function+jwt",))
-    key = context.before.get("keys", token.kid)
-    require(key is not None and "jwk" not in key, "2.08")
-    signer = context.before.get("wallets", key["wallet"])
-    require("revoked" not in signer, "2.08")
+def open_signed_token(context, text, typ):
+    """Checks the syntax of a token, and rules 2.08 and 2.09. Also returns the signer's wallet id."""
+    token = open_token(text, (typ,))
+    wallet_id, signer = find_wallet_by_key(context.before, token.kid)
+    require(signer, "2.08")
     require(key_of_modulus(signer["jwk"]["n"]).signed(token), "2.09")
+    return token, wallet_id
+
+
+def read_function(context, text):
+    """Checks a function token up to rule 5.09 for the name. Returns its record without `height`."""
+    token, _ = open_signed_token(context, text, "function+jwt")
     payload = token.payload
     check_function(payload, PROTOCOL_COLLECTIONS)
     check_params(payload["params"])
     image = image_of_text(payload["image"])
+    require(image.ports == 1 or context.version >= 2, "5.12")
     require(max(1, len(image.cells)) <= payload["cells"] <= context.params["cells_max"], "5.13")
     require(1 <= payload["gas_max"] <= context.params["tx_gas_max"], "5.13")
     require(payload["name"] not in RESERVED, "5.09", "/name")
-    registered = context.now.get("functions", payload["name"])
-    require(registered is None or payload["version"] > registered["version"], "5.10")
     record = {name: payload[name] for name in payload if name not in ("iat", "source")}
-    context.now.set("functions", payload["name"], {"version": payload["version"]})
-    context.now.set("functions", f'{payload["name"]}@{payload["version"]}',
-                    {**record, "height": context.height, "token": token.id})
+    return {**record, "token": token.id}
+
+
+def check_version(registered, new):
+    require(registered is None or new["version"] > registered["version"], "5.10")
+
+
+def write_function(context, function, **owner):
+    context.now.set("functions", function["name"], {"version": function["version"], **owner})
+    context.now.set("functions", f'{function["name"]}@{function["version"]}',
+                    {**function, "height": context.height})
+
+
+def register_function(context, action):
+    check_arguments(action, token=str)
+    function = read_function(context, action["token"])
+    registered = context.now.get("functions", function["name"])
+    require("contract" not in (registered or {}), "5.24")
+    check_version(registered, function)
+    require(all(find_access(context.now, function).values()), "5.24")
+    write_function(context, function)
 
 
 def retire_function(context, action):
     check_arguments(action, name=str)
     require(is_name(action["name"]), "5.03", "/name")
     registered = context.now.get("functions", action["name"])
+    require("contract" not in (registered or {}), "5.24")
     require(registered is not None and "retired" not in registered, "5.01")
     context.now.set("functions", action["name"], {**registered, "retired": context.height})
 
@@ -218,8 +257,12 @@ def is_equivocation(one, other):
     return outer["source"]["height"] < inner["source"]["height"]
 
 
-Action = collections.namedtuple("Action", ("gas", "apply"))
-# approvals.py adds the actions for changes.
+def is_admin(state, wallet_id):
+    return has_role(state, wallet_id, "admin")
+
+
+Action = collections.namedtuple("Action", ("gas", "apply", "may_send"), defaults=(is_admin,))
+# approvals.py adds the actions for changes, contracts and organisations.
 ACTIONS = {
     "evidence": Action(40_000, evidence),
     "register_function": Action(40_000, register_function),
@@ -235,24 +278,29 @@ RESERVED = {*ACTIONS, "approve_change", "propose_change", "withdraw_change", "ro
             "share_key", "vote"}
 
 
-def gas_of(action):
+def is_action(context, name):
+    """Whether the protocol version of the block defines this action."""
+    return isinstance(name, str) and name in ACTIONS and ("." not in name or context.version >= 2)
+
+
+def gas_of(context, action):
     """The gas of an action of the protocol. A proposal also pays for the proposed actions."""
     gas = ACTIONS[action["action"]].gas
     proposed = action.get("actions")
     if action["action"] != "propose_change" or not isinstance(proposed, list):
         return gas
     names = [item.get("action") for item in proposed if isinstance(item, dict)]
-    return gas + sum(2 * ACTIONS[name].gas for name in names
-                     if isinstance(name, str) and name in ACTIONS)
+    return gas + sum(2 * ACTIONS[name].gas for name in names if is_action(context, name))
 
 
 def has_permission(context, sender, action):
     """Rule 5.02 for an action of the protocol. `sender` is the id of a wallet."""
     if action["action"] == "evidence":
         return True
-    before, now = context.before.get("wallets", sender), context.now.get("wallets", sender)
+    before, now = read_wallet(context.before, sender), read_wallet(context.now, sender)
     if "revoked" in now or now["jwk"] != before["jwk"]:
         return False
     if action["action"] == "set_key" and action.get("wallet") == sender:
         return True
-    return has_role(context.before, sender, "admin") and has_role(context.now, sender, "admin")
+    may_send = ACTIONS[action["action"]].may_send
+    return may_send(context.before, sender) and may_send(context.now, sender)

@@ -1,19 +1,24 @@
 """SPEC section 5, Approval: changes that several admins must approve."""
-from actions import ACTIONS, Action, check_arguments
+from actions import ACTIONS, Action, check_arguments, is_action
+from contracts import CONTRACT_ACTIONS
 from encoding import is_hex, require
 from finality import sort_ids
+from organisations import ORGANISATION_ACTIONS
 from tokens import key_of_modulus
 
 ACTIONS_MAX, OPEN_MAX = 64, 8
 CHANGE_SECONDS, ABSENCE_SECONDS = 120 * 86_400, 90 * 86_400
 FIRST_HEIGHT = 3
 OPERATORS = ("admin", "miner", "witness")
-IMPORTANT = ("register_function", "restore_wallet", "retire_function", "set_params")
-NOT_IN_CHANGES = ("approve_change", "evidence", "propose_change", "withdraw_change")
+IMPORTANT = ("register_function", "restore_wallet", "retire_function", "set_params",
+             "contract.register", "contract.retire", "organisation.appoint", "organisation.create",
+             "organisation.grant", "organisation.resume", "organisation.suspend")
+IN_CHANGES = (*IMPORTANT, "register_wallet", "revoke_wallet", "set_key", "set_roles")
 
 
-def is_powerful(role):
-    return isinstance(role, str) and (role in OPERATORS or role.startswith("reads_"))
+def is_powerful(context, role):
+    return isinstance(role, str) and (role in OPERATORS or role.startswith("reads_")
+                                      or context.now.has("roles", "granted." + role))
 
 
 def items_of(value):
@@ -24,9 +29,9 @@ def is_important(context, action):
     """Whether one of several admins cannot use the action alone. Its arguments can be invalid."""
     name = action["action"]
     if name == "register_wallet":
-        return any(map(is_powerful, items_of(action.get("roles"))))
+        return any(is_powerful(context, role) for role in items_of(action.get("roles")))
     if name == "set_roles":
-        return (any(map(is_powerful, items_of(action.get("give"))))
+        return (any(is_powerful(context, role) for role in items_of(action.get("give")))
                 or any(role in OPERATORS for role in items_of(action.get("take"))))
     if name == "revoke_wallet":
         wallet = action.get("wallet")
@@ -96,16 +101,16 @@ def set_open_changes(context, admin, changes):
         context.now.delete("open_changes", admin)
 
 
-def is_proposable(action):
+def is_proposable(context, action):
     name = action.get("action") if isinstance(action, dict) else None
-    return isinstance(name, str) and name in ACTIONS and name not in NOT_IN_CHANGES
+    return is_action(context, name) and name in IN_CHANGES
 
 
 def propose_change(context, action):
     check_arguments(action, actions=list)
     proposed = action["actions"]
-    require(1 <= len(proposed) <= ACTIONS_MAX and all(map(is_proposable, proposed)), "5.03",
-            "/actions")
+    require(1 <= len(proposed) <= ACTIONS_MAX
+            and all(is_proposable(context, item) for item in proposed), "5.03", "/actions")
     require(context.is_only_action, "5.03")
     change = with_approvals(context, {"actions": proposed, "height": context.height,
                                       "iat": context.iat, "proposer": context.sender},
@@ -174,4 +179,5 @@ def withdraw_change(context, action):
 
 ACTIONS |= {"approve_change": Action(4_000, approve_change),
             "propose_change": Action(4_000, propose_change),
-            "withdraw_change": Action(4_000, withdraw_change)}
+            "withdraw_change": Action(4_000, withdraw_change),
+            **CONTRACT_ACTIONS, **ORGANISATION_ACTIONS}

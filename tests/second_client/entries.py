@@ -1,8 +1,9 @@
 """SPEC section 4: validation and execution of entries."""
 import functools
 
-from actions import ACTIONS, gas_of, has_permission
+from actions import ACTIONS, gas_of, has_permission, is_action
 from approvals import check_approval
+from authority import find_access
 from encoding import canonical, require
 from finality import apply_vote, find_wallet_by_key
 from image import image_of_text
@@ -31,12 +32,14 @@ def apply_transaction(token, context):
     actions = token.payload["actions"]
     functions = [check_action(context, sender, wallet, action) for action in actions]
     gas = TRANSACTION_GAS + BYTE_GAS * len(token.text)
-    gas += sum(gas_of(action) for action, function in zip(actions, functions) if function is None)
+    gas += sum(gas_of(context, action) for action, function in zip(actions, functions)
+               if function is None)
     require(gas <= context.params["tx_gas_max"], "5.04")
     context.now.set("seqs", sender, {"height": context.height, "seq": token.payload["seq"]})
     before, events = context.now.copy(), []
     caller = {"caller": sender, "roles": wallet["roles"], "height": context.height,
-              "time": context.iat, "record_bytes_max": context.params["record_bytes_max"]}
+              "time": context.iat, "record_bytes_max": context.params["record_bytes_max"],
+              "organisation": wallet.get("organisation", "")}
     context.begin_transaction(token, sender)
     for index, (action, function) in enumerate(zip(actions, functions)):
         if function is None:
@@ -44,7 +47,8 @@ def apply_transaction(token, context):
             ACTIONS[action["action"]].apply(context, action)
             continue
         limit = min(function["gas_max"], context.params["tx_gas_max"] - gas)
-        result = call(function, image_of(function["image"]), action, caller, context.now, limit)
+        result = call(function, image_of(function["image"]), action, caller, context.now, limit,
+                      find_access(context.before, function))
         gas += result.gas
         if result.status:
             context.now.restore(before)
@@ -74,7 +78,7 @@ def check_action(context, sender, wallet, action):
     """Rules 5.01 to 5.03. Returns the record of the function, or None for an action of the
     protocol."""
     name = action["action"]
-    if name in ACTIONS:
+    if is_action(context, name):
         require(has_permission(context, sender, action), "5.02", name)
         return None
     current = context.before.get("functions", name) if "@" not in name else None

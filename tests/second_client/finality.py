@@ -2,6 +2,7 @@
 keys."""
 import collections
 
+from authority import read_wallet
 from encoding import canonical, from_base64url, require, sha256_hex
 from tokens import key_of_modulus
 
@@ -22,7 +23,7 @@ def find_wallet_by_key(state, kid):
     key = state.get("keys", kid)
     if key is None or "jwk" in key:
         return None, None
-    wallet = state.get("wallets", key["wallet"])
+    wallet = read_wallet(state, key["wallet"])
     return (None, None) if "revoked" in wallet else (key["wallet"], wallet)
 
 
@@ -32,7 +33,7 @@ def find_voting_key(state, kid):
     record = state.get("keys", kid)
     if record is None:
         return None
-    wallet = state.get("wallets", record["wallet"])
+    wallet = read_wallet(state, record["wallet"])
     if "revoked" in wallet:
         return None
     jwk = record.get("jwk", wallet["jwk"])
@@ -46,7 +47,7 @@ def has_witness_role(state, kid):
 
 
 def has_role(state, wallet_id, role):
-    wallet = state.get("wallets", wallet_id)
+    wallet = read_wallet(state, wallet_id)
     return wallet is not None and "revoked" not in wallet and role in wallet["roles"]
 
 

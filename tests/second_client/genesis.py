@@ -6,6 +6,7 @@ from params import HIGHEST_VERSION, within_bounds
 from state import State
 from tokens import is_label, is_thumbprint, read_key
 
+MEMBERS = {"founder", "name", "params", "protocol_version", "witnesses"}
 WITNESSES_MAX = 64
 
 
@@ -31,7 +32,7 @@ def validate_genesis(block):
     payload = block.token.payload
     network = payload.get("network")
     require(block.height == 0 and isinstance(network, dict)
-            and set(network) == {"founder", "name", "params", "protocol_version", "witnesses"}
+            and set(network) - {"closed"} == MEMBERS
             and isinstance(network["founder"], dict)
             and set(network["founder"]) == {"jwk", "name"}, "3.03")
     key = read_founder(network)
@@ -41,6 +42,8 @@ def validate_genesis(block):
     require(key.bits <= network["params"]["key_bits_max"], "2.07", "/network/founder/jwk/n")
     require(block.token.kid == key.kid, "3.03")
     require(are_first_witnesses(network["witnesses"], key.kid), "3.03", "/network/witnesses")
+    require("closed" not in network
+            or network["closed"] is True and network["protocol_version"] >= 2, "3.03")
     state = genesis_state(network, key)
     state_root, ledger_root = state.roots()
     expected = {"prev_hash": ZEROS, "work": write_work(payload["difficulty"]),

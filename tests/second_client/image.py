@@ -6,14 +6,15 @@ IMAGE_MAX, CELLS_MAX, CONSTANTS_MAX = 48 * 1024, 65_536, 4_096
 
 
 class Image:
-    def __init__(self, entry, code, self_modifying, cells, constants):
+    def __init__(self, entry, code, self_modifying, cells, constants, ports=1):
+        self.ports = ports
         self.entry, self.self_modifying = entry, self_modifying
         self.code = code
         self.cells, self.constants = cells, constants
         self.read_only = 0 if self_modifying else code
 
     def encode(self):
-        head = [1, self.entry, self.code, int(self.self_modifying), len(self.cells)]
+        head = [self.ports, self.entry, self.code, int(self.self_modifying), len(self.cells)]
         return (MAGIC + b"".join(map(varint, head + self.cells))
                 + canonical(self.constants).encode())
 
@@ -49,7 +50,7 @@ def decode_image(octets):
     """Rule 5.12."""
     require(len(octets) <= IMAGE_MAX and octets.startswith(MAGIC), "5.12")
     (ports, entry, code, flag, count), at = read_varints(octets, len(MAGIC), 5)
-    require(ports == 1 and flag in (0, 1) and 0 <= count <= CELLS_MAX, "5.12")
+    require(ports in (1, 2) and flag in (0, 1) and 0 <= count <= CELLS_MAX, "5.12")
     require(0 <= entry < count and 0 <= code <= count, "5.12")
     cells, at = read_varints(octets, at, count)
     try:
@@ -57,7 +58,7 @@ def decode_image(octets):
     except RuleBroken:
         raise RuleBroken("5.12") from None
     require(isinstance(constants, list) and len(constants) <= CONSTANTS_MAX, "5.12")
-    image = Image(entry, code, bool(flag), cells, constants)
+    image = Image(entry, code, bool(flag), cells, constants, ports)
     require(image.encode() == octets, "5.12")
     return image
 

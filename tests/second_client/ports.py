@@ -1,6 +1,7 @@
 """SPEC section 7, Handles and Ports."""
 import hashlib
 
+from authority import NO_ACCESS, READ, WRITE
 from disclosures import has_digest_twice
 from encoding import NUMBER_MAX, canonical
 from machine import OUT_OF_GAS, REFUSED, TOP, TRAPPED, Gas, Halt, run, signed
@@ -51,9 +52,10 @@ def is_key(text):
 class Call:
     """A call of a function. It writes its changes to `records`, which is a State."""
 
-    def __init__(self, context, records, collections, constants, action, memory, code, gas):
-        self.context, self.records, self.collections = context, records, collections
-        self.memory, self.code, self.gas = memory, code, gas
+    def __init__(self, context, records, access, image, action, memory, gas):
+        self.context, self.records, self.access = context, records, access
+        self.memory, self.code, self.gas = memory, image.read_only, gas
+        constants = image.constants
         self.handles = [None, *constants, action, context["caller"]]
         self.action = len(constants) + 1
         self.handles_end = len(constants) + HANDLES_MAX
@@ -61,6 +63,9 @@ class Call:
         self.r = self.x = self.y = self.address = 0
         self.stack, self.events = [], []
         self.ports = self.table()
+        if image.ports == 2:
+            self.handles.append(context["organisation"])
+            self.ports[-53] = (lambda: self.action + 2, None)
 
     # handles
 
@@ -227,9 +232,9 @@ class Call:
 
     # records
 
-    def record_key(self, key):
+    def record_key(self, key, needed=READ):
         collection, key = self.value(self.x, STRING), self.value(key, STRING)
-        trap_unless(collection in self.collections and is_key(key))
+        trap_unless(self.access.get(collection, NO_ACCESS) >= needed and is_key(key))
         return collection, key
 
     def get(self, v):
@@ -247,14 +252,14 @@ class Call:
 
     def delete(self, v):
         self.charge(4000)
-        record_key = self.record_key(v)
+        record_key = self.record_key(v, WRITE)
         was = self.records.has(*record_key)
         self.records.delete(*record_key)
         return int(was)
 
     def put(self, v):
         self.charge(4000, 64, self.total_size(written, v))
-        record_key, value = self.record_key(self.y), self.value(v)
+        record_key, value = self.record_key(self.y, WRITE), self.value(v)
         trap_unless(depth(value) <= DEPTH_MAX
                     and len(canonical(value).encode()) <= self.context["record_bytes_max"]
                     and not has_digest_twice(value))
@@ -309,16 +314,15 @@ class CallResult:
         self.status, self.gas, self.pc, self.message, self.events = status, gas, pc, message, events
 
 
-def call(function, image, action, caller, records, gas):
-    """Calls a function with this gas limit."""
+def call(function, image, action, caller, records, gas, access):
+    """Calls a function with this gas limit, and this access to each of its collections."""
     meter = Gas(gas)
     loading = 20 + -(-(function["cells"] + len(image.constants)) // 8)
     if gas < loading:
         return CallResult(OUT_OF_GAS, gas, image.entry, None, [])
     meter.charge(loading)
     memory = image.cells + [0] * (function["cells"] - len(image.cells))
-    state = Call(caller, records, set(function["collections"]), image.constants, action, memory,
-                 image.read_only, meter)
+    state = Call(caller, records, access, image, action, memory, meter)
     status, pc, message = run(memory, image.read_only, image.entry, meter, state.ports)
     charged = gas if status == OUT_OF_GAS else gas - meter.left
     return CallResult(status, charged, pc, message, state.events if status == 0 else [])

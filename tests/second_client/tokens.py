@@ -8,7 +8,7 @@ from encoding import (base64url, canonical, from_base64url, is_hex, is_integer, 
 
 TOKEN_MAX, BLOCK_TOKEN_MAX = 65_536, 16_384
 TYPS = ("block+jwt", "transaction+jwt", "wallet+jwt", "function+jwt", "proof+jwt", "vote+jwt",
-        "link+jwt", "login+jwt", "at+jwt", "reader+jwt")
+        "link+jwt", "login+jwt", "at+jwt", "reader+jwt", "contract+jwt")
 KID = r"(?P<kid>[A-Za-z0-9_-]{43})"
 HEADERS = [re.compile(r"\{" + ",".join(order) + r"\}\Z") for order in itertools.permutations(
     ['"alg":"RS256"', f'"kid":"{KID}"', r'"typ":"(?P<typ>[^"\\]*)"'])]

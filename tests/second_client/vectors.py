@@ -2,9 +2,11 @@
 import json
 import sys
 
+from authority import find_access
 from base_file import write_base
 from blocks import Lines, open_block_token, read_block
 from chain import Chain
+from contracts import check_contract
 from disclosures import split_sd_jwt
 from encoding import (RuleBroken, canonical, from_base64url, list_root, parse_json, peaks_root,
                       require, sha256_hex)
@@ -23,6 +25,7 @@ from tokens import (check_function, check_transaction, check_vote, open_token, o
 
 SHAPES = {"transaction+jwt": lambda token: check_transaction(token.payload),
           "vote+jwt": check_vote,
+          "contract+jwt": lambda token: check_contract(token.payload),
           "function+jwt": lambda token: check_function(token.payload, set())}
 RECORD_BYTES_MAX = 16_384  # in calls.json
 
@@ -43,7 +46,7 @@ def check_token(vector, folder):
     else:
         token = open_token(text, (typ,))
     key = read_key(vector["jwk"], bits) if "jwk" in vector else None
-    if typ == "function+jwt":  # its signature comes before its members
+    if typ in ("function+jwt", "contract+jwt"):  # the signature comes before the members
         require(key is None or key.signed(token), "2.09")
     if typ in SHAPES:
         SHAPES[typ](token)
@@ -80,7 +83,7 @@ def check_schema_vector(vector, folder):
 
 def check_image(vector, folder):
     image = image_of_text(vector["image"])
-    return {"ports": 1, "entry": image.entry, "code": image.code, "cells": image.cells,
+    return {"ports": image.ports, "entry": image.entry, "code": image.code, "cells": image.cells,
             "self_modifying": image.self_modifying, "constants": image.constants}
 
 
@@ -93,9 +96,10 @@ def check_call(vector, folder):
     arguments = {name: value for name, value in vector["action"].items() if name != "action"}
     require(mismatch(function["params"], arguments) is None, "5.03")
     context = {"caller": vector["caller"], "roles": roles, "height": vector["height"],
-               "time": vector["time"], "record_bytes_max": RECORD_BYTES_MAX}
+               "time": vector["time"], "record_bytes_max": RECORD_BYTES_MAX,
+               "organisation": vector.get("organisation", "")}
     result = call(function, image_of_text(function["image"]), vector["action"], context, records,
-                   min(function["gas_max"], vector["gas"]))
+                   min(function["gas_max"], vector["gas"]), find_access(records, function))
     if result.status:
         records.restore(before)
     found = {"status": result.status, "gas": result.gas, "pc": result.pc,
