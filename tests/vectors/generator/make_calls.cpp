@@ -64,22 +64,24 @@ CallResult add_call(VectorFiles& out, const std::string& name, const Json& paylo
     const auto action = Json::object({{"action", "f"}, {"id", "S1"}});
     const base::WalletId caller{key("alice").id().hash};
     const auto before = records ? contract::sample_records() : contract::Records{};
-    const auto outcome = contract::call(
-        *function, {&action, caller, kRoles, {kHeight}, {kStart}, std::min(gas, function->gas_max)},
-        before);
+    contract::Call call{&action,   caller,   kRoles,
+                        {kHeight}, {kStart}, std::min(gas, function->gas_max)};
+    if (function->image.ports >= 2) call.organisation = "alpha";
+    const auto outcome = contract::call(*function, call, before);
     if (describe_result(outcome) != expected)
         out.report_error(name + ": expected " + expected + ", but the result is " +
                          describe_result(outcome) + ' ' + outcome.trap);
-    out.add("calls.json", name, kValid,
-            Json::object({{"action", action},
-                          {"caller", base::text(caller)},
-                          {"function", payload},
-                          {"gas", gas},
-                          {"height", kHeight},
-                          {"outcome", outcome_json(outcome, before)},
-                          {"records", records_json(before.texts)},
-                          {"roles", Json(Json::Array(kRoles.begin(), kRoles.end()))},
-                          {"time", kStart}}));
+    auto vector = Json::object({{"action", action},
+                                {"caller", base::text(caller)},
+                                {"function", payload},
+                                {"gas", gas},
+                                {"height", kHeight},
+                                {"outcome", outcome_json(outcome, before)},
+                                {"records", records_json(before.texts)},
+                                {"roles", Json(Json::Array(kRoles.begin(), kRoles.end()))},
+                                {"time", kStart}});
+    if (!call.organisation.empty()) vector.set("organisation", std::string{call.organisation});
+    out.add("calls.json", name, kValid, std::move(vector));
     return outcome;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Calls that test each port of list 1: its results and its traps.
+// Calls that test each port: its results and its traps.
 #include <algorithm>
 #include <set>
 #include <stdexcept>
@@ -69,6 +69,25 @@ void require_all_ports(const PortCases& cases, VectorFiles& out) {
             out.report_error("no call uses port " + std::string{row.name});
 }
 
+/// List 2 gives the organisation the handle n + 3, which moves those of all results.
+void add_lists(VectorFiles& out) {
+    const auto add = [&](const std::string& name, std::int64_t list, const Moves& moves,
+                         const char* expected) {
+        auto image = make_function(moves).image;
+        image.ports = list;
+        add_call(out, "list " + std::to_string(list) + ": " + name, payload_of(image), expected,
+                 1'000'000, false);
+    };
+    const auto first_result = Moves{{7, MKINT}} + kEmitNumber;
+    const Moves endless{{7, MKINT}, {0, JMP}};
+    add("the handle of the first result", 1, first_result, "4");
+    add("the handle of the first result", 2, first_result, "5");
+    add("handle n + 3", 2, {{"t", X}, {4, EMIT}}, "\"alpha\"");
+    add("makes numbers endlessly", 2, endless, "trap");
+    add("reads ORGANISATION", 1, {{ORGANISATION, X}}, "trap");
+    add("writes ORGANISATION", 2, {{1, ORGANISATION}}, "trap");
+}
+
 }  // namespace
 
 void add_ports(VectorFiles& out) {
@@ -93,6 +112,7 @@ void add_ports(VectorFiles& out) {
         add_call(out, name, payload_of(function.image), expected, 1'000'000, reads);
     }
     require_all_ports(all, out);
+    add_lists(out);
 }
 
 }  // namespace vectors

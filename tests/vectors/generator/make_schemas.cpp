@@ -234,6 +234,7 @@ void add_valid_images(VectorFiles& out) {
     all.constants = {"text", 5, true, Json{}, json(R"({"a":[1],"b":"\u00eb"})")};
     auto& many = cases.emplace_back("4,096 constants", small()).image;
     many.constants.assign(4'096, Json{1});
+    cases.emplace_back("list 2 of ports", small()).image.ports = 2;
     for (const auto& [name, image] : cases) {
         const auto text = oisc::encode(image);
         const auto read = oisc::decode(text);
@@ -266,7 +267,7 @@ void add_images(VectorFiles& out) {
              {"another version", "OISC\x02" + whole.substr(5)},
              {"magic only", "OISC\x01"},
              {"ports 0", bytes({0, 0, 0, 0, 2, 0}) + "[]"},
-             {"ports 2", bytes({4, 0, 0, 0, 2, 0}) + "[]"},
+             {"ports 3", bytes({6, 0, 0, 0, 2, 0}) + "[]"},
              {"entry below 0", bytes({2, 1, 0, 0, 2, 0}) + "[]"},
              {"entry after the cells", bytes({2, 2, 0, 0, 2, 0}) + "[]"},
              {"no cells", bytes({2, 0, 0, 0, 0}) + "[]"},

@@ -18,7 +18,7 @@ const Network& shared_network() {
     return net;
 }
 
-/// Registers the wallet or the function of the token.
+/// Registers the wallet, the function or the contract of the token.
 base::RuleResult<void> validate_registration(const char* action, const TokenVector& vector) {
     auto params = shared_network().tip()->params();
     params.key_bits_max = vector.key_bits_max;
@@ -39,6 +39,10 @@ std::string validate(const TokenVector& vector) {
     }
     if (typ == "wallet+jwt") return rule_of(validate_registration("register_wallet", vector));
     if (typ == "function+jwt") return rule_of(validate_registration("register_function", vector));
+    if (typ == "contract+jwt") {
+        const auto rule = rule_of(validate_registration("contract.register", vector));
+        return rule == "5.25" ? "" : rule;  // a valid token lacks only its uploads
+    }
     if (typ == "vote+jwt") {
         const auto vote = ledger::parse_vote(vector.token);
         if (!vote) return rule_of(vote);
@@ -150,6 +154,7 @@ void add_headers(VectorFiles& out) {
              {"another typ: vote", of(alg, kid, R"("typ":"vote+jwt")"), "2.04"},
              {"another typ: wallet", of(alg, kid, R"("typ":"wallet+jwt")"), "2.04"},
              {"another typ: login, reserved", of(alg, kid, R"("typ":"login+jwt")"), "2.04"},
+             {"another typ: contract", of(alg, kid, R"("typ":"contract+jwt")"), "2.04"},
              {"another typ: reader", of(alg, kid, R"("typ":"reader+jwt")"), "2.04"},
              {"another typ: at, reserved", of(alg, kid, R"("typ":"at+jwt")"), "2.04"}})
         add_token(out, name, rule, {kTx, sign_with_header(header, tx_text())});

@@ -27,7 +27,7 @@ constexpr RulesWithoutVector kRulesWithoutVector[]{
     {"1.01", "invalid hex in a token breaks the rule of its member (2.06, 3.02)"},
     {"1.09 1.10 1.11 1.12", "torrents, links and messages are neither tokens nor blocks"},
     {"2.11 2.12", "the encryption of key files uses random numbers"},
-    {"2.15 4.08 4.09 4.10 4.11 4.12 4.13 6.05", "policy of a node"},
+    {"2.15 4.08 4.09 4.10 4.11 4.12 4.13 4.14 6.05", "policy of a node"},
 };
 
 void check_rules(VectorFiles& out) {
@@ -81,15 +81,38 @@ int run(const std::vector<std::string>& arguments) {
         return 2;
     }
     VectorFiles out;
-    for (auto* add : {add_encodings,       add_trees,           add_tokens,
-                      add_block_tokens,    add_link_tokens,     add_registrations,
-                      add_schemas,         add_images,          add_calls,
-                      add_chains,          add_miners,          add_witnesses,
-                      add_changes,         add_full_roles,      add_refused_blocks,
-                      add_refused_entries, add_refused_actions, add_refused_votes,
-                      add_forks,           add_proofs,          add_disclosures,
-                      add_login_tokens,    add_follow_ups,      add_stateless_headers,
-                      add_second_limits,   add_plans,           add_approvals_by_version})
+    for (auto* add : {add_encodings,
+                      add_trees,
+                      add_tokens,
+                      add_block_tokens,
+                      add_link_tokens,
+                      add_registrations,
+                      add_schemas,
+                      add_images,
+                      add_calls,
+                      add_chains,
+                      add_miners,
+                      add_witnesses,
+                      add_changes,
+                      add_full_roles,
+                      add_refused_blocks,
+                      add_refused_entries,
+                      add_refused_actions,
+                      add_refused_votes,
+                      add_forks,
+                      add_proofs,
+                      add_disclosures,
+                      add_login_tokens,
+                      add_follow_ups,
+                      add_stateless_headers,
+                      add_second_limits,
+                      add_plans,
+                      add_approvals_by_version,
+                      add_contracts,
+                      add_collection_access,
+                      add_organisations,
+                      add_staff_actions,
+                      add_version_differences})
         add(out);
     check_rules(out);
     for (const auto& error : out.errors()) std::cerr << error << '\n';

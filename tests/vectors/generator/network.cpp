@@ -58,9 +58,10 @@ chain::GenesisOptions genesis_options(const ledger::Params& params, std::int64_t
 }  // namespace
 
 Network::Network(const ledger::Params& params, std::int64_t start,
-                 const std::vector<base::KeyId>& witnesses, std::int64_t version) {
-    tip_ = testnet::make_genesis(genesis_options(params, start, witnesses, version),
-                                 signer("founder"), cache());
+                 const std::vector<base::KeyId>& witnesses, std::int64_t version, bool is_closed) {
+    auto options = genesis_options(params, start, witnesses, version);
+    options.is_closed = is_closed;
+    tip_ = testnet::make_genesis(options, signer("founder"), cache());
     text_ = chain::block_text(tip_->content);
 }
 

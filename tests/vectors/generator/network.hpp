@@ -25,7 +25,8 @@ class Network {
   public:
     /// Creates block 0 with difficulty 256.  `witnesses` are the keys of the other first witnesses.
     explicit Network(const ledger::Params& params = {}, std::int64_t start = kStart,
-                     const std::vector<base::KeyId>& witnesses = {}, std::int64_t version = 1);
+                     const std::vector<base::KeyId>& witnesses = {}, std::int64_t version = 1,
+                     bool is_closed = false);
 
     [[nodiscard]] const chain::ValidBlockPtr& tip() const { return tip_; }
     [[nodiscard]] const chain::ValidBlock& at(std::int64_t height) const {
