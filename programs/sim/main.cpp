@@ -238,7 +238,7 @@ int run_scenarios(Options& options) {
         if (const auto count = options.numbers["--witnesses"];
             count > 0 && changed.name == "lone_writes")
             changed = sim::scenario_of_witnesses(static_cast<std::size_t>(count));
-        if (!changed.needs_version_1)
+        if (!changed.keeps_version)
             changed.genesis =
                 sim::with_version(changed.genesis, options.numbers["--protocol-version"]);
         auto& params = changed.genesis.params;

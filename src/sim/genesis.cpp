@@ -65,6 +65,7 @@ Genesis create_network(const Participants& participants, std::int64_t now,
     chain::GenesisOptions first{"simulated", "node 0",           founder.key(),
                                 params,      options.difficulty, {now - 2}};
     first.version = options.version;
+    first.is_closed = options.is_closed;
     // Witnesses enter the list one by one, which would take long for many.
     for (std::size_t i = 1; options.witnesses > kVotingInMax && i < options.witnesses; ++i)
         first.witnesses.push_back(participants.keys[i]->key().id());

@@ -22,6 +22,7 @@ struct GenesisOptions {
     std::size_t admins = 1;                 // the same for the role `admin`
     ledger::Params params = {};             // create_network replaces two of them
     std::int64_t version = 1;               // of the protocol
+    bool is_closed = false;
 };
 
 /// Returns the options with this protocol version and its default `checkpoint_interval`.

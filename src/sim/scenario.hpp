@@ -19,7 +19,7 @@ struct Scenario {
     std::vector<std::size_t> wallets;  // of each node, as an index into Participants::keys
     GenesisOptions genesis;
     void (*script)(ScenarioRun& run);
-    bool needs_version_1 = false;  // at its start
+    bool keeps_version = false;  // it needs the protocol version of `genesis` at its start
 };
 const std::vector<Scenario>& scenarios();
 

@@ -7,6 +7,7 @@
 
 #include "sim/attackers.hpp"
 #include "sim/leader_scenarios.hpp"
+#include "sim/organisation_scenarios.hpp"
 #include "sim/scenario_run.hpp"
 
 namespace sim {
@@ -268,6 +269,7 @@ const std::vector<Scenario>& scenarios() {
     static const auto all = [] {
         auto list = witness_scenarios();
         std::ranges::move(leader_scenarios(), std::back_inserter(list));
+        std::ranges::move(organisation_scenarios(), std::back_inserter(list));
         return list;
     }();
     return all;
