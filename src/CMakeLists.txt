@@ -39,7 +39,7 @@ jot_module(client             USES base jose oisc wire text contract ledger chai
 jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client)
 jot_module(backup             USES base chain chain_store store wallet log node client)
 jot_module(certificates       USES base jose text api store wallet client LINKS jot_built_in)
-jot_module(setup              USES base jose ledger chain api store miner wallet http node client)
+jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)

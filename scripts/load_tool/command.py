@@ -69,6 +69,7 @@ def make_parser():
     add_number(network, "--interval", 1, 1, 60, "intended seconds between two blocks")
     add_number(network, "--difficulty", 256, 0, 2**52, "lowest difficulty; 0 means that of `network create`")
     network.add_argument("--protocol-version", type=int, metavar="N", help="default: that of `network create`")
+    network.add_argument("--closed", action="store_true", help="create a closed network")
     network.add_argument("--set", action=SetParameter, default={}, metavar="NAME=VALUE", help="change a parameter of the "
                          "network, such as block_entries_max; can be repeated")
     return parser

@@ -16,7 +16,7 @@ from .tokens import write_tokens
 CONTRACT = pathlib.Path(__file__).with_name("notes.jot")
 LIFETIME_SECONDS = 86_400  # the limit of rule 4.03
 NOTICE_BLOCKS = 64  # new parameters apply after this many blocks
-NETWORK_OPTIONS = "nodes", "wallets", "size", "interval", "difficulty", "protocol_version", "set"
+NETWORK_OPTIONS = "nodes", "wallets", "size", "interval", "difficulty", "protocol_version", "set", "closed"
 
 
 @functools.cache
@@ -102,7 +102,7 @@ class Folder:
                        "protocol-version": options.protocol_version}
             founder.run_command("network", "create", "--name", "load", "--single-admin", *(changes if can_set else []),
                                 *(f"--{name}={value}" for name, value in choices.items() if value),
-                                *self._create_wallets(nodes, keys))
+                                *(["--closed"] if options.closed else []), *self._create_wallets(nodes, keys))
             founder.start("node", "--mine", "--read-model", "off")
             for node in nodes[1:]:
                 node.start("join", founder.ready["magnet"], "--vote", "--read-model", "off")

@@ -24,6 +24,7 @@
 #include "api/status/status.hpp"
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
+#include "chain/genesis.hpp"
 #include "ledger/limits.hpp"
 
 namespace api {
@@ -154,8 +155,18 @@ Outcome ask_tracker(const NodeRequest&) { return TrackerRequest{}; }
 
 Outcome get_metrics(const NodeRequest&) { return MetricsRequest{}; }
 
+/// Block 0 has these facts, and anyone who has the link can download it.
+Outcome get_welcome(const NodeRequest& request) {
+    const auto& genesis = *request.view.genesis;
+    return document(Json::object({{"closed", chain::is_closed(genesis)},
+                                  {"name", chain::network_name(genesis)},
+                                  {"network", genesis.id().hex()}}));
+}
+
 Outcome get_network(const NodeRequest& request) {
-    return document(network_document(request.view, request.info));
+    auto json = network_document(request.view, request.info);
+    json.set("closed", chain::is_closed(*request.view.genesis));
+    return document(json);
 }
 
 Outcome get_status(const NodeRequest& request) {
@@ -196,6 +207,16 @@ Outcome get_wallet(const NodeRequest& request) {
     return document(wallet_document(request.view, *wallet));
 }
 
+Outcome list_torrents(const NodeRequest& request) {
+    constexpr std::string_view kEnding = ".v1.torrent";
+    Json::Array torrents;
+    for (const auto& [name, text] : *request.info.torrent_files)
+        if (name.ends_with(kEnding))
+            torrents.push_back(Json::object(
+                {{"v1", name}, {"v2", name.substr(0, name.size() - kEnding.size()) + ".torrent"}}));
+    return document(Json::object({{"torrents", std::move(torrents)}}));
+}
+
 /// Names this node as the tracker, and possibly as a web seed (BEP 19), so that a BitTorrent client
 /// needs only this file.
 Outcome get_torrent(const NodeRequest& request) {
@@ -217,7 +238,9 @@ Outcome get_torrent(const NodeRequest& request) {
 Outcome get_seeded_file(const NodeRequest& request) {
     const auto& name = request.path.at("file");
     const auto stem = name.substr(0, name.find('.'));
-    if (name != stem + ".txt" || !request.info.torrent_files->contains(stem + ".torrent"))
+    const bool is_encrypted = stem.size() == 32;
+    if (name != stem + (is_encrypted ? ".bin" : ".txt") ||
+        !request.info.torrent_files->contains(stem + ".torrent"))
         return not_found("This node seeds no such file.");
     return SeededFile{name};
 }
@@ -251,31 +274,33 @@ Outcome export_blocks(const NodeRequest& request) {
 using enum Access;
 
 constexpr std::array kEndpoints{
-    Endpoint{"GET", "/", get_page, anyone, "Returns the web page."},
-    Endpoint{"GET", "/app/main.css", get_style_sheet, anyone,
+    Endpoint{"GET", "/", get_page, outsiders, "Returns the web page."},
+    Endpoint{"GET", "/app/main.css", get_style_sheet, outsiders,
              "Returns the style sheet of the web page."},
-    Endpoint{"GET", "/app/{script}", get_script, anyone, "Returns a script of the web page."},
-    Endpoint{"GET", "/docs", get_docs_index, anyone, "Lists the documents of this program."},
-    Endpoint{"GET", "/docs/style.css", get_docs_style, anyone,
+    Endpoint{"GET", "/app/{script}", get_script, outsiders, "Returns a script of the web page."},
+    Endpoint{"GET", "/docs", get_docs_index, outsiders, "Lists the documents of this program."},
+    Endpoint{"GET", "/docs/style.css", get_docs_style, outsiders,
              "Returns the style sheet of the documents."},
-    Endpoint{"GET", "/docs/{document}", get_docs_page, anyone, "Returns a document as a web page."},
-    Endpoint{"GET", "/healthz", get_health, anyone, "Says whether the loop of the node runs."},
-    Endpoint{"GET", "/readyz", get_readiness, anyone,
+    Endpoint{"GET", "/docs/{document}", get_docs_page, outsiders,
+             "Returns a document as a web page."},
+    Endpoint{"GET", "/healthz", get_health, outsiders, "Says whether the loop of the node runs."},
+    Endpoint{"GET", "/readyz", get_readiness, outsiders,
              "Says whether the node is synchronised and takes transactions."},
-    Endpoint{"GET", "/v1/openapi.json", get_openapi, anyone, "Describes this API in OpenAPI 3.1."},
-    Endpoint{"GET", "/v1/errors/{code}", get_error_page, anyone,
+    Endpoint{"GET", "/v1/openapi.json", get_openapi, outsiders,
+             "Describes this API in OpenAPI 3.1."},
+    Endpoint{"GET", "/v1/errors/{code}", get_error_page, outsiders,
              "Explains what an error means, and what to do."},
     Endpoint{"GET", "/metrics", get_metrics, monitoring,
              "Returns the metrics of this node in the text format of Prometheus."},
-    Endpoint{"GET", "/announce", ask_tracker, anyone,
+    Endpoint{"GET", "/announce", ask_tracker, outsiders,
              "Answers BitTorrent clients, as the tracker for the torrents of this node."},
     Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,
              "Returns the public keys of the registered wallets as a JWK Set."},
-    Endpoint{"GET", "/v1/login/challenge", ask_logins<LoginRequest::challenge>, anyone,
+    Endpoint{"GET", "/v1/login/challenge", ask_logins<LoginRequest::challenge>, outsiders,
              "Returns a challenge for a login."},
-    Endpoint{"POST", "/v1/login", ask_logins<LoginRequest::log_in>, anyone,
+    Endpoint{"POST", "/v1/login", ask_logins<LoginRequest::log_in>, outsiders,
              "Exchanges a signed challenge for an access token.", "application/jwt"},
-    Endpoint{"GET", "/v1/login/jwks.json", ask_logins<LoginRequest::keys>, anyone,
+    Endpoint{"GET", "/v1/login/jwks.json", ask_logins<LoginRequest::keys>, outsiders,
              "Returns the key that verifies access tokens."},
     Endpoint{"GET", "/v1/sessions", ask_logins<LoginRequest::sessions>, signed_in,
              "Lists the access tokens that the caller may revoke."},
@@ -285,7 +310,7 @@ constexpr std::array kEndpoints{
              "Opens a browser session.", "application/json"},
     Endpoint{"POST", "/v1/browser/poll", ask_logins<LoginRequest::poll_browser>, browser_command,
              "Returns and answers the signing request of the page.", "application/json"},
-    Endpoint{"POST", "/v1/browser/enter", ask_logins<LoginRequest::enter_page>, anyone,
+    Endpoint{"POST", "/v1/browser/enter", ask_logins<LoginRequest::enter_page>, outsiders,
              "Exchanges a one-time code for an access token.", "application/json"},
     Endpoint{"POST", "/v1/browser/renew", ask_logins<LoginRequest::renew_page>, browser_page,
              "Replaces the access token of the page.", "application/json"},
@@ -293,6 +318,8 @@ constexpr std::array kEndpoints{
              "Asks the command to sign a transaction or a certificate.", "application/json"},
     Endpoint{"GET", "/v1/browser/request", ask_logins<LoginRequest::read_answer>, browser_page,
              "Returns the signing request and its result."},
+    Endpoint{"GET", "/v1/welcome", get_welcome, outsiders,
+             "Returns the id and the name of the network, and whether it is closed."},
     Endpoint{"GET", "/v1/network", get_network, anyone,
              "Returns the name, the parameters and the magnet link of the network."},
     Endpoint{"GET", "/v1/status", get_status, anyone,
@@ -318,7 +345,7 @@ constexpr std::array kEndpoints{
              "Lists waiting and refused transactions, open changes and requests to join."},
     Endpoint{"GET", "/v1/join-requests", ask_worker<WorkerRequest::list_join_requests>, anyone,
              "Lists the requests to join that wait on this node."},
-    Endpoint{"POST", "/v1/join-requests", ask_worker<WorkerRequest::add_join_request>, anyone,
+    Endpoint{"POST", "/v1/join-requests", ask_worker<WorkerRequest::add_join_request>, outsiders,
              "Keeps a wallet token until an admin answers.", "application/jwt"},
     Endpoint{"POST", "/v1/join-requests/decline", ask_worker<WorkerRequest::decline_join_requests>,
              signed_in, "Removes requests to join, for an admin or the operator.",
@@ -359,9 +386,11 @@ constexpr std::array kEndpoints{
              "Returns a proof of what a transaction did."},
     Endpoint{"GET", "/v1/succession", get_succession, anyone,
              "Returns the votes that lead from a final block to the last one."},
-    Endpoint{"GET", "/v1/files/{file}", get_seeded_file, anyone,
+    Endpoint{"GET", "/v1/files/{file}", get_seeded_file, outsiders,
              "Returns the file of a torrent, or a range of its bytes."},
-    Endpoint{"GET", "/v1/torrents/{file}", get_torrent, anyone,
+    Endpoint{"GET", "/v1/torrents", list_torrents, outsiders,
+             "Lists the .torrent files of all that this node seeds to mirrors."},
+    Endpoint{"GET", "/v1/torrents/{file}", get_torrent, outsiders,
              "Returns a .torrent file that names this node as the tracker."},
     Endpoint{"POST", "/v1/tokens", submit_token, anyone, "Submits a transaction.",
              "application/jwt"},

@@ -20,7 +20,8 @@ namespace api {
 
 /// Who may use an endpoint.  `refuse_access` in respond.cpp checks this for all endpoints.
 enum class Access : std::uint8_t {
-    anyone,
+    outsiders,        // anyone, in a closed network too
+    anyone,           // in a closed network, this is `signed_in`
     reader,           // with the API key, or with an access token that has the scope `private`
     signed_in,        // api.key or any access token
     browser_command,  // an access token with the scope `browser`

@@ -45,7 +45,8 @@ Json::Array list_credentials(Access access) {
         return Json::object({{"access_token", std::move(scopes)}});
     };
     switch (access) {
-        case Access::anyone: return {};
+        case Access::outsiders: return {};
+        case Access::anyone: return {Json::object(), key, token({})};  // none in an open network
         case Access::reader: return {key, token({"private"})};
         case Access::signed_in: return {key, token({})};
         case Access::browser_command: return {token({"browser"})};
@@ -141,7 +142,8 @@ Json describe_api() {
     const auto info = Json::object(
         {{"description",
           "The schemas list all members that this node sends. Later versions can add members and "
-          "codes of errors, so a client must accept those that it does not know."},
+          "codes of errors, so a client must accept those that it does not know. Where credentials "
+          "are optional, a closed network requires them."},
          {"license", Json::object({{"identifier", "Apache-2.0"}, {"name", "Apache License 2.0"}})},
          {"title", "The HTTP API of a jotchain node"},
          {"version", "1"}});

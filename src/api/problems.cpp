@@ -50,9 +50,9 @@ ProblemType problem_type_of(const base::Rule& rule) {
 }
 
 std::vector<ProblemType> list_problem_types() {
-    std::vector types{kNotFinal,         kVotesMissing,        kWitnessesReplaced,
-                      kTransactionFails, kPrivateValuesBehind, kBeforeSnapshot,
-                      kNotIndexed,       kIndexBehind,         kStateNotKept};
+    std::vector types{
+        kNotFinal,       kVotesMissing, kWitnessesReplaced, kTransactionFails, kPrivateValuesBehind,
+        kBeforeSnapshot, kNotIndexed,   kIndexBehind,       kStateNotKept,     kMembersOnly};
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

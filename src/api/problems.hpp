@@ -19,6 +19,7 @@ struct ProblemType {
 
 // These errors have their own code, because a client reacts to them differently than to others with
 // the same status.  For all others, `problem` in request.hpp takes the code from the status.
+inline constexpr ProblemType kMembersOnly{"members_only", 401, "The network is closed"};
 inline constexpr ProblemType kNotFinal{"not_final", 409, "Not final yet"};
 inline constexpr ProblemType kVotesMissing{"votes_missing", 409, "Votes are missing"};
 inline constexpr ProblemType kWitnessesReplaced{"witnesses_replaced", 409,

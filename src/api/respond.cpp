@@ -12,6 +12,7 @@
 #include "api/problems.hpp"
 #include "api/records/documents.hpp"
 #include "base/assert.hpp"
+#include "chain/genesis.hpp"
 
 namespace api {
 
@@ -74,6 +75,7 @@ std::variant<Match, Response> find_endpoint(const Request& request) {
 
 std::optional<Response> refuse_access(Access access, const Request& request) {
     switch (access) {
+        case Access::outsiders:
         case Access::anyone: return std::nullopt;
         case Access::reader:
             if (request.caller.has_api_key) return std::nullopt;
@@ -99,7 +101,22 @@ std::optional<Response> refuse_access(Access access, const Request& request) {
 
 }  // namespace
 
+std::optional<Response> refuse_outsider(const Request& request, const engine::View& view) {
+    if (request.caller.has_api_key || request.caller.wallet || !chain::is_closed(*view.genesis))
+        return std::nullopt;
+    // The other kinds of access refuse such a caller with a sentence of their own.
+    const auto found = find_endpoint(request);
+    const auto* match = std::get_if<Match>(&found);
+    if (match != nullptr && match->endpoint->access != Access::anyone) return std::nullopt;
+    if (match == nullptr) return std::get<Response>(found);
+    auto response = problem(kMembersOnly, "This network is closed, so the request needs the login "
+                                          "of a member. See `jotchain login --help`.");
+    response.headers = unauthorized({}).headers;
+    return response;
+}
+
 Outcome respond(const Request& request, const engine::View& view, const NodeInfo& info) {
+    if (auto refusal = refuse_outsider(request, view)) return std::move(*refusal);
     auto found = find_endpoint(request);
     if (auto* error = std::get_if<Response>(&found)) return std::move(*error);
     const auto& [endpoint, path] = std::get<Match>(found);
@@ -115,8 +132,10 @@ Outcome respond(const Request& request, const engine::View& view, const NodeInfo
 bool depends_only_on_state(const Request& request) {
     const auto found = find_endpoint(request);
     const auto* match = std::get_if<Match>(&found);
-    // A shared response is sent without a check of access.
-    return match != nullptr && match->endpoint->access == Access::anyone &&
+    // A shared response is sent without any check of access but `refuse_outsider`.
+    return match != nullptr &&
+           (match->endpoint->access == Access::anyone ||
+            match->endpoint->access == Access::outsiders) &&
            std::holds_alternative<ChainHandler>(match->endpoint->handler);
 }
 

@@ -9,6 +9,10 @@ namespace api {
 /// the table of endpoints does not allow the request.
 Outcome respond(const Request& request, const engine::View& view, const NodeInfo& info);
 
+/// Returns 401 if the network is closed, the caller has not signed in, and the endpoint is not for
+/// outsiders.  `respond` checks this too.  Call it before anything that answers without `respond`.
+std::optional<Response> refuse_outsider(const Request& request, const engine::View& view);
+
 /// Whether the response depends only on the request and the tip.  Clients that send the same
 /// request can then share one response until the tip changes.
 bool depends_only_on_state(const Request& request);

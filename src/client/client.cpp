@@ -86,7 +86,7 @@ http::HttpReply get_with_retries(const std::string& url, std::string_view bearer
     using std::chrono::steady_clock;
     const auto deadline = steady_clock::now() + std::chrono::minutes{2};
     for (int attempt = 1;; ++attempt) {
-        auto reply = http::http_request("GET", url, {{}, {}, bearer});
+        auto reply = send_request("GET", url, {{}, {}, bearer});
         const std::chrono::seconds delay{std::max(reply.retry_after_seconds, 1)};
         if ((reply.status != 503 && reply.status != 429) || reply.retry_after_seconds < 0 ||
             steady_clock::now() + delay > deadline)
@@ -98,7 +98,7 @@ http::HttpReply get_with_retries(const std::string& url, std::string_view bearer
     }
 }
 
-std::string node_url(const CommonOptions& common) {
+static std::string find_node_url(const CommonOptions& common) {
     if (!common.node_url.empty()) return common.node_url;
     if (const char* set = std::getenv("JOTCHAIN_NODE"); set != nullptr && *set != '\0') return set;
     if (!std::filesystem::exists(common.home))
@@ -110,6 +110,12 @@ std::string node_url(const CommonOptions& common) {
     if (!std::getline(in, url))
         throw UsageError{"No node has been started in " + common.home +
                          ". Start one with `jotchain node`, or pass its address with --node."};
+    return url;
+}
+
+std::string node_url(const CommonOptions& common) {
+    auto url = find_node_url(common);
+    remember_node(url, common);
     return url;
 }
 
@@ -126,7 +132,7 @@ std::optional<Json> find(const std::string& url, const std::string& path) {
 Json post(const std::string& url, const std::string& path, std::string_view body) {
     const bool is_token = path == "/v1/join-requests";
     const char* type = is_token ? "application/jwt" : "application/json";
-    return read_reply(http::http_request("POST", full_url(url, path), {type, body}));
+    return read_reply(send_request("POST", full_url(url, path), {type, body}));
 }
 
 void throw_unconfirmed(const std::string& id, const std::string& why) {
@@ -146,7 +152,7 @@ http::HttpReply post_transaction(const std::string& url, std::string_view token)
     http::HttpReply reply;
     std::string why;
     try {
-        reply = http::http_request("POST", full_url(url, "/v1/tokens"), {"application/jwt", token});
+        reply = send_request("POST", full_url(url, "/v1/tokens"), {"application/jwt", token});
         why = "The submission got HTTP status " + std::to_string(reply.status) + '.';
     } catch (const http::ConnectionError& error) {
         why = error.what();

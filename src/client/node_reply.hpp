@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "base/json.hpp"
+#include "client/common_options.hpp"
 #include "http/http_client.hpp"
 
 namespace client {
@@ -26,6 +27,12 @@ base::Json read_acceptance(const http::HttpReply& reply);
 base::Json acceptance_of(const base::Json& transaction);
 /// Throws a RefusedError that names the transaction, and says that it may have applied.
 [[noreturn]] void throw_unconfirmed(const std::string& id, const std::string& why);
+
+/// Sends a request.  If it has no credential, and a closed network wants one, signs in with the
+/// options that were last passed to `node_url` for this node.  member_requests.cpp defines it.
+http::HttpReply send_request(std::string_view method, const std::string& url, http::HttpBody body);
+/// Tells `send_request` how to sign in to the node at this address.
+void remember_node(const std::string& url, const CommonOptions& common);
 
 /// Sends a GET request.  While the node answers 503 or 429 with Retry-After, for example because
 /// its read model is behind, sends the request again, for at most two minutes.

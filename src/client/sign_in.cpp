@@ -133,7 +133,7 @@ Credential sign_in(const CommonOptions& common, const std::string& scope,
                    jose::Signer* open_wallet) {
     const auto origin = login_origin(common);
     if (auto key = node::find_api_key(common.home, origin)) return {origin, std::move(*key)};
-    (void)get(origin, "/v1/network");  // if there is no node, do not ask for the passphrase
+    (void)get(origin, "/v1/login/challenge");  // without a node, do not ask for the passphrase
     if (auto saved = SavedLogin{common, origin}.find(scope); saved && is_still_accepted(*saved))
         return std::move(*saved);
     const auto opened = open_wallet == nullptr ? client::open_wallet(common) : nullptr;

@@ -27,6 +27,7 @@ class Credential {
     /// These are like the functions of client.hpp, but can also throw SignedOutError.
     [[nodiscard]] base::Json get(const std::string& path) const;
     base::Json post(const std::string& path, const base::Json& body) const;
+    [[nodiscard]] const std::string& bearer() const { return bearer_; }
 
   private:
     std::string origin_;

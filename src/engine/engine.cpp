@@ -68,6 +68,7 @@ Effects Engine::step(Event event, base::Time now, std::optional<std::int64_t> up
     block_gossip_.continue_early_heads();
     if (chain_.tip()->id() != old_tip) connections_.update_wallets();
     downloads_.send_requests();
+    entry_gossip_.send_held_lists();
     outbox_.work().signatures += cache_.verifier.count() - signatures;
     outbox_.work().failed_gas = transactions_.take_failed_gas();
     voting_.request_votes(mining_.judge_leader().vetoes_follow_ups());

@@ -78,7 +78,9 @@ class Engine {
     /// BlockForwarded before any other message of a peer.
     [[nodiscard]] bool has_forwarded_block() const { return block_gossip_.has_forwarded_block(); }
     /// Returns true if new transactions wait for `take_gossip`.
-    [[nodiscard]] bool has_gossip() const { return transactions_.has_batch(); }
+    [[nodiscard]] bool has_gossip() const {
+        return transactions_.has_batch() && !connections_.holds_transactions();
+    }
     /// Returns the messages that tell the peers of new transactions.
     Effects take_gossip();
 

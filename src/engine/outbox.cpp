@@ -14,7 +14,20 @@ void Outbox::begin_step(base::Time now) {
     work_ = {};
 }
 
+void Outbox::drop_messages_to_strangers() {
+    Effects kept;
+    for (std::size_t i = 0; i < effects_.size(); ++i) {
+        const auto* message = std::get_if<SendMessage>(&effects_[i]);
+        if (message == nullptr || is_member_(message->peer) ||
+            std::ranges::binary_search(public_effects_, i))
+            kept.push_back(std::move(effects_[i]));
+    }
+    effects_ = std::move(kept);
+}
+
 Effects Outbox::take() {
+    if (is_member_) drop_messages_to_strangers();
+    public_effects_.clear();
     std::ranges::move(replies_, std::back_inserter(effects_));
     replies_.clear();
     return std::exchange(effects_, {});
@@ -26,6 +39,11 @@ void Outbox::reply(Ticket ticket, Answer answer) {
 
 void Outbox::send(wire::PeerId peer, const wire::Message& message) {
     add(SendMessage{peer, wire::encode(message)});
+}
+
+void Outbox::send_to_stranger(wire::PeerId peer, const wire::Message& message) {
+    public_effects_.push_back(effects_.size());
+    send(peer, message);
 }
 
 void Outbox::send_each(const std::vector<wire::PeerId>& peers, const wire::Message& message) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -24,6 +25,10 @@ class Outbox {
     void log(std::string text) { add(LogLine{std::move(text)}); }
     void send(wire::PeerId peer, const wire::Message& message);
     void send_each(const std::vector<wire::PeerId>& peers, const wire::Message& message);
+    /// Like `send`, for a message that anyone may read in a closed network too.
+    void send_to_stranger(wire::PeerId peer, const wire::Message& message);
+    /// From now on, `take` drops all other messages to peers that are not members by then.
+    void close(std::function<bool(wire::PeerId)> is_member) { is_member_ = std::move(is_member); }
     /// Like send_each, for a message that slow peers need not get.
     void push_each(const std::vector<wire::PeerId>& peers, const wire::Message& message);
 
@@ -35,6 +40,10 @@ class Outbox {
     [[nodiscard]] const std::optional<LastRefusal>& last_refusal() const { return last_refusal_; }
 
   private:
+    void drop_messages_to_strangers();
+
+    std::function<bool(wire::PeerId)> is_member_;  // empty in an open network
+    std::vector<std::size_t> public_effects_;      // positions in `effects_`, ascending
     base::Time now_;
     Effects effects_;
     Effects replies_;

@@ -394,6 +394,10 @@ void Loop::handle(const miner::Solution& solution) {
 }
 
 void Loop::handle(wire::SwarmEvent event) {
+    if (const auto* message = std::get_if<wire::MessageReceived>(&event))
+        if (auto token = network_.take_join_request(*message))
+            return node_.api.add_join_request(std::move(*token),
+                                              network_.address_of(message->peer));
     if (history_ && history_->observe(event)) return;
     if (auto fetched = segment_repair_.observe(event))
         return storage_.saver().replace(std::move(*fetched));
@@ -422,6 +426,11 @@ void Loop::apply(engine::Reply reply) {
 void Loop::apply(engine::SendMessage message) {
     if (message.is_push) return network_.torrents().push(message.peer, std::move(message.bytes));
     network_.torrents().send(message.peer, std::move(message.bytes));
+}
+
+void Loop::apply(const engine::SetPeerWallet& what) {
+    network_.set_wallet(what);
+    if (history_) history_->set_member(what.peer, what.wallet.has_value());
 }
 
 void Loop::apply(const engine::ShareFile& file) {

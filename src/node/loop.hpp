@@ -69,7 +69,7 @@ class Loop final : engine::Host {
     void apply(engine::Reply reply) override;
     void apply(engine::SendMessage message) override;
     void apply(const engine::Disconnect& what) override { network_.disconnect(what); }
-    void apply(const engine::SetPeerWallet& what) override { network_.set_wallet(what); }
+    void apply(const engine::SetPeerWallet& what) override;
     void apply(const engine::DownloadFile& file) override { files_.download(file); }
     void apply(const engine::RemoveFile& file) override { files_.remove(file.id); }
     void apply(const engine::ShareFile& file) override;

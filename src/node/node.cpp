@@ -64,13 +64,22 @@ struct Node::Impl {
         const auto torrent = base::torrent_v2(kGenesisFile, text).id;
         if (link != nullptr) accept_link(*link, torrent, *first_blocks.genesis);
         if (options.only_join) return;
+        adopt_first_log(options.home);
+        const bool is_closed = chain::is_closed(*first_blocks.genesis);
+        if (is_closed && !signers.key_id()) throw WalletNeeded{};
+        if (!is_closed && !options.mirror.empty())
+            throw StartupError{"--mirror is for the encrypted files of a closed network, but this "
+                               "network is open. Leave it out."};
         while (!queue.is_stopped()) {
             delete_obsolete_store(disk);
             if (!network) open_network(torrent);
             network->join(*first_blocks.genesis, text, link);
             manager.set_status("Looking for a snapshot");
-            fetch_snapshot_if_new({options, dir, queue, log, *network, heartbeat,
-                                   first_blocks.genesis->id(), link != nullptr});
+            NewcomerContext context{
+                options,        dir, queue, log, *network, heartbeat, first_blocks.genesis->id(),
+                link != nullptr};
+            if (is_closed) prepare_admission(context);
+            fetch_snapshot_if_new(context);
             // A store that is opened now would make the next start validate all blocks.
             if (queue.is_stopped()) return;
             const auto damage = run_loop(first_blocks);
@@ -78,6 +87,21 @@ struct Node::Impl {
             queue.clear();
             if (damage) prepare_repair(*damage);
         }
+    }
+
+    void prepare_admission(NewcomerContext& context) {
+        const auto id = context.network_id;
+        signers.reset_link();
+        context.renew_link = [this, id]() -> std::optional<std::string> {
+            const auto tokens = signers.renew_link(id, network->torrents().tls_key(), false);
+            return tokens ? std::optional{tokens->token} : std::nullopt;
+        };
+        context.sign_join_request = [this, id] { return signers.sign_join_request(id); };
+        context.when_refused = [this] {
+            manager.set_ready();  // the wait can take days
+            manager.set_status("Waiting for the admission to the closed network");
+            api.leave_terminal();
+        };
     }
 
     /// Returns the damage that has ended the loop, if any.

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/id.hpp"
 #include "jose/data_keys.hpp"
 #include "log/logger.hpp"
 
@@ -16,6 +17,10 @@ struct Response;
 }  // namespace api
 namespace engine {
 struct View;
+}
+
+namespace jose {
+class Signer;
 }
 
 namespace node {
@@ -74,10 +79,14 @@ struct Options {
     /// before it closes them, and no view may be read afterwards.
     std::function<ViewObserver(const logging::Logger&)> make_view_observer;
     TableService serve_table = nullptr;  // null: the endpoints for spreadsheets answer 503
+    std::string mirror;  // a folder with encrypted files of a closed network; may be empty
+    /// Returns the wallet token with which a node asks to join a closed network.  May be null.
+    std::function<std::string(jose::Signer&, const base::NetworkId&)> sign_join_request;
     bool full = false;       // validate all blocks first, and do not start from a snapshot
     bool only_join = false;  // stop after the genesis file has been downloaded and validated
     std::string log_file;    // log to this file after the node is ready; empty: to the terminal
-    std::function<void()> when_ready = [] {};  // called on the loop thread when the API is ready
+    std::function<void()> when_ready = [] {
+    };  // called once on the loop thread: the API is ready, or the node waits for its admission
     logging::Logger::Style log = logging::Logger::Style::text;
     logging::Level level = logging::Level::info;
 };
@@ -86,6 +95,12 @@ struct Options {
 class StartupError : public std::runtime_error {
   public:
     using runtime_error::runtime_error;
+};
+
+/// The network is closed, but the node has no key.
+class WalletNeeded : public StartupError {
+  public:
+    WalletNeeded() : StartupError{"The network is closed, so its nodes need a wallet."} {}
 };
 
 }  // namespace node

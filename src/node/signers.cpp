@@ -118,6 +118,10 @@ std::optional<engine::LinkSigned> Signers::renew_link(const base::NetworkId& net
     }
 }
 
+std::string Signers::sign_join_request(const base::NetworkId& network) const {
+    return options_.sign_join_request ? options_.sign_join_request(*key_, network) : "";
+}
+
 void Signers::describe(api::NodeInfo& info) const {
     using Task = api::NodeInfo::Task;
     if (key_ != nullptr) info.wallet = base::text(key_->key().id());

@@ -50,6 +50,9 @@ class Signers {
     /// Returns new tokens if they are due.  `is_reader` says that the node keeps private values.
     std::optional<engine::LinkSigned> renew_link(const base::NetworkId& network,
                                                  const base::Hash& tls_key, bool is_reader);
+    /// Returns a wallet token, or an empty text if the options have no function for it.
+    [[nodiscard]] std::string sign_join_request(const base::NetworkId& network) const;
+
     void describe(api::NodeInfo& info) const;
 
   private:

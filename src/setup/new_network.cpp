@@ -8,6 +8,7 @@
 #include "chain/default_params.hpp"
 #include "chain/draft.hpp"
 #include "chain/genesis.hpp"
+#include "chain_store/block_records.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -50,11 +51,12 @@ std::int64_t difficulty_min(const NewNetwork& options) {
 class GenesisBuilder {
   public:
     GenesisBuilder(const NewNetwork& options, jose::Signer& signer)
-        : report_{options.report_block}, signer_{signer} {
+        : report_{options.report_block}, signer_{signer}, is_closed_{options.is_closed} {
         chain::GenesisOptions genesis{options.name, options.founder,    signer_.key(),
                                       {},           kGenesisDifficulty, {now().seconds - 2}};
         genesis.witnesses = options.first_witnesses;
         genesis.version = options.protocol_version;
+        genesis.is_closed = is_closed_;
         genesis.params = params_of(options);
         time_ = genesis.time;
         auto block = mine({{}, signer_.key().id(), chain::genesis_header(genesis), {}}, signer_);
@@ -79,13 +81,19 @@ class GenesisBuilder {
     }
     /// The blocks as text, for registration_blocks.txt.
     [[nodiscard]] const std::string& text() const { return text_; }
+    /// The blocks that a closed network leaves out of that file, as records of the block log.
+    [[nodiscard]] const std::string& log() const { return log_; }
     [[nodiscard]] const base::NetworkId& network() const { return tip_->network; }
 
   private:
     void append(base::RuleResult<chain::ValidBlockPtr> block, const std::string& content) {
         if (!block) throw RefusedError{block.error()};
         tip_ = std::move(*block);
-        text_ += chain::block_text(tip_->content);
+        const auto lines = chain::block_text(tip_->content);
+        if (is_closed_ && tip_->height().value > 0)
+            log_ += chain_store::make_record_frame(lines) + lines;
+        else
+            text_ += lines;
         if (report_)
             report_("Generated Block with Nonce: " + tip_->header().nonce +
                     ", Hash: " + base::hex(tip_->content.token.work_hash) + "   block " +
@@ -94,16 +102,21 @@ class GenesisBuilder {
 
     std::function<void(std::string_view)> report_;
     jose::Signer& signer_;
+    bool is_closed_;
     ledger::ValidationCache cache_;
     chain::ValidBlockPtr tip_;
     base::Time time_;
     std::int64_t seq_ = 0;
     std::string text_;
+    std::string log_;
 };
 
 }  // namespace
 
 ledger::Params params_of(const NewNetwork& options) {
+    if (options.is_closed && options.protocol_version < 2)
+        throw UsageError{"A closed network needs protocol version 2, because nodes of older "
+                         "releases would serve anyone. Leave out --protocol-version 1."};
     ledger::Params params;
     params.checkpoint_interval = chain::default_checkpoint_interval(options.protocol_version);
     params.interval_seconds = options.interval_seconds;
@@ -153,7 +166,10 @@ GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const st
     dir.write_file("registration_blocks.torrent", torrent.text, 0644);
     dir.write_file("registration_blocks.v1.torrent",
                    base::torrent_v1(node::kGenesisFile, genesis.text()).text, 0644);
+    dir.remove_file(node::kFirstLogFile);  // of an attempt that was interrupted
+    if (options.is_closed) dir.write_file(node::kFirstLogFile, genesis.log(), 0600);
     dir.write_file(node::kGenesisFile, genesis.text(), 0644);  // the network exists from here on
+    node::adopt_first_log(home);
     return {genesis.network(), torrent.id};
 }
 

@@ -33,10 +33,11 @@ struct NewNetwork {
     std::int64_t private_keep_seconds = ledger::Params{}.private_keep_seconds;
     std::int64_t segment_blocks = ledger::Params{}.segment_blocks_max;
     std::int64_t protocol_version = ledger::highest_protocol_version();
+    bool is_closed = false;            // only members can read it
     std::vector<std::string> changes;  // NAME=VALUE; they replace the parameters above
 };
 
-/// Returns the parameters of block 0.  Throws UsageError if `changes` is not valid.
+/// Returns the parameters of block 0.  Throws UsageError if the options are not valid.
 ledger::Params params_of(const NewNetwork& options);
 
 /// Throws UsageError if the data directory belongs to a network, even if it has lost its genesis

@@ -28,7 +28,8 @@ class SetupServer {
     };
 
     /// Starts to listen.  Throws std::system_error.
-    SetupServer();
+    /// `may_close` tells the page whether it can offer a closed network.
+    explicit SetupServer(bool may_close = true);
 
     [[nodiscard]] std::string link() const;
 
@@ -38,6 +39,7 @@ class SetupServer {
   private:
     void handle(const api::Request& request, const http::Respond& respond);
 
+    bool may_close_;
     const std::string secret_;
     std::mutex mutex_;
     std::condition_variable has_request_;

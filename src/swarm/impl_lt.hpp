@@ -17,6 +17,7 @@
 #include <libtorrent/torrent_handle.hpp>
 
 #include "swarm/address_book_lt.hpp"
+#include "swarm/encrypted/encrypted_files.hpp"
 #include "swarm/gossip_lt.hpp"
 #include "swarm/peer_classes_lt.hpp"
 #include "swarm/torrent_swarm.hpp"
@@ -30,7 +31,7 @@ std::string hex_id(const lt::info_hash_t& hashes);
 std::optional<std::string> refusal_reason(const lt::torrent_info& info, const std::string& name,
                                           std::size_t bytes_max);
 
-struct TorrentSwarm::Impl {
+struct TorrentSwarm::Impl final : PlainSwarm {
     struct Torrent {
         lt::torrent_handle handle;
         std::string name;
@@ -44,6 +45,8 @@ struct TorrentSwarm::Impl {
     };
 
     SwarmOptions options;
+    wire::SwarmSink owner_sink;
+    std::unique_ptr<EncryptedFiles> encrypted;  // null in an open network
     std::shared_ptr<SharedState> state =
         std::make_shared<SharedState>(options.connections_per_address);
     AddressBook addresses;
@@ -63,7 +66,7 @@ struct TorrentSwarm::Impl {
     std::thread poller;
 
     Impl(SwarmOptions o, wire::SwarmSink sink);
-    ~Impl();
+    ~Impl() override;
 
     /// Runs a function on the network thread.
     template <class Work>
@@ -95,15 +98,18 @@ struct TorrentSwarm::Impl {
             at = remove ? torrents.erase(at) : std::next(at);
         }
     }
-    void share(wire::SharedFile file);
-    void fetch(wire::FetchRequest request);
-    FetchedEnd fetch_from_end(const base::TorrentId& id, std::int64_t known_bytes);
-    void forget(const base::TorrentId& id);
-    void cancel(const base::TorrentId& id);
+    void send(wire::PeerId peer, std::string message) override;
+    void release(wire::PeerId peer, std::size_t message_bytes) override;
+    void report(wire::SwarmEvent event) override;
+    void share(wire::SharedFile file) override;
+    void fetch(wire::FetchRequest request) override;
+    FetchedEnd fetch_from_end(const base::TorrentId& id, std::int64_t known_bytes) override;
+    void forget(const base::TorrentId& id) override;
+    void cancel(const base::TorrentId& id) override;
     /// Cancels downloads that libtorrent cannot distinguish from this torrent.  Requires: the
     /// caller holds the mutex.
     void cancel_similar_fetches(const std::string& key);
-    SwarmStats stats() const;
+    SwarmStats stats() const override;
 
     /// Connects to all known addresses.  libtorrent does this too, but after each failure it waits
     /// one second longer, up to 32 seconds.  So dial() passes the addresses to it every few seconds

@@ -64,12 +64,15 @@ std::optional<std::string> refusal_reason(const lt::torrent_info& info, const st
     return std::nullopt;
 }
 
-TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::move(o)} {
+TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink)
+    : options{std::move(o)}, owner_sink{std::move(sink)} {
     state->genesis = options.genesis;
     state->node_id = options.node_id;
     state->releases_messages = options.releases_messages;
     state->protocol_version = options.protocol_version;
-    state->sink = std::move(sink);
+    state->sink = [this](wire::SwarmEvent event) {
+        if (!encrypted || !encrypted->observe(event)) owner_sink(std::move(event));
+    };
     session = open_session(options);
     classes.emplace(*session);
     port = session->listen_port();
@@ -94,6 +97,7 @@ TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink) : options{std::mo
 }
 
 TorrentSwarm::Impl::~Impl() {
+    if (encrypted) encrypted->stop();
     stopping = true;
     poller.join();
     torrents.clear();
@@ -106,6 +110,23 @@ void TorrentSwarm::Impl::post_event(wire::SwarmEvent event) {
     post([shared = state, event = std::move(event)]() mutable {
         shared->send_event(std::move(event));
     });
+}
+
+void TorrentSwarm::Impl::report(wire::SwarmEvent event) {
+    const std::scoped_lock lock{state->sink_mutex};
+    owner_sink(std::move(event));
+}
+
+void TorrentSwarm::Impl::send(wire::PeerId peer, std::string message) {
+    JOT_ASSERT(message.size() <= wire::kMessageBytesMax);
+    post([shared = state, peer, message = std::move(message)]() mutable {
+        send_to(*shared, peer, std::move(message));
+    });
+}
+
+void TorrentSwarm::Impl::release(wire::PeerId peer, std::size_t message_bytes) {
+    if (state->handled.add(peer, message_bytes))
+        post([shared = state, peer] { send_window_update(*shared, peer); });
 }
 
 bool TorrentSwarm::Impl::is_genesis(const Torrent& torrent) const {
@@ -293,10 +314,7 @@ TorrentSwarm::TorrentSwarm(SwarmOptions options, wire::SwarmSink sink)
 TorrentSwarm::~TorrentSwarm() = default;
 
 void TorrentSwarm::send(wire::PeerId peer, std::string message) {
-    JOT_ASSERT(message.size() <= wire::kMessageBytesMax);
-    impl_->post([state = impl_->state, peer, message = std::move(message)]() mutable {
-        send_to(*state, peer, std::move(message));
-    });
+    impl_->send(peer, std::move(message));
 }
 void TorrentSwarm::push(wire::PeerId peer, std::string message) {
     JOT_ASSERT(message.size() <= wire::kMessageBytesMax);
@@ -309,20 +327,48 @@ void TorrentSwarm::disconnect(wire::PeerId peer) {
     impl_->post([state = impl_->state, peer] { disconnect_after_fault(*state, peer); });
 }
 void TorrentSwarm::set_wallet(wire::PeerId peer, std::optional<base::WalletId> wallet) {
+    if (impl_->encrypted) impl_->encrypted->set_member(peer, wallet.has_value());
     impl_->post(
         [state = impl_->state, peer, wallet] { state->connections.set_wallet(peer, wallet); });
 }
 void TorrentSwarm::release(wire::PeerId peer, std::size_t message_bytes) {
-    if (impl_->state->handled.add(peer, message_bytes))
-        impl_->post([state = impl_->state, peer] { send_window_update(*state, peer); });
+    impl_->release(peer, message_bytes);
 }
 base::Hash TorrentSwarm::tls_key() const { return impl_->state->identity.key_hash(); }
-void TorrentSwarm::share(wire::SharedFile file) { impl_->share(std::move(file)); }
-void TorrentSwarm::fetch(wire::FetchRequest request) { impl_->fetch(std::move(request)); }
-void TorrentSwarm::forget(base::TorrentId id) { impl_->forget(id); }
-void TorrentSwarm::cancel(base::TorrentId id) { impl_->cancel(id); }
+void TorrentSwarm::share(wire::SharedFile file) {
+    if (impl_->encrypted) return impl_->encrypted->share(std::move(file));
+    impl_->share(std::move(file));
+}
+void TorrentSwarm::fetch(wire::FetchRequest request) {
+    if (impl_->encrypted) return impl_->encrypted->fetch(std::move(request));
+    impl_->fetch(std::move(request));
+}
+void TorrentSwarm::forget(base::TorrentId id) {
+    if (impl_->encrypted) return impl_->encrypted->forget(id);
+    impl_->forget(id);
+}
+void TorrentSwarm::cancel(base::TorrentId id) {
+    if (impl_->encrypted) return impl_->encrypted->cancel(id);
+    impl_->cancel(id);
+}
 FetchedEnd TorrentSwarm::fetch_from_end(base::TorrentId id, std::int64_t known_bytes) {
+    if (impl_->encrypted) return impl_->encrypted->fetch_from_end(id);
     return impl_->fetch_from_end(id, known_bytes);
+}
+
+void TorrentSwarm::encrypt_files(EncryptionOptions options) {
+    auto files = std::make_unique<EncryptedFiles>(std::move(options), *impl_);
+    const std::scoped_lock lock{impl_->state->sink_mutex};
+    JOT_ASSERT(impl_->encrypted == nullptr);
+    impl_->encrypted = std::move(files);
+}
+
+bool TorrentSwarm::is_encrypting(base::TorrentId id) const {
+    return impl_->encrypted && impl_->encrypted->seeds().is_encrypting(id);
+}
+
+TorrentsByName TorrentSwarm::encrypted_torrents() const {
+    return impl_->encrypted ? impl_->encrypted->seeds().torrents() : TorrentsByName{};
 }
 void TorrentSwarm::announce_snapshot(bool has_snapshot) {
     impl_->state->has_snapshot = has_snapshot;
@@ -346,6 +392,10 @@ std::vector<DialAttempt> TorrentSwarm::attempts() const {
     return all;
 }
 int TorrentSwarm::port() const { return impl_->port; }
-SwarmStats TorrentSwarm::stats() const { return impl_->stats(); }
+SwarmStats TorrentSwarm::stats() const {
+    auto all = impl_->stats();
+    if (impl_->encrypted) impl_->encrypted->translate(all.torrents);
+    return all;
+}
 
 }  // namespace swarm

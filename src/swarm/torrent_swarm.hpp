@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -31,6 +33,20 @@ struct SwarmOptions {
     bool local_search = false;
     std::int64_t protocol_version = 1;  // the highest that this program implements
 };
+
+/// The folder of a data directory with the files that a closed network seeds.
+inline constexpr const char* kEncryptedFolder = "encrypted";
+
+struct EncryptionOptions {
+    std::string home;         // data directory, which contains all files that are shared
+    std::string public_file;  // the name of the only file that is not encrypted
+    std::string mirror;       // a folder with encrypted files, which need no download; may be empty
+    std::int64_t reserve_bytes = 0;                // of the disk, which encrypted copies leave free
+    std::function<void(const std::string&)> warn;  // is called on threads of the swarm
+};
+
+/// The contents of .torrent files.
+using TorrentsByName = std::map<std::string, std::shared_ptr<const std::string>>;
 
 struct PeerStats {
     wire::PeerId peer;
@@ -120,6 +136,14 @@ class TorrentSwarm final : public wire::Swarm {
     /// `bytes` of the previous result.  They grow by at most 16 pieces in one call.  Blocks like
     /// `stats`.
     FetchedEnd fetch_from_end(base::TorrentId id, std::int64_t known_bytes);
+    /// From now on, all files travel encrypted, and only peers with a wallet get their keys.  The
+    /// other functions still take and report plain files, but a download is not seeded.  Requires:
+    /// the genesis file is complete, and no other thread uses this object.
+    void encrypt_files(EncryptionOptions options);
+    /// Returns true while a shared file waits for its encrypted copy.
+    [[nodiscard]] bool is_encrypting(base::TorrentId id) const;
+    [[nodiscard]] TorrentsByName encrypted_torrents() const;
+
     /// Sets what peers that connect from now on see in wire::PeerUp::has_snapshot.
     void announce_snapshot(bool has_snapshot);
 

@@ -15,6 +15,8 @@
 #include <sstream>
 
 #include "base/torrent.hpp"
+#include "swarm/encrypted/file_cipher.hpp"
+#include "swarm/encrypted/key_messages.hpp"
 #include "swarm/gossip_lt.hpp"
 #include "wire/peer_limits.hpp"
 
@@ -406,6 +408,48 @@ TEST_F(TorrentSwarmTest, throws_if_the_port_is_in_use) {
     SwarmOptions options = other.options;
     options.port = std::stoi(founder.address().substr(10));
     EXPECT_THROW((TorrentSwarm{options, [](wire::SwarmEvent) {}}), std::runtime_error);
+}
+
+// Threat: closed-files
+TEST_F(TorrentSwarmTest, an_encrypted_file_that_does_not_match_is_fetched_from_another_peer) {
+    const auto encrypt_files = [](Node& node) {
+        node.swarm->encrypt_files(
+            {node.folder.string(), kGenesis, "", 0, [](const std::string&) {}});
+    };
+    Node honest{id, "honest"};
+    Node joiner{id, "joiner"};
+    join(joiner);
+    encrypt_files(joiner);
+    const auto plain = random_bytes(2'500'003, 2);
+    const auto file = base::torrent_v2("chain.txt", plain).id;
+
+    // The founder names a key and a torrent that belong to other content.
+    const auto key = base::sha256("key");
+    const FileKey false_key{key, founder.share(encrypted_name(key), random_bytes(50'000, 3)),
+                            50'000};
+    joiner.swarm->fetch({file, "chain.txt", joiner.folder.string(), "", kBytesMax,
+                         joiner.all<wire::PeerUp>().front().peer});
+    ASSERT_TRUE(founder.wait_for<wire::MessageReceived>());
+    founder.swarm->send(founder.all<wire::MessageReceived>().front().peer,
+                        encode_key_message({file, false_key}));
+    ASSERT_TRUE(joiner.wait_for<wire::FetchFailed>());
+    EXPECT_EQ(joiner.all<wire::FetchFailed>().front().reason,
+              "the decrypted file has another info-hash");
+    EXPECT_FALSE(fs::exists(joiner.folder / "chain.txt"));
+
+    honest.share(kGenesis, text);
+    encrypt_files(honest);
+    honest.share("chain.txt", plain);
+    honest.swarm->connect(joiner.address());
+    joiner.fetch(file, "chain.txt");
+    ASSERT_TRUE(within(60s, [&] {
+        for (auto* node : {&honest, &joiner})
+            for (const auto& up : node->all<wire::PeerUp>())
+                node->swarm->set_wallet(up.peer, base::WalletId{base::sha256(up.node)});
+        return joiner.count<wire::FileFetched>() == 2;
+    }));
+    EXPECT_EQ(joiner.read("chain.txt"), plain);
+    EXPECT_EQ(honest.swarm->encrypted_torrents().size(), 2U);
 }
 
 TEST_F(TorrentSwarmTest, resolves_host_names) {

@@ -208,8 +208,18 @@ class Node:
         """Returns the operator's credential, which changes at each start."""
         return (self.home / "api.key").read_text().strip()
 
+    def is_closed(self):
+        """Returns True if the data directory belongs to a closed network."""
+        genesis = self.home / "registration_blocks.txt"
+        try:
+            with genesis.open() as file:
+                return "closed" in claims_of(file.readline())["network"]
+        except (OSError, ValueError, LookupError):  # some tests damage the file
+            return False
+
     def get(self, path, signed_in=False):
-        headers = {"Authorization": f"Bearer {self.api_key()}"} if signed_in else None
+        """In a closed network, the request always has the operator's credential."""
+        headers = {"Authorization": f"Bearer {self.api_key()}"} if signed_in or self.is_closed() else None
         status, body = fetch(self.api + path, headers=headers)
         assert status == 200, (path, status, body)
         return json.loads(body)

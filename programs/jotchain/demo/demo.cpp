@@ -25,6 +25,7 @@
 #include "ledger/tx.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/demo/actions.hpp"
+#include "programs/jotchain/demo/closed_step.hpp"
 #include "programs/jotchain/demo/peer.hpp"
 #include "programs/jotchain/demo/tamper.hpp"
 #include "programs/jotchain/dev/sample.hpp"
@@ -82,6 +83,10 @@ class Demo {
         join_fourth_peer();
         show_private_values();
         compare_peers();
+        if (!options_.json) {
+            step(10, "A stranger mirrors a closed network, and can read nothing");
+            show_closed_network(options_, [this](const std::string& text) { line(text); });
+        }
         if (!options_.keep) return;
         add_sample();
         leave_running();
@@ -473,7 +478,7 @@ class Demo {
     }
 
     void add_sample() const {
-        step(10, "Peer 1 imports the records of a small university");
+        step(11, "Peer 1 imports the records of a small university");
         CommonOptions common;
         common.home = peers_[0].home;
         common.node_url = peers_[0].api;

@@ -17,6 +17,7 @@
 #include "api/status/storage_status.hpp"
 #include "api/status/time_text.hpp"
 #include "chain/finality.hpp"
+#include "chain/genesis.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol_version.hpp"
@@ -104,6 +105,16 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
         text += " To mine without peers, start it with --alone.";
     if (view.is_only_miner) text += " If the network has no other node, start it with --alone.";
     return text;
+}
+
+/// The peers of a closed network state the height 0 to a node that they do not admit.
+std::string admission_advice(const engine::View& view, const NodeInfo& info) {
+    if (!chain::is_closed(*view.genesis) || view.members.empty() || view.is_only_miner ||
+        view.best_peer_height.value > 0 ||
+        view.now.seconds - info.started.seconds < kConnectSeconds)
+        return {};
+    return "No connected member of this closed network sends blocks to this node. Its wallet may "
+           "have been revoked or have a new key, or its clock may be wrong. Ask an admin.";
 }
 
 std::string sync_advice(const engine::View& view, const NodeInfo& info) {
@@ -297,6 +308,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     add(approval_advice(view, info));
     const auto peers = peer_advice(view, info);
     add(peers);
+    add(admission_advice(view, info));
     const bool has_conflict = !view.conflicts.empty() && !view.is_catching_up;
     if (const auto pin = missing_pin_advice(view); !pin.empty()) {
         add(pin);

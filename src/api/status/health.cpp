@@ -6,6 +6,7 @@
 #include <string>
 
 #include "api/status/time_text.hpp"
+#include "chain/genesis.hpp"
 #include "engine/consensus/clock_check.hpp"
 #include "ledger/protocol_version.hpp"
 
@@ -107,7 +108,11 @@ Response health_response(const NodeInfo& info) {
 }
 
 Response readiness_response(const engine::View& view, const NodeInfo& info) {
-    if (const auto reason = why_not_ready(view, info); !reason.empty()) return check_fails(reason);
+    const auto reason = why_not_ready(view, info);
+    if (chain::is_closed(*view.genesis))  // anyone may ask, and the reasons tell of the chain
+        return reason.empty() ? check_passes("The node is ready.")
+                              : check_fails("The node is not ready. `jotchain status` says why.");
+    if (!reason.empty()) return check_fails(reason);
     return check_passes("The node has block " + std::to_string(view.tip->height().value) +
                         (view.is_unfinal_memory_full
                              ? ", and takes only transactions that restore finality."

@@ -150,6 +150,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"attempts_per_second", info.attempts_per_second},
          {"best_peer_height", view.best_peer_height.value},
          {"clock_error", view.clock_error},
+         {"closed", chain::is_closed(*view.genesis)},
          {"connected_nodes", static_cast<std::int64_t>(nodes.size())},
          {"difficulty",
           chain::next_difficulty(chain::header_parent(*view.tip), view.tip->params())},

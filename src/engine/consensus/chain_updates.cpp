@@ -190,7 +190,8 @@ void ChainUpdates::announce_tip(const chain::ValidBlock& old_tip,
                                 std::optional<wire::PeerId> source) {
     const auto& tip = *chain_.tip();
     const auto& token = tip.content.token.jws.token;
-    transactions_.send_batch(old_tip.id());  // the block may contain these transactions
+    // The block may contain these transactions.
+    if (!connections_.holds_transactions()) transactions_.send_batch(old_tip.id());
     // `head` cannot carry the ids of a long block.
     if (tip.receipts.size() > wire::kIdsMax && tip.receipts.size() <= wire::kNewBlockIdsMax) {
         wire::NewBlock message{token, {}};

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "engine/peers/gate.hpp"
+
 namespace engine {
 
 namespace {
@@ -32,7 +34,8 @@ const Leadership& Mining::judge_leader() {
                   .pending_gas = pool_.gas(),
                   .revision = {pool_.revision(), chain_.votes().size()},
                   // No new block can lead to a pinned one.
-                  .is_paused = pauses_.any() || chain_.missing_pin().has_value(),
+                  .is_paused = pauses_.any() || chain_.missing_pin().has_value() ||
+                               lacks_first_blocks(chain_),
                   .time_needed = pool_.time_needed(now_)};
     leadership_.update(!situation_.is_catching_up && !situation_.clock_is_wrong &&
                            !situation_.is_paused,

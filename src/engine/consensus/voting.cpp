@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "engine/peers/gate.hpp"
 #include "ledger/members.hpp"
 
 namespace engine {
@@ -28,7 +29,8 @@ void Voting::begin_step() {
 
 void Voting::request_votes(bool vetoes_follow_ups) {
     if (vetoes_follow_ups && chain::is_follow_up(newest_checkpoint(chain_))) return;
-    const bool must_wait = pauses_.any() || sync_.is_catching_up(now_);
+    const bool must_wait =
+        pauses_.any() || lacks_first_blocks(chain_) || sync_.is_catching_up(now_);
     for (auto& voter : voters_)
         if (auto sign = voter.next_vote(chain_, must_wait, cache_)) outbox_.add(std::move(*sign));
 }
@@ -71,9 +73,13 @@ std::set<base::WalletId> Voting::members_to_ask() const {
 void Voting::tick() {
     if (!recovery_ || recovery_->state() == VoteRecovery::State::done) return;
     std::vector<VoteRecovery::Peer> peers;
-    for (const auto peer : connections_.peers().all())
-        peers.push_back(
-            {peer, connections_.peers().hello(peer), connections_.wallets().wallet_of(peer)});
+    for (const auto peer : connections_.peers().all()) {
+        const auto* hello = connections_.peers().hello(peer);
+        const auto wallet = connections_.wallets().wallet_of(peer);
+        // A member that does not admit this node has told it nothing about its votes.
+        const bool is_silent = connections_.is_closed() && wallet && hello && is_blank(*hello);
+        peers.push_back({peer, is_silent ? nullptr : hello, wallet});
+    }
     const bool is_restored = pauses_.has(Pause::vote_recovery);
     auto other_pauses = pauses_;
     other_pauses.set(Pause::vote_recovery, false);

@@ -225,6 +225,7 @@ void BlockGossip::complete_block(wire::PeerId from, bool may_forward_block) {
 }
 
 std::vector<wire::PeerId> BlockGossip::forward_targets(const Relay::Announcement& complete) const {
+    if (connections_.is_closed()) return {};  // the block may revoke one of them
     auto targets = connections_.push_targets(chain_.tip()->id());
     std::erase_if(targets, [&](wire::PeerId peer) {
         const auto* own = relay_.find(peer);

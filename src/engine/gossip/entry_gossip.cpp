@@ -39,7 +39,18 @@ void EntryGossip::receive(wire::PeerId from, wire::Entries message) {
 }
 
 void EntryGossip::send_list(wire::PeerId peer) {
-    if (const auto list = list_entries(pool_, chain_); !list.ids.empty()) outbox_.send(peer, list);
+    auto list = list_entries(pool_, chain_);
+    if (connections_.holds_transactions())
+        has_held_list_ |= std::erase_if(list.ids, [this](const auto& id) {
+                              return pool_.find(id) != nullptr;
+                          }) > 0;
+    if (!list.ids.empty()) outbox_.send(peer, list);
+}
+
+void EntryGossip::send_held_lists() {
+    if (!has_held_list_ || connections_.holds_transactions()) return;
+    has_held_list_ = false;
+    for (const auto peer : connections_.peers().ready()) send_list(peer);
 }
 
 base::RuleResult<void> EntryGossip::add_entry(const base::EntryId& id, const std::string& token,

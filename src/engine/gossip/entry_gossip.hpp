@@ -30,6 +30,8 @@ class EntryGossip : public Handler {
     void receive(wire::PeerId from, wire::Entries message);
     /// Announces all pending transactions and votes to this peer.
     void send_list(wire::PeerId peer);
+    /// Repeats lists that lacked transactions.  See Connections::holds_transactions.
+    void send_held_lists();
 
   private:
     /// Returns a refusal only if the peer is to blame.
@@ -42,6 +44,7 @@ class EntryGossip : public Handler {
     ChainUpdates& updates_;
     BlockGossip& blocks_;
     Relay& relay_;
+    bool has_held_list_ = false;
 };
 
 }  // namespace engine

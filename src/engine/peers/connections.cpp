@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "chain/genesis.hpp"
+#include "engine/peers/gate.hpp"
 #include "ledger/protocol_version.hpp"
 
 namespace engine {
@@ -11,14 +13,31 @@ namespace engine {
 using base::Fault;
 using base::Refusal;
 
+Connections::Connections(const Context& context, Sync& sync, Relay& relay, const Files& files,
+                         std::optional<base::KeyId> wallet_key)
+    : Handler{context},
+      sync_{sync},
+      relay_{relay},
+      files_{files},
+      is_closed_{chain::is_closed(*chain_.genesis())},
+      wallet_key_{wallet_key} {
+    if (!is_closed_) return;
+    outbox_.close([this](wire::PeerId peer) { return !is_excluded(peer); });
+    sync_.close();
+    wallets_.close();
+}
+
 void Connections::on(const PeerUp& event) {
     peers_.add(event.peer, now_);
     peers_.set_handshake(event.peer, event.tls_key, event.knows_new_block);
     sync_.add_peer(event.peer);
     relay_.remove_peer(event.peer);
     wallets_.add_peer(event.peer, event.tls_key);
-    if (!link_token_.empty()) outbox_.send(event.peer, wire::Identity{link_token_});
-    send_hello(event.peer);
+    if (!link_token_.empty()) outbox_.send_to_stranger(event.peer, wire::Identity{link_token_});
+    if (!is_closed_) return send_hello(event.peer);
+    // A blank `hello` says that the peer is not admitted, so it waits for the peer's `identity`.
+    constexpr std::int64_t kIdentitySeconds = 3;
+    peers_.hello_sent(event.peer, -1, {now_.seconds + kIdentitySeconds - kHelloIntervalSeconds});
 }
 
 void Connections::on(const PeerDown& event) {
@@ -36,11 +55,13 @@ void Connections::on(const wire::MessageProgress& event) {
 
 void Connections::set_link_token(std::string token) {
     link_token_ = std::move(token);
-    for (const auto peer : peers_.all()) outbox_.send(peer, wire::Identity{link_token_});
+    for (const auto peer : peers_.all())
+        outbox_.send_to_stranger(peer, wire::Identity{link_token_});
 }
 
 bool Connections::accepts(const PeerMessage& event) const {
     if (!peers_.contains(event.peer)) return false;
+    if (is_excluded(event.peer) && !accepts_from_stranger(event.message)) return false;
     // `hello` must come first.  It may have been lost, but the peer sends it again.
     return peers_.hello(event.peer) != nullptr ||
            std::holds_alternative<wire::Hello>(event.message) ||
@@ -52,6 +73,7 @@ void Connections::receive(wire::PeerId from, const wire::Identity& message) {
     const auto valid = wallets_.receive(from, message.token, chain_.genesis()->id());
     if (!valid) return disconnect(from, valid.error());
     update_wallet(from);
+    if (peers_.contains(from) && is_excluded(from)) send_hello(from);
 }
 
 bool Connections::receive(wire::PeerId from, wire::Hello message) {
@@ -60,13 +82,26 @@ bool Connections::receive(wire::PeerId from, wire::Hello message) {
         return false;
     }
     const auto height = message.height;
+    const auto* earlier = peers_.hello(from);
+    const bool was_refused = is_closed_ && earlier != nullptr && is_blank(*earlier);
+    const bool is_refused = is_closed_ && is_blank(message);
+    if (const auto wallet = wallets_.wallet_of(from); is_closed_ && wallet &&
+                                                      (earlier == nullptr || was_refused) &&
+                                                      height > chain_.tip()->height())
+        newer_chains_.add(*wallet, height, now_);
     peers_.set_hello(from, std::move(message));
+    if (is_excluded(from)) {
+        sync_.consider(from);
+        return false;
+    }
     // A peer that lacks many blocks needs older segments first.
     const auto offers = files_.offers_for(height, chain_.tip()->params());
-    if (first_segment(offers) != peers_.offered_segment(from)) send_hello(from);
+    // One that took this node for a stranger until now has ignored its announcements.
+    if (first_segment(offers) != peers_.offered_segment(from) || (was_refused && !is_refused))
+        send_hello(from);
     sync_.consider(from);
     // The list is sent again after some time, because an announcement may have been lost.
-    return peers_.take_list_turn(from, now_);
+    return !is_refused && peers_.take_list_turn(from, now_);
 }
 
 void Connections::update_wallets() {
@@ -74,12 +109,17 @@ void Connections::update_wallets() {
 }
 
 void Connections::update_wallet(wire::PeerId peer) {
-    const auto has_changed = wallets_.update(peer, chain_.tip()->state, clock_now(), cache_);
+    auto has_changed = wallets_.update(peer, chain_.tip()->state, clock_now(), cache_);
+    if (!has_changed && is_closed_) {  // to disconnect would confirm that the key is registered
+        wallets_.remove_token(peer);
+        has_changed = wallets_.update(peer, chain_.tip()->state, clock_now(), cache_);
+    }
     if (!has_changed) return disconnect(peer, has_changed.fault());
     if (!*has_changed) return;
     const auto wallet = wallets_.wallet_of(peer);
     sync_.set_member(peer, wallet.has_value());
     outbox_.add(SetPeerWallet{peer, wallet});
+    if (is_closed_) send_hello(peer);
     // A replayed token of ours does not get here.  It names a TLS key that the peer does not have,
     // and the swarm closes a connection that leads back to this process.
     if (!wallet || wallets_.key_of(peer) != wallet_key_) return;
@@ -122,11 +162,22 @@ void Connections::disconnect(wire::PeerId peer, Refusal why) {
 }
 
 void Connections::punish(wire::PeerId peer, PeerFault fault) {
+    // Whether headers are a fault depends on our chain.  The budget of strangers limits the cost.
+    if (is_excluded(peer)) return;
     if (!fault.may_be_packet_loss || peers_.count_fault(peer))
         disconnect(peer, std::move(fault.why));
 }
 
+bool Connections::holds_transactions() const {
+    return is_closed_ && (sync_.is_catching_up(now_) ||
+                          newer_chains_.has_claim_above(chain_.tip()->height(), now_));
+}
+
 void Connections::send_hello(wire::PeerId peer) {
+    if (is_excluded(peer)) {
+        peers_.hello_sent(peer, -1, now_);
+        return outbox_.send_to_stranger(peer, blank_hello(chain_.genesis()->id()));
+    }
     const auto& tip = *chain_.tip();
     const auto* hello = peers_.hello(peer);
     auto files = files_.offers_for(hello != nullptr ? hello->height : tip.height(), tip.params());
@@ -137,7 +188,8 @@ void Connections::send_hello(wire::PeerId peer) {
 }
 
 void Connections::send_hello_to_all() {
-    for (const auto peer : peers_.all()) send_hello(peer);
+    for (const auto peer : peers_.all())
+        if (!is_excluded(peer)) send_hello(peer);
 }
 
 void Connections::send_all(const wire::Message& message, std::optional<wire::PeerId> except) {
@@ -190,7 +242,8 @@ std::vector<wire::PeerId> Connections::push_targets(const base::BlockId& head) c
     std::vector<wire::PeerId> targets;
     std::int64_t strangers = 0;
     for (const auto peer : peers_.with_head(head))
-        if (is_member(peer) || ++strangers <= wire::kPushedStrangers) targets.push_back(peer);
+        if (is_member(peer) || (!is_closed_ && ++strangers <= wire::kPushedStrangers))
+            targets.push_back(peer);
     return targets;
 }
 

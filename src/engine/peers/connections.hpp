@@ -6,6 +6,7 @@
 
 #include "engine/gossip/relay.hpp"
 #include "engine/handler.hpp"
+#include "engine/peers/newer_chains.hpp"
 #include "engine/peers/peer_fault.hpp"
 #include "engine/peers/peer_progress.hpp"
 #include "engine/peers/peer_wallets.hpp"
@@ -24,8 +25,7 @@ class Connections : public Handler {
   public:
     /// For `wallet_key`, see Options.
     Connections(const Context& context, Sync& sync, Relay& relay, const Files& files,
-                std::optional<base::KeyId> wallet_key)
-        : Handler{context}, sync_{sync}, relay_{relay}, files_{files}, wallet_key_{wallet_key} {}
+                std::optional<base::KeyId> wallet_key);
 
     void on(const PeerUp& event);
     /// Removes the peer from all parts.
@@ -68,6 +68,14 @@ class Connections : public Handler {
     [[nodiscard]] bool is_member(wire::PeerId peer) const {
         return wallets_.wallet_of(peer).has_value();
     }
+    [[nodiscard]] bool is_closed() const { return is_closed_; }
+    /// Returns true if the network is closed and the peer is not a member.  See gate.hpp.
+    [[nodiscard]] bool is_excluded(wire::PeerId peer) const {
+        return is_closed_ && !(peers_.contains(peer) && is_member(peer));
+    }
+    /// Returns true while a node of a closed network is behind.  It then tells nobody of pending
+    /// transactions, because it may not know that a peer was revoked.
+    [[nodiscard]] bool holds_transactions() const;
     void describe(View& view);
 
   private:
@@ -80,6 +88,8 @@ class Connections : public Handler {
     Peers peers_;
     PeerWallets wallets_;
     PeerProgress progress_;
+    NewerChains newer_chains_;
+    bool is_closed_;
     std::optional<base::KeyId> wallet_key_;
     std::string link_token_;  // empty if this node has no wallet
 };

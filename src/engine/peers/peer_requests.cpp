@@ -2,12 +2,14 @@
 #include "engine/peers/peer_requests.hpp"
 
 #include "engine/peers/answers.hpp"
+#include "engine/peers/gate.hpp"
 #include "engine/peers/history_answers.hpp"
 
 namespace engine {
 
 void PeerRequests::receive(wire::PeerId from, const wire::GetHeaders& message) {
-    outbox_.send(from, answer(message, chain_, outbox_.work()));
+    auto& work = outbox_.work();
+    outbox_.send(from, answer(resolve_locator(message, chain_, work), chain_, work));
 }
 
 void PeerRequests::receive(wire::PeerId from, const wire::GetBlocks& message) {

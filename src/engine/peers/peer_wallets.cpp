@@ -30,8 +30,9 @@ base::RuleResult<void> PeerWallets::receive(wire::PeerId id, std::string_view to
 base::Result<bool> PeerWallets::update(wire::PeerId id, const ledger::State& state, base::Time now,
                                        ledger::ValidationCache& cache) {
     auto& peer = peers_.at(id);
-    if (!peer.token) return false;
+    if (!peer.token) return std::exchange(peer.wallet, std::nullopt).has_value();
     const auto signer = cache.wallets.find_by_key(state, peer.token->jws.kid);
+    peer.is_revoked = signer != nullptr && signer->revoked;
     std::optional<base::WalletId> wallet;
     if (signer != nullptr && !signer->revoked && peer.token->is_valid_at(now)) {
         if (!peer.is_verified && !cache.verifier.verify(peer.token->jws, signer->key))
@@ -39,6 +40,15 @@ base::Result<bool> PeerWallets::update(wire::PeerId id, const ledger::State& sta
         peer.is_verified = true;
         wallet = signer->id;
         attested_ = std::max(attested_, {peer.token->iat.seconds + kClockMarginSeconds});
+    }
+    if (is_closed_ && signer == nullptr && peer.wallet && peer.is_verified) {
+        peer.replaced_at = peer.replaced_at.value_or(now);
+        const auto owner = ledger::find_wallet(state, *peer.wallet);
+        if (owner && !owner->revoked &&
+            now.seconds < peer.replaced_at->seconds + kReplacedKeySeconds)
+            wallet = peer.wallet;
+    } else {
+        peer.replaced_at.reset();
     }
     return std::exchange(peer.wallet, wallet) != wallet;
 }

@@ -18,6 +18,11 @@ namespace engine {
 /// lacks, and clocks differ.  So the token is kept, and `update` looks at it again.
 class PeerWallets {
   public:
+    /// In a closed network, a member whose key is replaced keeps its connection for this time.  Its
+    /// node would otherwise never see the block with the new key.
+    static constexpr std::int64_t kReplacedKeySeconds = 20;
+    void close() { is_closed_ = true; }
+
     void add_peer(wire::PeerId peer, const base::Hash& tls_key) { peers_[peer] = {tls_key}; }
     void remove_peer(wire::PeerId peer) { peers_.erase(peer); }
 
@@ -31,6 +36,10 @@ class PeerWallets {
     [[nodiscard]] std::optional<base::WalletId> wallet_of(wire::PeerId peer) const {
         return peers_.at(peer).wallet;
     }
+    /// Returns true if the token of the peer names the key of a revoked wallet.
+    [[nodiscard]] bool is_revoked(wire::PeerId peer) const { return peers_.at(peer).is_revoked; }
+    /// Makes the peer a stranger at the next `update`.
+    void remove_token(wire::PeerId peer) { peers_.at(peer).token.reset(); }
     /// The key with which a member has proved its wallet.
     [[nodiscard]] const base::KeyId& key_of(wire::PeerId peer) const {
         return peers_.at(peer).token->jws.kid;
@@ -44,9 +53,12 @@ class PeerWallets {
         std::optional<ledger::LinkToken> token = {};
         bool is_verified = false;
         std::optional<base::WalletId> wallet = {};
+        bool is_revoked = false;
+        std::optional<base::Time> replaced_at = {};
     };
     std::map<wire::PeerId, Peer> peers_;
     base::Time attested_;
+    bool is_closed_ = false;
 };
 
 /// Signs the link tokens of this node.

@@ -42,8 +42,10 @@ void Downloads::send_requests() {
     for (const auto peer : sync_.take_due_peers()) {
         const auto* hello = connections_.peers().hello(peer);
         if (hello == nullptr) continue;
+        if (connections_.is_closed() && connections_.wallets().is_revoked(peer)) continue;
         auto step = sync_.next_step(peer, *hello, chain_, now_);
-        if (const auto* message = std::get_if<wire::Message>(&step)) outbox_.send(peer, *message);
+        if (const auto* message = std::get_if<wire::Message>(&step))
+            outbox_.send_to_stranger(peer, *message);  // Sync knows who is a member
         if (const auto* file = std::get_if<wire::FileOffer>(&step))
             outbox_.add(DownloadFile{*file, peer, file_bytes_max(chain_.tip()->params())});
         if (auto* fault = std::get_if<PeerFault>(&step))

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/consensus/known_blocks.hpp"
+#include "engine/peers/gate.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/protocol.hpp"
 
@@ -69,6 +70,7 @@ void Sync::remove_peer(wire::PeerId peer) {
 void Sync::set_member(wire::PeerId peer, bool is_member) {
     downloads_.at(peer).is_member = is_member;
     has_changed_ = true;
+    if (is_closed_ && !is_member) stop(peer);
 }
 
 void Sync::consider(wire::PeerId peer) { has_changed_ = downloads_.at(peer).reasons.hello = true; }
@@ -274,8 +276,18 @@ bool Sync::begin_search(const Turn& turn) {
     return true;
 }
 
+/// Blocks and files are requested only when the stranger has shown headers that this node lacks.
+Sync::Step Sync::begin_blinded(const Turn& turn) {
+    auto& download = turn.download;
+    // This is the id of a header that the peer has sent.
+    if (!download.locator.empty()) return ask_headers(turn, std::exchange(download.locator, {}));
+    if (file_ || !std::exchange(download.reasons, {}).hello || is_blank(turn.hello)) return {};
+    return ask_headers(turn, blind_locator(turn.chain, turn.now));
+}
+
 Sync::Step Sync::begin(const Turn& turn) {
     const auto& [peer, download, hello, chain, now] = turn;
+    if (is_closed_ && !download.is_member) return begin_blinded(turn);
     if (begin_search(turn)) {
         // The download that the search interrupts begins again afterwards.
         if (!download.locator.empty()) download.reasons.hello = true;

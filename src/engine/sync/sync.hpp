@@ -51,6 +51,8 @@ inline constexpr std::int64_t kForkSearchSeconds = 60;  // between two searches 
 /// peers that `take_due_peers` returns.
 class Sync {
   public:
+    /// From now on, questions to strangers reveal nothing of our chain.  See peers/gate.hpp.
+    void close() { is_closed_ = true; }
     void add_peer(wire::PeerId peer) { downloads_[peer] = {}; }
     void remove_peer(wire::PeerId peer);
     void set_member(wire::PeerId peer, bool is_member);
@@ -175,6 +177,7 @@ class Sync {
                                                      const chain::Chain& chain, base::Time now,
                                                      ledger::ValidationCache& cache);
     Step begin(const Turn& turn);
+    Step begin_blinded(const Turn& turn);
     static bool begin_search(const Turn& turn);
     static HeadersResult continue_search(Download& download, const wire::Headers& message,
                                          const chain::Chain& chain, ledger::ValidationCache& cache);
@@ -187,6 +190,7 @@ class Sync {
 
     std::map<wire::PeerId, Download> downloads_;
     BlockDownloads blocks_;
+    bool is_closed_ = false;
     bool has_changed_ = false;  // since `take_due_peers`
     std::optional<FileDownload> file_;
     bool last_file_failed_ = false;

@@ -94,6 +94,13 @@ std::expected<api::Caller, Response> Logins::identify(std::string_view bearer, c
     return std::unexpected{std::move(refusal)};
 }
 
+bool Logins::is_active(const std::string& token_id, const chain::ValidBlock& tip, base::Time now) {
+    const std::scoped_lock lock{mutex_};
+    const auto* token = tokens_.find(token_id, now);
+    const auto owner = token ? ledger::find_wallet_by_key(tip.state, token->key) : std::nullopt;
+    return owner && !owner->revoked;
+}
+
 std::optional<Response> Logins::charge(const api::Request& request, std::string_view route,
                                        std::int64_t steady_ms) {
     const std::scoped_lock lock{mutex_};
@@ -151,7 +158,9 @@ Response Logins::log_in(const Call& call) {
             "The challenge has expired, was already used, or is not from this node. Log in again.");
     const auto owner = ledger::find_wallet_by_key(call.tip.state, login->jws.kid);
     if (!owner || owner->revoked) return api::refused(base::Fault::unknown_wallet);
-    if (!verifier_.verify(login->jws, owner->key)) return api::refused(base::Fault::bad_signature);
+    if (!verifier_.verify(login->jws, owner->key))  // a closed network does not confirm the key
+        return api::refused(call.is_closed ? base::Fault::unknown_wallet
+                                           : base::Fault::bad_signature);
     // The wallet pays only now, so that nobody else can use up its logins.
     if (auto refusal = limits_.charge_login(base::text(owner->id), call.steady_ms))
         return std::move(*refusal);

@@ -25,6 +25,7 @@ class Logins {
         const chain::ValidBlock& tip;
         ledger::LoginContext context;
         std::int64_t steady_ms = 0;
+        bool is_closed = false;  // the network
     };
 
     /// `rate` is the budget of each wallet in units per second; 0 means no limit.
@@ -32,6 +33,8 @@ class Logins {
 
     /// Returns what the credential proves, or 401.
     std::expected<api::Caller, api::Response> identify(std::string_view bearer, const Call& call);
+    /// Returns false if a token that `identify` has accepted has ended since.
+    bool is_active(const std::string& token_id, const chain::ValidBlock& tip, base::Time now);
     /// Charges the caller's wallet.  Returns 429 if its budget is used up.
     std::optional<api::Response> charge(const api::Request& request, std::string_view route,
                                         std::int64_t steady_ms);

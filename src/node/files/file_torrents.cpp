@@ -7,6 +7,7 @@
 #include "node/files/block_file.hpp"
 #include "node/no_space.hpp"
 #include "store/data_dir.hpp"
+#include "swarm/torrent_swarm.hpp"
 
 namespace node {
 
@@ -35,6 +36,7 @@ std::string checksum_of_torrents(const FileTorrents& torrents) {
 }  // namespace
 
 std::string seeded_file_path(const std::string& home, const std::string& name) {
+    if (name.ends_with(".bin")) return home + '/' + swarm::kEncryptedFolder + '/' + name;
     return home + (chain::segment_number(name) ? "/segments/" : "/") + name;
 }
 

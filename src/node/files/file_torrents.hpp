@@ -15,7 +15,7 @@ struct FileTorrents {
     std::string v1;
 };
 
-/// Returns the path of a file of blocks in the data directory `home`.
+/// Returns the path of a file of blocks, or of an encrypted one, in the data directory `home`.
 std::string seeded_file_path(const std::string& home, const std::string& name);
 /// Returns "a/b.torrent" for "a/b.txt" and ".torrent".
 std::string with_ending(const std::string& path, const char* ending);

@@ -8,10 +8,23 @@
 #include "chain/verify.hpp"
 #include "node/options.hpp"
 #include "store/format_0.hpp"
+#include "store/system_disk.hpp"
 
 namespace node {
 
 using base::Json;
+
+void adopt_first_log(const std::string& home) {
+    store::SystemDisk disk{home};
+    if (!disk.exists(kFirstLogFile) || disk.exists("blocks.log")) return;
+    disk.rename(kFirstLogFile, "blocks.log");
+    disk.sync_folder("");
+}
+
+bool begins_closed_network(std::string_view text) {
+    const auto token = chain::parse_block_token(text.substr(0, text.find('\n')));
+    return token && token->header.network && token->header.network->find("closed") != nullptr;
+}
 
 GenesisBlocks read_genesis_file(const std::string& name, const std::string& text, base::Time now,
                                 logging::Logger& log) {
@@ -43,7 +56,8 @@ GenesisBlocks read_genesis_file(const std::string& name, const std::string& text
               Json::object({{"blocks", verified->blocks},
                             {"network", read.genesis->id().hex()},
                             {"name", chain::network_name(*read.genesis)}}));
-    log.write("registered", "Functions and wallets registered successfully.");
+    if (!read.registrations.empty())
+        log.write("registered", "Functions and wallets registered successfully.");
     return read;
 }
 

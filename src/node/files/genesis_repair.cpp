@@ -13,14 +13,13 @@ namespace {
 
 /// Returns an empty text if the file does not begin with enough blocks.
 std::string read_start_of_segment(const std::string& path) {
-    constexpr int kBlocksInGenesisFile = 3;
     std::ifstream file{path, std::ios::binary};
     if (!file) return {};
     std::string text(kGenesisBytesMax, '\0');
     file.read(text.data(), static_cast<std::streamsize>(text.size()));
     text.resize(static_cast<std::size_t>(file.gcount()));
     std::string_view rest = text;
-    for (int block = 0; block < kBlocksInGenesisFile; ++block)
+    for (int blocks = begins_closed_network(text) ? 1 : 3; blocks > 0; --blocks)
         if (!chain::read_next_block(rest)) return {};
     return text.substr(0, text.size() - rest.size());
 }

@@ -7,7 +7,7 @@
 
 namespace node {
 
-/// Writes the genesis file again with blocks 0 to 2 of the first segment.  Returns false and
+/// Writes the genesis file again with the first blocks of the first segment.  Returns false and
 /// changes nothing if the data directory has no valid copy of them.
 bool repair_genesis_file(const std::string& home, base::Time now, logging::Logger& log);
 

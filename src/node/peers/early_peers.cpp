@@ -3,11 +3,19 @@
 
 #include <utility>
 
+#include "engine/peers/gate.hpp"
+#include "node/peers/join_message.hpp"
+
 namespace node {
+
+void EarlyPeers::identify(const std::string& link_token) {
+    own_identity_ = wire::encode(wire::Identity{link_token});
+    for (const auto& [id, peer] : peers_) torrents_.send(id, own_identity_);
+}
 
 void EarlyPeers::greet(const base::NetworkId& network) {
     if (!own_hello_.empty()) return;
-    own_hello_ = wire::encode(wire::Hello{network, {}, 0, network, {}, {}, {}});
+    own_hello_ = wire::encode(engine::blank_hello(network));
     for (auto& [id, peer] : peers_) {
         torrents_.send(id, own_hello_);
         for (auto& bytes : std::exchange(peer.messages, {})) receive({id, std::move(bytes)});
@@ -17,6 +25,7 @@ void EarlyPeers::greet(const base::NetworkId& network) {
 void EarlyPeers::add(wire::PeerUp up) {
     const auto id = up.peer;
     peers_.emplace(id, Peer{std::move(up)});
+    if (!own_identity_.empty()) torrents_.send(id, own_identity_);
     if (!own_hello_.empty()) torrents_.send(id, own_hello_);
 }
 
@@ -28,6 +37,11 @@ std::optional<wire::SnapshotPart> EarlyPeers::receive(wire::MessageReceived mess
         peer.messages.push_back(std::move(message.bytes));
         return std::nullopt;
     }
+    // Two nodes that wait for their admission ask each other.
+    if (decode_join_message(message.bytes) && !std::exchange(peer.has_asked_to_join, true)) {
+        torrents_.release(message.peer, message.bytes.size());
+        return std::nullopt;
+    }
     auto decoded = wire::decode(message.bytes);
     if (!decoded) {
         torrents_.disconnect(message.peer);
@@ -35,7 +49,10 @@ std::optional<wire::SnapshotPart> EarlyPeers::receive(wire::MessageReceived mess
     }
     auto dropped = std::move(message.bytes);
     if (std::holds_alternative<wire::Identity>(*decoded)) std::swap(dropped, peer.identity);
-    if (std::holds_alternative<wire::Hello>(*decoded)) std::swap(dropped, peer.hello);
+    if (const auto* hello = std::get_if<wire::Hello>(&*decoded)) {
+        std::swap(dropped, peer.hello);
+        peer.admits = !engine::is_blank(*hello);
+    }
     if (!dropped.empty()) torrents_.release(message.peer, dropped.size());
     if (auto* part = std::get_if<wire::SnapshotPart>(&*decoded)) return std::move(*part);
     return std::nullopt;
@@ -45,6 +62,13 @@ std::vector<wire::PeerUp> EarlyPeers::connected() const {
     std::vector<wire::PeerUp> all;
     for (const auto& [id, peer] : peers_) all.push_back(peer.up);
     return all;
+}
+
+std::vector<wire::PeerUp> EarlyPeers::with_answer(bool admits) const {
+    std::vector<wire::PeerUp> found;
+    for (const auto& [id, peer] : peers_)
+        if (peer.admits == admits) found.push_back(peer.up);
+    return found;
 }
 
 std::vector<wire::SwarmEvent> EarlyPeers::events() const {

@@ -5,6 +5,7 @@
 #include "chain/genesis.hpp"
 #include "http/addresses.hpp"
 #include "node/files/genesis_file.hpp"
+#include "node/peers/join_message.hpp"
 #include "node/peers/join_report.hpp"
 #include "node/peers/swarm_options.hpp"
 #include "node/tick.hpp"
@@ -57,6 +58,13 @@ void Network::join(const chain::ValidBlock& genesis, const std::string& genesis_
     links_.genesis_v1 = base::torrent_v1(kGenesisFile, genesis_text).id;
     links_.magnet.name = chain::network_name(genesis);
     links_.magnet.network = genesis.id();
+    is_closed_ = chain::is_closed(genesis);
+    if (is_closed_)
+        torrents_.encrypt_files(
+            {options_.home, kGenesisFile, options_.mirror, options_.disk_reserve << 20,
+             [&log = log_](const std::string& text) {
+                 log.write("encrypted_file", text, base::Json::object(), logging::Level::warning);
+             }});
     files_.seed(kGenesisFile);
     for (const auto& peer : known_peers_.load()) torrents_.connect(peer);
     for (const auto& peer : options_.peers) torrents_.connect(peer);
@@ -72,12 +80,22 @@ void Network::observe(const wire::SwarmEvent& event) {
         addresses_[up->peer] = up->address;
         known_peers_.add(up->address);
     }
-    if (const auto* down = std::get_if<wire::PeerDown>(&event)) addresses_.erase(down->peer);
+    if (const auto* down = std::get_if<wire::PeerDown>(&event)) {
+        addresses_.erase(down->peer);
+        applicants_.erase(down->peer);
+    }
     if (const auto* failed = std::get_if<wire::FetchFailed>(&event)) files_.fetch_failed(*failed);
     if (const auto* fetched = std::get_if<wire::FileFetched>(&event)) {
         files_.finish_fetch(*fetched);
         files_.open_download(*fetched);
     }
+}
+
+std::optional<std::string> Network::take_join_request(const wire::MessageReceived& message) {
+    auto token = is_closed_ ? decode_join_message(message.bytes) : std::nullopt;
+    if (!token || !applicants_.insert(message.peer).second) return std::nullopt;
+    torrents_.release(message.peer, message.bytes.size());
+    return token;
 }
 
 void Network::disconnect(const engine::Disconnect& what) {
@@ -112,6 +130,11 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     info.tracker_fails = tracker_log_.has_failures();
     info.downloads = files_.downloads();
     info.torrent_files = files_.torrent_files();
+    if (!is_closed_) return;
+    auto seeded = torrents_.encrypted_torrents();
+    for (const char* ending : {".torrent", ".v1.torrent"})
+        seeded.insert(*info.torrent_files->find(with_ending(kGenesisFile, ending)));
+    info.torrent_files = std::make_shared<api::TorrentTexts>(std::move(seeded));
 }
 
 }  // namespace node

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,6 +38,9 @@ class Network {
 
     /// Must be called for each event before the engine gets it.
     void observe(const wire::SwarmEvent& event);
+    /// Returns the wallet token if the message is the first request to join of this connection. The
+    /// engine must not get it then.
+    std::optional<std::string> take_join_request(const wire::MessageReceived& message);
     void disconnect(const engine::Disconnect& what);
     void set_wallet(const engine::SetPeerWallet& what);
     /// Requires: the peer is connected.
@@ -61,6 +66,8 @@ class Network {
     TrackerLog tracker_log_{log_};
     std::map<wire::PeerId, std::string> addresses_;  // of the connected peers
     std::vector<wire::SwarmEvent> early_events_;
+    bool is_closed_ = false;
+    std::set<wire::PeerId> applicants_;
 };
 
 }  // namespace node

@@ -2,6 +2,7 @@
 #include "node/serving/api_server.hpp"
 
 #include "api/records/transaction_wait.hpp"
+#include "chain/genesis.hpp"
 
 namespace node {
 
@@ -32,7 +33,9 @@ void ApiServer::open(int swarm_port) {
 }
 
 void ApiServer::open_for_status() {
-    if (!is_open()) listen(0, true);
+    if (is_open()) return;
+    listen(0, true);
+    if (chain::is_closed(*view()->genesis)) key_.write_file();  // the status needs it
 }
 
 void ApiServer::listen(int swarm_port, bool only_status) {
@@ -51,6 +54,11 @@ void ApiServer::announce(const InviteLinks& links) {
     if (std::exchange(was_announced_, true)) return log_addresses("reopened", links);
     key_.write_file();
     log_addresses("ready", links);
+    leave_terminal();
+}
+
+void ApiServer::leave_terminal() {
+    if (std::exchange(has_left_terminal_, true)) return;
     if (!options_.log_file.empty()) log_.continue_in(options_.log_file);
     options_.when_ready();
 }

@@ -31,6 +31,14 @@ class ApiServer {
     void open_for_status();
     /// Tells the operator and programs on this machine that the node is ready.
     void announce(const InviteLinks& links);
+    /// Lets a command that has started the node in the background return.  Only the first call
+    /// counts.
+    void leave_terminal();
+    /// Treats the token like one that a client at this address has posted.  Requires: the API is
+    /// open.
+    void add_join_request(std::string token, const std::string& address) {
+        http_->add_join_request(std::move(token), address);
+    }
     /// Waits for all threads that read views, and releases the last view.
     void close();
     void remove_key_file() const { key_.remove_file(); }
@@ -57,6 +65,7 @@ class ApiServer {
     int port_;
     std::string url_;  // that is in the file `api.url`
     bool was_announced_ = false;
+    bool has_left_terminal_ = false;
     ApiKey key_;
     ApiCertificate certificate_;
     Metrics metrics_;

@@ -50,7 +50,8 @@ EventStreams::EventStreams(const base::Latest<engine::View>& view,
       strangers_{slots_of_listener_group()},
       thread_{[this](const std::stop_token& stop) { run(stop); }} {}
 
-http::Reply EventStreams::open(const api::Request& http, api::EventRequest request) {
+http::Reply EventStreams::open(const api::Request& http, api::EventRequest request,
+                               ListenerGroup::MayListen may_listen) {
     const bool is_signed_in = http.caller.has_api_key || http.caller.wallet;
     auto* group = is_signed_in ? &signed_in_ : &strangers_;
     const auto client = listener_client(http);
@@ -62,7 +63,7 @@ http::Reply EventStreams::open(const api::Request& http, api::EventRequest reque
     api::Response header{
         200, "text/event-stream", "", {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}};
     return {std::move(header), [=](std::unique_ptr<http::DetachedConnection> connection) {
-                group->add(client, cursor, std::move(connection));
+                group->add(client, cursor, std::move(connection), may_listen);
             }};
 }
 

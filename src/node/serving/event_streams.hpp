@@ -23,7 +23,8 @@ class EventStreams {
     EventStreams(const base::Latest<engine::View>& view, std::function<std::uint64_t()> attention);
 
     /// Returns the stream, or 503.  Any thread may call it.  This object must outlive the server.
-    http::Reply open(const api::Request& http, api::EventRequest request);
+    http::Reply open(const api::Request& http, api::EventRequest request,
+                     ListenerGroup::MayListen may_listen = nullptr);
 
   private:
     void run(const std::stop_token& stop);

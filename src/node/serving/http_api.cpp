@@ -11,6 +11,7 @@
 #include "api/access/access_log.hpp"
 #include "api/access/credentials.hpp"
 #include "api/access/limits.hpp"
+#include "api/access/outsiders.hpp"
 #include "api/access/same_origin.hpp"
 #include "api/handler_checks.hpp"
 #include "api/records/entry_search.hpp"
@@ -21,6 +22,7 @@
 #include "base/buckets.hpp"
 #include "base/overloaded.hpp"
 #include "base/torrent.hpp"
+#include "chain/genesis.hpp"
 #include "http/addresses.hpp"
 #include "http/http_server.hpp"
 #include "node/auth/logins.hpp"
@@ -35,6 +37,7 @@
 #include "node/serving/shared_responses.hpp"
 #include "node/serving/table_jobs.hpp"
 #include "node/serving/transaction_waits.hpp"
+#include "node/tick.hpp"
 
 namespace node {
 
@@ -60,13 +63,14 @@ struct HttpApi::Impl {
     api::Limits limits;                                       // guarded by mutex
     base::Buckets scrapes{kScrapesPerSecond, kScrapesBurst};  // guarded by mutex
     MetricsTokens metrics_tokens{options.home};
+    const bool is_closed = chain::is_closed(*view.get()->genesis);
+    Logins logins{options.home, options.api_key, options.rate};
     SharedResponses responses;
     ApiServices services{options.home, options.rate, view, info, log};
     // The answer to a submission can arrive after the API has closed.
     std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(view);
     EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
-    Logins logins{options.home, options.api_key, options.rate};
     TableJobs tables{options.serve_table, view, std::bind_front(&Impl::dispatch_for_job, this),
                      responses, log};
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
@@ -114,9 +118,32 @@ struct HttpApi::Impl {
         const auto [goal, seconds, id] = **wait;
         const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
         TransactionWaits::Waiter waiter{
-            id.value_or(base::EntryId{}), goal, deadline, request.client, respond, {}};
+            id.value_or(base::EntryId{}),     goal, deadline, request.client,
+            unless_revoked(request, respond), {}};
         if (id) return wait_for_transaction(request, std::move(waiter));
         dispatch(request, respond, wait_if_accepted(std::move(waiter)));
+    }
+
+    /// In a closed network, a wallet that is revoked while it waits gets no answer but 401.
+    [[nodiscard]] http::Respond unless_revoked(const api::Request& request,
+                                               const http::Respond& respond) const {
+        if (!is_closed || !request.caller.wallet) return respond;
+        return [&view = view, id = *request.caller.wallet, respond](http::Reply reply) {
+            const auto now = view.get();  // null if the API has closed meanwhile
+            if (now == nullptr) return respond(busy());
+            const auto wallet = ledger::find_wallet(now->tip->state, id);
+            if (wallet && !wallet->revoked) return respond(std::move(reply));
+            respond(
+                api::unauthorized("The access token has ended, because its wallet was revoked."));
+        };
+    }
+
+    /// In a closed network, a stream of events ends with the token of its listener.
+    ListenerGroup::MayListen while_signed_in(const api::Caller& caller) {
+        if (!is_closed || caller.has_api_key) return nullptr;
+        return [this, id = caller.token_id] {
+            return logins.is_active(id, *view.get()->tip, wall_clock());
+        };
     }
 
     /// A transaction that is not in memory may be about to arrive, or be in an old block.  The
@@ -180,10 +207,15 @@ struct HttpApi::Impl {
         if (request.path == "/healthz" || (request.path == "/readyz" && !options.only_status))
             return std::get<api::Response>(api::respond(request, *view.get(), *present_info()));
         if (options.only_status && request.path != "/v1/status") return rebuilding();
+        if (options.only_status && is_closed) {
+            request.caller.has_api_key =
+                api::is_same_secret(api::find_bearer(request).value_or(""), options.api_key);
+            if (!request.caller.has_api_key && api::find_bearer(request)) return rebuilding();
+        }
         auto invalid_credential =
             options.only_status ? std::nullopt : set_caller(request, *view.get()->tip);
         if (auto refusal = charge(request)) return refusal;
-        return invalid_credential;
+        return invalid_credential ? invalid_credential : api::refuse_outsider(request, *view.get());
     }
 
     /// The token is checked again, because it may have been revoked since the job began.
@@ -233,7 +265,9 @@ struct HttpApi::Impl {
                     respond(
                         reply_with_file(seeded_file_path(options.home, file.name), request.range));
                 },
-                [&](api::EventRequest& what) { respond(events.open(request, std::move(what))); },
+                [&](api::EventRequest& what) {
+                    respond(events.open(request, std::move(what), while_signed_in(request.caller)));
+                },
                 [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
                 [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get(), heartbeat)); },
                 [&](api::TrackerRequest) { respond(announce(request)); }},
@@ -303,7 +337,16 @@ struct HttpApi::Impl {
 
     void ask_worker(api::WorkerRequest what, const api::Request& request,
                     const http::Respond& respond) {
-        services.submit(what, request, [this, respond](api::Response response) {
+        std::optional<api::Response> for_outsider;
+        if (is_closed && what == api::WorkerRequest::add_join_request &&
+            !request.caller.has_api_key && !request.caller.wallet) {
+            for_outsider = api::answer_outsider_join(request, *view.get()->genesis, wall_clock());
+            if (for_outsider->status != 202) return respond(std::move(*for_outsider));
+        }
+        services.submit(what, request, [this, respond, for_outsider](api::Response response) {
+            // Only a full list and a failure of the node are no verdict on the token.
+            if (for_outsider && (response.status == 202 || response.body.contains(R"("rule":)")))
+                response = *for_outsider;
             auto sent = responses.admit(std::move(response));
             respond(sent ? http::Reply{std::move(sent)} : http::Reply{too_many_responses()});
         });
@@ -337,7 +380,8 @@ struct HttpApi::Impl {
         return {request,
                 tip,
                 {origins.of(request, request.tls ? own_port : local_port), now},
-                steady_ms()};
+                steady_ms(),
+                is_closed};
     }
 
     /// Returns 401 if the request has a credential that is not valid.
@@ -392,6 +436,15 @@ HttpApi::HttpApi(HttpApiOptions options, EventQueue& queue, const base::Latest<e
           std::make_unique<Impl>(std::move(options), queue, view, info, metrics, log, heartbeat)} {}
 HttpApi::~HttpApi() = default;
 void HttpApi::update_waits() { impl_->waits->update(); }
+void HttpApi::add_join_request(std::string token, const std::string& address) {
+    auto host = address.substr(0, address.rfind(':'));
+    if (host.starts_with('[')) host = host.substr(1, host.size() - 2);
+    const api::Request request{"POST",           "/v1/join-requests", "",
+                               std::move(token), std::move(host),     ""};
+    impl_->services.submit(api::WorkerRequest::add_join_request, request,
+                           [](const api::Response&) {});
+}
+
 int HttpApi::port() const { return impl_->server.port(); }
 
 std::vector<std::string> HttpApi::addresses() const {

@@ -48,6 +48,9 @@ class HttpApi {
     ~HttpApi();
     /// Answers the requests whose transactions have reached their goal in the latest view.
     void update_waits();
+    /// Keeps a request to join that the peer at HOST:PORT has sent.  Does not block.
+    void add_join_request(std::string token, const std::string& address);
+
     [[nodiscard]] int port() const;
     /// ADDRESS:PORT for each address of this machine at which the API is available.
     [[nodiscard]] std::vector<std::string> addresses() const;

@@ -14,10 +14,11 @@ class ListenerGroup::Listener {
     enum class State : std::uint8_t { busy, waiting, ended };
 
     Listener(std::string client, api::EventCursor cursor,
-             std::unique_ptr<http::DetachedConnection> connection)
+             std::unique_ptr<http::DetachedConnection> connection, MayListen may_listen)
         : client_{std::move(client)},
           cursor_{std::move(cursor)},
-          connection_{std::move(connection)} {}
+          connection_{std::move(connection)},
+          may_listen_{std::move(may_listen)} {}
 
     [[nodiscard]] const std::string& client() const { return client_; }
 
@@ -48,6 +49,7 @@ class ListenerGroup::Listener {
 
     State send(std::string text, Time now) {
         try {
+            if (may_listen_ && !may_listen_()) return State::ended;
             connection_->send(std::move(text));
         } catch (const std::runtime_error&) {
             return State::ended;
@@ -59,6 +61,7 @@ class ListenerGroup::Listener {
     std::string client_;
     api::EventCursor cursor_;
     std::unique_ptr<http::DetachedConnection> connection_;
+    MayListen may_listen_;
     std::optional<Time> last_sent_;
     Time next_check_;
 };
@@ -78,8 +81,10 @@ bool ListenerGroup::has_slot(const std::string& client) {
 }
 
 void ListenerGroup::add(const std::string& client, api::EventCursor cursor,
-                        std::unique_ptr<http::DetachedConnection> connection) {
-    auto listener = std::make_shared<Listener>(client, std::move(cursor), std::move(connection));
+                        std::unique_ptr<http::DetachedConnection> connection,
+                        MayListen may_listen) {
+    auto listener = std::make_shared<Listener>(client, std::move(cursor), std::move(connection),
+                                               std::move(may_listen));
     const std::scoped_lock lock{mutex_};
     if (free_slots_ > 0)
         --free_slots_;

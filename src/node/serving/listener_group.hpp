@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -24,6 +25,8 @@ namespace node {
 class ListenerGroup {
   public:
     using Time = std::chrono::steady_clock::time_point;
+    /// Is asked before each message to a listener.  If it returns false, the stream ends.
+    using MayListen = std::function<bool()>;
     static constexpr std::chrono::seconds kHeartbeat{15};    // after the last message
     static constexpr std::chrono::seconds kSendTimeout{30};  // for one batch of events
 
@@ -33,7 +36,7 @@ class ListenerGroup {
     [[nodiscard]] bool has_slot(const std::string& client);
     /// Closes the connection if there is no slot.
     void add(const std::string& client, api::EventCursor cursor,
-             std::unique_ptr<http::DetachedConnection> connection);
+             std::unique_ptr<http::DetachedConnection> connection, MayListen may_listen = nullptr);
 
     /// Lets `serve` see the listeners that were added.  Update the index afterwards, so that none
     /// of them has seen a newer view.

@@ -2,6 +2,7 @@
 #include "node/snapshot/base_seeds.hpp"
 
 #include <algorithm>
+#include <thread>
 
 #include "base/torrent.hpp"
 #include "chain/snapshot_offer.hpp"
@@ -72,6 +73,8 @@ chain::SnapshotFile BaseSeeds::seed(const OfferedBase& base) const {
     const auto metadata = base::read_torrent(torrent);
     if (!metadata) throw std::runtime_error{"its torrent is too large"};
     torrents_.share({metadata->name, home_ + '/' + disk::folder_of(base.path), torrent});
+    while (!is_stopping_ && torrents_.is_encrypting(metadata->v2.value()))
+        std::this_thread::sleep_for(std::chrono::milliseconds{50});
     return {base.height, metadata->v2.value(), metadata->length};
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "api/status/history_status.hpp"
+#include "chain/genesis.hpp"
 #include "engine/sync/files.hpp"
 #include "node/no_space.hpp"
 #include "node/snapshot/provisional_store.hpp"
@@ -83,6 +84,7 @@ HistoryValidation::HistoryValidation(const std::string& home, disk::Disk& disk,
       log_{log},
       downloads_{home + '/' + kOldSegmentsFolder + '/'},
       snapshot_{tip.first_height()},
+      is_closed_{chain::is_closed(*options.genesis)},
       download_{engine::missing_history(tip), *options.genesis},
       worker_{disk, options},
       report_{.failure = read_invalid_block(disk)} {
@@ -91,7 +93,8 @@ HistoryValidation::HistoryValidation(const std::string& home, disk::Disk& disk,
 }
 
 bool HistoryValidation::observe(const wire::SwarmEvent& event) {
-    if (const auto* up = std::get_if<wire::PeerUp>(&event); up && up->knows_snapshots)
+    if (const auto* up = std::get_if<wire::PeerUp>(&event);
+        up && up->knows_snapshots && !is_closed_)
         download_.add_peer(up->peer);
     if (const auto* down = std::get_if<wire::PeerDown>(&event)) download_.remove_peer(down->peer);
     if (const auto* progress = std::get_if<wire::MessageProgress>(&event))
@@ -107,6 +110,13 @@ bool HistoryValidation::observe(const wire::SwarmEvent& event) {
                Json::object({{"name", fetched->name}}));
     download_.file_fetched(wall_clock());
     return true;
+}
+
+void HistoryValidation::set_member(wire::PeerId peer, bool is_member) {
+    if (!is_closed_) return;
+    if (is_member) return download_.add_peer(peer);
+    download_.remove_peer(peer);
+    update_segment();
 }
 
 void HistoryValidation::receive(engine::ForwardHistory answer) {

@@ -22,6 +22,8 @@ class HistoryValidation {
 
     /// Returns true if the event concerns only the history.
     bool observe(const wire::SwarmEvent& event);
+    /// In a closed network, only members are asked.
+    void set_member(wire::PeerId peer, bool is_member);
     void receive(engine::ForwardHistory answer);
     /// Call it once per second.  While the disk is nearly full, nothing is fetched or written.
     void tick(bool is_disk_low);
@@ -42,6 +44,7 @@ class HistoryValidation {
     const logging::Logger& log_;
     const std::string downloads_;  // a folder, with one folder for each segment
     const base::Height snapshot_;
+    const bool is_closed_;
     engine::HistoryDownload download_;
     std::optional<OldSegment> segment_;
     std::uint64_t segment_count_ = 0;

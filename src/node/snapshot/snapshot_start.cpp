@@ -9,6 +9,7 @@
 #include "chain_store/chain_store.hpp"
 #include "node/files/pinned_block.hpp"
 #include "node/peers/early_peers.hpp"
+#include "node/snapshot/admission.hpp"
 #include "node/snapshot/snapshot_download.hpp"
 #include "node/snapshot/snapshot_peers.hpp"
 
@@ -37,19 +38,26 @@ class SnapshotSearch {
           pinned_{context.dir, context.network_id},
           trust_{context.network_id, pinned_.read()} {}
 
-    void run() {
+    void run(bool wants_snapshot) {
         for (auto& event : context_.network.take_early_events()) handle(std::move(event));
-        ask_peers();
+        if (is_closed()) wait_for_admission();
+        if (wants_snapshot) ask_peers();
         context_.network.set_early_events(peers_.events());
     }
 
   private:
+    void wait_for_admission() {
+        Admission admission{context_, peers_};
+        while (!is_stopped() && !admission.update()) handle_events(kSnapshotPoll);
+    }
+
     void ask_peers() {
         SnapshotPeers order{
             std::max<std::size_t>(torrents_.attempts().size(), context_.has_link ? 1 : 0),
             steady_clock::now() + (trust_.pin ? kPeerWaitWithPin : kPeerWaitWithoutPin)};
         for (; !is_stopped(); handle_events(kSnapshotPoll)) {
-            const auto peer = order.take_next(peers_.connected(), steady_clock::now());
+            const auto peer = order.take_next(is_closed() ? peers_.admitting() : peers_.connected(),
+                                              steady_clock::now());
             if (peer && try_peer(*peer)) return;
             if (!peer && !order.should_wait(steady_clock::now())) break;
         }
@@ -177,6 +185,7 @@ class SnapshotSearch {
         }
     }
 
+    [[nodiscard]] bool is_closed() const { return context_.renew_link != nullptr; }
     [[nodiscard]] bool is_stopped() const { return context_.queue.is_stopped(); }
 
     const NewcomerContext& context_;
@@ -189,8 +198,8 @@ class SnapshotSearch {
     std::optional<SnapshotDownload> download_;
 };
 
-bool needs_snapshot(const disk::Disk& home) {
-    if (home.exists(kFullSyncFile) || home.exists(kSnapshotFolder)) return false;
+bool lacks_state(const disk::Disk& home) {
+    if (home.exists(kSnapshotFolder)) return false;
     return home.exists(kSnapshotWantedFile) ||
            (!home.exists("blocks.log") && home.list("segments").empty());
 }
@@ -204,7 +213,9 @@ void fetch_snapshot_if_new(const NewcomerContext& context) {
     };
     store::SystemDisk home{context.options.home};
     delete_downloads();
-    if (needs_snapshot(home)) SnapshotSearch{context}.run();
+    const bool wants_snapshot = !home.exists(kFullSyncFile);
+    if (lacks_state(home) && (wants_snapshot || context.renew_link))
+        SnapshotSearch{context}.run(wants_snapshot);
     delete_downloads();
     if (!context.queue.is_stopped()) home.remove(kSnapshotWantedFile);
 }

@@ -80,6 +80,10 @@ STEPS = [
     r"All peers share blocks 0 to \d+ in the same file, \S*/peer1/segments/blocks-000000\.txt\.",
     r"Block \d+ contains its info-hash\.",
     r"All 4 state roots are equal: [0-9a-f]{64}",
+    r"10  A stranger mirrors a closed network, and can read nothing",
+    r"stranger │ has the link, and gets block 0 alone",
+    r"stranger │ mirrors [0-9a-f]{32}\.bin, \d+ bytes",
+    r"stranger │ asks for block 1: 401 This network is closed",
 ]
 
 

@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <filesystem>
+
+#include "client/errors.hpp"
 #include "client/join_link.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "contract/contract.hpp"
+#include "node/snapshot/admission.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/network/run_node.hpp"
 
@@ -16,8 +22,15 @@ struct JoinOptions {
 
 void join_network(JoinOptions options) {
     const auto magnet = read_join_link(options.link, options.node.node.trackers);
+    if (!options.node.join_name.empty()) check_name(options.node.join_name);
+    if (const auto& id = options.node.organisation; !id.empty() && !contract::is_name(id))
+        throw UsageError{"--organisation: " + id +
+                         " is not the id of an organisation. Ask one of its managers for it."};
     run_node(options.node, &magnet);
-    if (options.node.detach && !options.node.node.only_join) wait_for_sync(options.node.common);
+    const bool waits =
+        std::filesystem::exists(options.node.common.home + '/' + node::kAdmissionFile);
+    if (options.node.detach && !options.node.node.only_join && !waits)
+        wait_for_sync(options.node.common);
 }
 
 }  // namespace
@@ -29,19 +42,27 @@ void add_join(CommandLine& line) {
                   .details = "The node downloads and verifies the blocks of the network. In a "
                              "large network, it starts from a snapshot of the records and verifies "
                              "older blocks in the background. With --detach, the "
-                             "command returns when the node has all blocks of its peers.",
+                             "command returns when the node has all blocks of its peers. A closed "
+                             "network needs a wallet. If that is not admitted yet, the node sends "
+                             "a request to join, prints its code, and waits.",
                   .example = "jotchain join 'magnet:?xt=urn:btmh:1220…'"});
     auto& options = command.make_options<JoinOptions>();
     command
         .add_text("link", options.link,
                   "magnet link, .torrent file, or the HTTPS address of a .torrent file")
         .required();
-    command.add_flag("--only", options.node.node.only_join,
-                     "end after blocks 0 to 2, which define the network, have been downloaded and "
-                     "verified. `jotchain node` downloads the others.");
+    command.add_flag(
+        "--only", options.node.node.only_join,
+        "end after the first blocks, which define the network, have been downloaded and "
+        "verified. `jotchain node` downloads the others.");
     command.add_flag("--full", options.node.node.full,
                      "validate all blocks in order, and do not start from a snapshot. The data "
                      "directory remembers this.");
+    command.add_text("--name NAME", options.node.join_name,
+                     "name in the request to join a closed network (default: the name from "
+                     "`jotchain wallet new`)");
+    command.add_text("--organisation ID", options.node.organisation,
+                     "ask to join a closed network as staff of this organisation");
     add_node_options(command, options.node);
     command.set_action([&options] { join_network(options); });
 }

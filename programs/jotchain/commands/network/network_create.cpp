@@ -121,7 +121,8 @@ void create_network(NetworkCreateOptions options) {
                           {"offline_tolerated", static_cast<std::int64_t>(tolerance.offline)},
                           {"torrent", genesis.torrent.hex()},
                           {"witnesses", static_cast<std::int64_t>(witnesses)}}));
-    print("Created the network " + network.name + ". Its id is " + id + ".");
+    print(std::string{"Created the "} + (network.is_closed ? "closed " : "") + "network " +
+          network.name + ". Its id is " + id + ".");
     print(describe(witnesses, tolerance));
     if (admins == 2)
         print("2 admins: both must approve important changes, so neither can be replaced against "
@@ -148,6 +149,9 @@ void add_network_create(CommandLine& line) {
     command.add_flag("--single-admin", options.single_admin,
                      "allow a network with only one admin. If the admin's key is lost, nobody can "
                      "register or revoke wallets any more.");
+    command.add_flag("--closed", options.network.is_closed,
+                     "let only registered wallets read the network. This cannot be changed later. "
+                     "Without it, anyone who has the link can read all but the private values.");
     command.add_text("--founder NAME", options.network.founder,
                      "name of your wallet in the network (default: the name from `jotchain wallet "
                      "new`)");

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <ctime>
 #include <filesystem>
+#include <fstream>
 #include <limits>
 #include <thread>
 
@@ -14,8 +15,10 @@
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "ledger/organisations/organisation.hpp"
 #include "log/log_text.hpp"
 #include "node/files/file_versions.hpp"
+#include "node/files/genesis_file.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -67,6 +70,8 @@ void run_until_signal(node::Node& node, const wire::Magnet* link) {
     const auto end_waiter = [&] {
         pthread_kill(waiter.native_handle(), SIGUSR2);
         waiter.join();
+        if (std::current_exception())  // a prompt may follow
+            pthread_sigmask(SIG_UNBLOCK, &signals, nullptr);
     };
     try {
         node.run(link);
@@ -93,6 +98,42 @@ void check_tls_size(const std::string& path) {
     if (!logging::is_stderr_in_log())
         print_error("error: " + logging::escape_for_log(logging::shorten_for_log(error.what())));
     throw ExitCode{3};
+}
+
+bool has_closed_network(const std::string& home) {
+    std::string first_line;
+    std::getline(std::ifstream{home + '/' + node::kGenesisFile}, first_line);
+    return node::begins_closed_network(first_line);
+}
+
+/// Opens the wallet if the node needs it.
+NodeKeys open_keys(NodeOptions& options) {
+    const auto& common = options.common;
+    auto& settings = options.node;
+    if (!settings.only_join && has_closed_network(common.home)) {
+        if (!std::filesystem::exists(common.home + "/wallet.jwe"))
+            throw UsageError{"The network is closed, so its nodes need a wallet. Create one with "
+                             "`jotchain wallet new --name NAME --home " +
+                             common.home + "`, and run this command again."};
+        settings.member = true;
+    }
+    const bool signs = settings.mine || settings.vote;
+    if (!signs && !settings.member) return {};
+    auto keys = open_node_keys(common, options.previous_passphrase_file, signs, options.passphrase);
+    settings.data_keys = std::move(keys.data_keys);
+    if (!settings.vote_without_history)
+        settings.vote_without_history = is_unused_key(common.home, keys.signer->key().id());
+    const auto name = options.join_name.empty() ? wallet_name(common) : options.join_name;
+    if (!name.empty())
+        settings.sign_join_request = [name, organisation = options.organisation](
+                                         jose::Signer& key, const base::NetworkId& network) {
+            auto token = sign_wallet_token(key, name, &network);
+            if (organisation.empty()) return token;
+            auto payload = *base::parse_json(jose::parse_jws(token, jose::Typ::wallet)->payload);
+            payload.set("sub", ledger::staff_subject(organisation));
+            return jose::sign_token(key, jose::Typ::wallet, base::write_json(payload));
+        };
+    return keys;
 }
 
 }  // namespace
@@ -125,6 +166,9 @@ void add_node_options(Command& command, NodeOptions& options) {
     command.add_text("--previous-passphrase-file FILE", options.previous_passphrase_file,
                      "passphrase of the wallet before `wallet set-key`, if previous.jwe or "
                      "private.jwe still has it");
+    command.add_text("--mirror DIR", node.mirror,
+                     "in a closed network, take encrypted files from this directory instead of "
+                     "downloading them. A member's node must supply their keys.");
     command.add_flag("--detach", options.detach,
                      "return when the node is ready; it continues in the background");
 
@@ -149,7 +193,7 @@ void add_node_options(Command& command, NodeOptions& options) {
     command
         .add_flag("--member", node.member,
                   "prove the wallet to peers, which then serve this node before strangers; "
-                  "--mine and --vote include this")
+                  "--mine, --vote and a closed network include this")
         .if_off("Without --mine and --vote, the node gets no private values, and can fall behind "
                 "in a busy network.");
 
@@ -307,6 +351,11 @@ void check_node_options(NodeOptions& options) {
                          options.configuration.describe_origins({"--tls-cert", "--tls-key"})};
     if (auto& listen = options.node.listen; listen.starts_with('[') && listen.ends_with(']'))
         listen = listen.substr(1, listen.size() - 2);
+    if (const auto& mirror = options.node.mirror;
+        !mirror.empty() && !std::filesystem::is_directory(mirror))
+        throw UsageError{"--mirror: " + mirror +
+                         " is not a directory. Pass the one into which the BitTorrent client has "
+                         "downloaded the files."};
     normalize_api_origins(options.node, options.configuration);
     if (options.lsd) (*options.lsd ? options.node.lsd : options.node.no_lsd) = true;
 }
@@ -324,29 +373,30 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
         print_error("This program is not optimised. For a real network, install the package that "
                     "scripts/package builds.");
 #endif
-    // The node in the background has no terminal to ask for the passphrase.
-    const bool signs = options.node.mine || options.node.vote;
     if (std::error_code ignored;
         std::filesystem::exists(common.home + '/' + backup::kManifestFile, ignored))
         throw UsageError{common.home + " is a backup, not a data directory. Make a data directory "
                                        "from it with `jotchain restore`."};
     node::refuse_newer_files(common.home);  // opening the keys can change their files
-    NodeKeys keys;
-    if (signs || options.node.member)
-        keys = open_node_keys(common, options.previous_passphrase_file, signs, options.passphrase);
+    auto keys = open_keys(options);
     options.passphrase.reset();
-    options.node.data_keys = std::move(keys.data_keys);
-    if (keys.signer != nullptr && !options.node.vote_without_history)
-        options.node.vote_without_history = is_unused_key(common.home, keys.signer->key().id());
-    const auto run_here = [&] {
-        const auto style = options.node.log;
+    const auto try_to_run = [&] {
         try {
-            node::Node node{std::move(options.node), std::move(keys.signer),
-                            std::move(keys.previous_signer), wallet::random_bytes};
+            node::Node node{options.node, std::move(keys.signer), std::move(keys.previous_signer),
+                            wallet::random_bytes};
             run_until_signal(node, link);
+        } catch (const node::WalletNeeded&) {
+            return false;
         } catch (const std::exception& error) {
-            end_with_failure(error, style);
+            end_with_failure(error, options.node.log);
         }
+        return true;
+    };
+    // Only block 0 says that a network is closed.  A node keeps its terminal until it is ready.
+    const auto run_here = [&] {
+        if (try_to_run()) return;
+        keys = open_keys(options);
+        try_to_run();
     };
     if (!options.detach) return run_here();
     const auto log_file = common.home + "/node.log";

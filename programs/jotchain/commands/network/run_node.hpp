@@ -18,7 +18,9 @@ struct NodeOptions {
     bool detach = false;            // return when the node is ready; it continues in the background
     client::Passphrase passphrase;  // of the wallet, if the user has entered it already
     std::string previous_passphrase_file;
-    std::optional<bool> lsd;  // sets `node.lsd` or `node.no_lsd`
+    std::optional<bool> lsd;   // sets `node.lsd` or `node.no_lsd`
+    std::string join_name;     // for a request to join; empty: the name of the wallet
+    std::string organisation;  // likewise; may be empty
     SettingSources sources;
     Configuration configuration;  // where the values above come from
 };

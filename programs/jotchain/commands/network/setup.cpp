@@ -53,13 +53,17 @@ UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
     return create_file_wallet(common, options.sheet, "", wallet::kBitsDefault);
 }
 
-/// Adds what the page has sent: {"name": NAME OF THE NETWORK, "token": WALLET TOKEN OF THE ADMIN}.
-/// Throws UsageError.
+/// Adds what the page has sent: {"name": NAME OF THE NETWORK, "token": WALLET TOKEN OF THE ADMIN},
+/// and optionally "closed": BOOLEAN.  Throws UsageError.
 setup::NewNetwork read_setup_request(setup::NewNetwork network, const std::string& body) {
     const auto json = base::parse_json(body);
-    if (!json || !base::has_members(*json, {"name", "token"}) || !json->find("name")->string() ||
-        !json->find("token")->string())
+    if (!json || !base::has_members(*json, {"name", "token"}, {"closed"}) ||
+        !json->find("name")->string() || !json->find("token")->string())
         throw UsageError{"The body must be a JSON object with the strings name and token."};
+    if (const auto* closed = json->find("closed")) {
+        if (!closed->boolean()) throw UsageError{"The member closed must be true or false."};
+        network.is_closed = *closed->boolean();
+    }
     network.name = *json->find("name")->string();
     check_name(network.name);
     auto roles = find_bundled_reader_roles(contract_payloads());
@@ -103,7 +107,7 @@ http::Respond create_network_in_browser(SetupOptions& options,
                              "This node has no network yet. Open the link of `jotchain setup`."));
         }};
     settings.api_port = reservation.port();
-    const auto link = server.emplace().link();
+    const auto link = server.emplace(options.network.protocol_version >= 2).link();
     RedirectFile redirect{common.home + "/setup.html", link};
     if (common.json)
         print_json(Json::object({{"event", "setup"}, {"link", link}}));
@@ -192,7 +196,8 @@ void add_setup(CommandLine& line) {
     auto& command = line.add(
         {.name = "setup",
          .summary = "Create a network in a browser, and run its node.",
-         .details = "The command opens a page on which you name the network and make your wallet. "
+         .details = "The command opens a page on which you name the network, choose whether only "
+                    "members can read it, and make your wallet. "
                     "You become the only admin. The node gets a wallet of its own, which mines "
                     "and votes. The command then continues as `jotchain node --mine`, and takes "
                     "the same options.",

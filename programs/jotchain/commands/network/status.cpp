@@ -14,9 +14,11 @@
 #include "client/errors.hpp"
 #include "http/http_client.hpp"
 #include "ledger/protocol_version.hpp"
+#include "node/snapshot/admission.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "store/data_dir.hpp"
 
 namespace programs {
 
@@ -263,6 +265,8 @@ std::string describe_disk(const Json& status) {
 
 void print_status(const Json& status) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
+    if (status.find("closed") != nullptr && flag_of(status, "closed"))
+        print_row("", "closed: only members can read it");
     print_row("head", describe_head(status));
     print_row("final", describe_finality(status));
     if (status.find("protocol_version") != nullptr)
@@ -307,6 +311,11 @@ void print_status(const Json& status) {
 
 /// If the node of the data directory does not answer, says how to start it.
 Json request_status(const CommonOptions& common) {
+    if (common.node_url.empty() &&
+        std::filesystem::exists(common.home + '/' + node::kAdmissionFile) &&
+        store::find_lock_owner(common.home))
+        throw RefusedError{store::read_file(common.home + '/' + node::kAdmissionFile, 4'096)
+                               .value_or("The node has just been admitted.")};
     const auto url = node_url(common);
     try {
         return get(url, "/v1/status");
