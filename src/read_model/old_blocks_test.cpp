@@ -57,6 +57,7 @@ class ChainApi {
   private:
     static std::shared_ptr<const engine::View> view_of(const chain::Chain& chain) {
         auto view = std::make_shared<engine::View>();
+        view->genesis = chain.genesis();
         view->tip = chain.tip();
         view->final = chain.final();
         view->blocks = chain.blocks();

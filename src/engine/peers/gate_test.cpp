@@ -158,9 +158,17 @@ TEST_F(GateTest, the_founder_does_not_mine_without_blocks_1_and_2) {
                   "new",         {.miner = "founder", .alone = true},
                   nodes.now,     mines_empty_blocks,
                   nodes.observed};
-    EXPECT_FALSE(has_effect<RequestDraft>(node.handle(Tick{})));
+    const auto mines_when_idle = [&] {
+        node.handle(Tick{});
+        nodes.now.seconds += kIdleSeconds;
+        node.handle(Tick{});
+        return node.draft.has_value();
+    };
+    EXPECT_FALSE(mines_when_idle());
     node.handle(BlockRestored{net.chain->tip()->parent->content});
-    EXPECT_TRUE(has_effect<RequestDraft>(node.handle(BlockRestored{net.chain->tip()->content})));
+    EXPECT_FALSE(mines_when_idle());
+    node.handle(BlockRestored{net.chain->tip()->content});
+    EXPECT_TRUE(mines_when_idle());
 }
 
 }  // namespace engine

@@ -69,7 +69,7 @@ for (method, path), operation in description.operations.items():
         continue
     url = node.api + path.format(**EXAMPLES)
     status, _ = fetch(url, b"" if method == "POST" else None, {"Content-Type": "text/plain"})
-    assert (status == 401) == bool(operation["security"]), (method, path, status)
+    assert (status == 401) == (bool(operation["security"]) and {} not in operation["security"]), (method, path, status)
     if method == "GET":
         wait_for(url, lambda: fetch(url, headers={"Authorization": f"Bearer {node.api_key()}"})[0] != 503)
 missing = description.operations.keys() - description.succeeded - UNTESTED

@@ -9,6 +9,7 @@ from closed import ask_to_join, connect_as, encrypted_files, reveals, wait_for_a
 from harness import (FOLDER, Node, cache_passphrase_keys, course, create_network, fetch, jotchain, wait_for,
                      wait_for_same_head, wait_until_idle)
 from hostile import HostilePeer
+from previews import request_preview
 from signin import Wallet, call
 
 MARKER = "Marker of a public member"
@@ -82,6 +83,9 @@ assert fetch(founder.api + "/v1/torrents/blocks.torrent")[0] == fetch(founder.ap
 plain, copy = (founder.home / "blocks.txt").read_bytes(), fetch(f"{founder.api}/v1/files/{encrypted}.bin")[1]
 assert reveals(plain, MARKER) and len(copy) == len(plain) and not reveals(copy, MARKER)
 
+# The importer inside the node reads with the login of its caller.
+assert request_preview(founder, bob.log_in(founder), "add_course", "id,name,department\nC9,Art,Art", check=True).rows
+
 # Neither a login nor a request to join shows whether a key is registered.
 assert call(founder, "/v1/login", body=carol.login_token(founder, kid=bob.id)) == \
     call(founder, "/v1/login", body=carol.login_token(founder))
@@ -93,7 +97,7 @@ token = alice.log_in(founder)
 stream = urllib.request.urlopen(urllib.request.Request(
     founder.api + "/v1/events?blocks=true", headers={"Authorization": f"Bearer {token}"}), timeout=300)
 founder.cli("revoke", alice.id)
-revoked_at = json.loads(founder.cli("tx", founder.get("/v1/transactions?limit=1")["transactions"][0]["id"], "--json"))["height"]
+revoked_at = founder.get("/v1/transactions?limit=1")["transactions"][0]["height"]
 revoking_block = founder.get(f"/v1/blocks/{revoked_at}")
 while (message := member.receive(seconds=300)) != BLANK:
     assert revoking_block["token"].encode() != message.get("token"), message

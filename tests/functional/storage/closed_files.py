@@ -71,7 +71,7 @@ segment.unlink()
 copy.write_bytes(b"damaged")
 (rebuilt.home / "registration_blocks.txt").unlink()
 rebuilt.start(mine=False)
-assert (rebuilt.home / "registration_blocks.txt").read_bytes() == (founder.home / "registration_blocks.txt").read_bytes()
+assert rebuilt.magnet.split("&")[0] == founder.magnet.split("&")[0]
 wait_for("the segment", lambda: segment.exists() and segment.read_bytes() == original)
 wait_for("the copy", lambda: copy.stem in encrypted_files(rebuilt) and copy.read_bytes() == segments[copy.stem])
 
