@@ -127,5 +127,5 @@ set_tests_properties(simulated_networks_second second_client_random sim_scenario
 execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)
 if(lacks_namespaces)
     set_tests_properties(contracts_tutorial demo_json demo_story readme_commands replicate_tutorial restore_guide
-        second_client_files PROPERTIES RESOURCE_LOCK default_ports)
+        organisation_life second_client_files PROPERTIES RESOURCE_LOCK default_ports)
 endif()

@@ -7,6 +7,8 @@
 #include <array>
 #include <optional>
 
+#include "api/access/organisations.hpp"
+#include "api/contracts/contracts.hpp"
 #include "api/error_pages.hpp"
 #include "api/functions/functions.hpp"
 #include "api/handler_checks.hpp"
@@ -63,16 +65,17 @@ Response get_block(const ChainRequest& request) {
     if (const auto height = parse_number(wanted); height && wanted.size() < 16) {
         if (*height > tip.height().value) return not_found("There is no block " + wanted + " yet.");
         // A node that has started from a snapshot has block 0 too.
-        if (*height == 0) return document(block_document(**request.blocks.find(tip.network.hash)));
-        return document(block_document(read_executed_block(tip, {*height})));
+        if (*height == 0)
+            return document(block_document(**request.blocks.find(tip.network.hash), tip.state));
+        return document(block_document(read_executed_block(tip, {*height}), tip.state));
     }
     const auto id = base::id_from_hex<base::BlockId>(wanted);
     if (!id) return refused({Fault::bad_hex, "expected the height or the id of a block"});
     const auto* block = request.blocks.find(id->hash);
     if (block != nullptr && (*id == tip.network || (*block)->height() >= first_with_receipts(tip)))
-        return document(block_document(**block));
+        return document(block_document(**block, tip.state));
     if (const auto height = find_archived(tip, *id))
-        return document(block_document(read_executed_block(tip, *height)));
+        return document(block_document(read_executed_block(tip, *height), tip.state));
     return not_found("This node has no block with this id.");
 }
 
@@ -346,14 +349,21 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/join-requests", ask_worker<WorkerRequest::list_join_requests>, anyone,
              "Lists the requests to join that wait on this node."},
     Endpoint{"POST", "/v1/join-requests", ask_worker<WorkerRequest::add_join_request>, outsiders,
-             "Keeps a wallet token until an admin answers.", "application/jwt"},
+             "Keeps a wallet token until an admin or a manager answers.", "application/jwt"},
     Endpoint{"POST", "/v1/join-requests/decline", ask_worker<WorkerRequest::decline_join_requests>,
-             signed_in, "Removes requests to join, for an admin or the operator.",
+             signed_in, "Removes requests to join, for an admin, a manager or the operator.",
              "application/json"},
     Endpoint{"GET", "/v1/functions", list_functions, anyone,
              "Lists the functions with their schemas, roles and examples."},
     Endpoint{"GET", "/v1/functions/{function}", get_function, anyone,
              "Returns the current version of a function, or the version in NAME@VERSION."},
+    Endpoint{"GET", "/v1/contracts", list_contracts, anyone,
+             "Lists the contracts with their functions and collections."},
+    Endpoint{"GET", "/v1/contracts/{contract}", get_contract, anyone,
+             "Returns a contract with its source."},
+    Endpoint{"GET", "/v1/organisations", list_organisations, anyone, "Lists the organisations."},
+    Endpoint{"GET", "/v1/organisations/{organisation}", get_organisation, anyone,
+             "Returns an organisation with its staff."},
     Endpoint{"GET", "/v1/wallets/{wallet}", get_wallet, anyone, "Returns a registered wallet."},
     Endpoint{"GET", "/v1/state/{collection}", get_protocol_collection, anyone,
              "Returns the records of a collection of the protocol."},

@@ -115,10 +115,11 @@ TEST(Attention, lists_a_refusal_in_a_block_for_a_week) {
     ledger::ValidationCache cache;
     RefusalSearch refusals;
     KeyReplacements replacements;
+    ContractReviews contracts;
     const auto refused = [&](const char* wallet, std::int64_t days) {
         const auto answer = answer_attention("wallet=" + base::text(net.key(wallet).id()), view,
                                              {view.tip->header().iat.seconds + days * 86'400}, {},
-                                             cache, refusals, replacements);
+                                             cache, refusals, replacements, contracts);
         return *base::parse_json(answer.body)->find("refused")->array();
     };
     ASSERT_EQ(refused("bob", 6).size(), 1U);

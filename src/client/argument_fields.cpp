@@ -282,6 +282,7 @@ ArgumentFields ArgumentFields::request(const std::string& url, const std::string
 
 void ArgumentFields::add_fields(const ArgumentField& parent) {
     for (const auto& [name, property] : schema_properties(parent.schema)) {
+        if (parent.path.empty() && name == contract::kReadersArgument) continue;
         const auto plain = checked_plain_schema(property);
         ArgumentField field{append_field_step(parent.path, name), parent.steps,
                             plain.value_or(property),

@@ -7,7 +7,6 @@
 
 #include "base/nearest.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "log/notes.hpp"
@@ -81,13 +80,6 @@ TestReport run_tests(const Source& source) {
     }
     report.text += fmt::format("{} passed, {} failed", report.passed, report.failed);
     return report;
-}
-
-std::string function_token(jose::Signer& signer, const lang::CompiledAction& action,
-                           const std::string& text) {
-    auto payload = lang::payload(action, text);
-    payload.set("iat", now().seconds);
-    return jose::sign_token(signer, jose::Typ::function, base::write_json(payload));
 }
 
 std::string find_source_mismatch(const Json& function) {

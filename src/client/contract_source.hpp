@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "jose/jws.hpp"
 #include "lang/compiler.hpp"
 #include "workbench/calls.hpp"
 
@@ -34,11 +33,6 @@ TestReport run_tests(const Source& source);
 std::vector<std::string> trace_call(const Source& source, const base::Json& action,
                                     const workbench::Caller& caller,
                                     const workbench::Records& before);
-
-/// Returns a signed `function+jwt`, which registers the action.  `text` is the source that the
-/// token contains.
-std::string function_token(jose::Signer& signer, const lang::CompiledAction& action,
-                           const std::string& text);
 
 /// Compiles the source in the payload of a function token.  Returns why the program of the function
 /// differs from it, or an empty text if it does not.

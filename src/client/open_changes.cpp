@@ -14,8 +14,8 @@
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
-#include "client/members.hpp"
 #include "client/rule_changes.hpp"
+#include "client/wallets/members.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
 
@@ -57,13 +57,14 @@ std::string format_roles(const std::vector<std::string>& roles) {
 }
 
 /// Returns sentences, with a space before them, if the roles allow a wallet to read private values.
-std::string explain_reader_roles(const std::vector<std::string>& given) {
+std::string explain_reader_roles(const std::vector<std::string>& given,
+                                 const std::string& who = "The wallet") {
     constexpr std::string_view kPrefix = "reads_";
     std::vector<std::string> collections;
     for (const auto& role : given)
         if (role.starts_with(kPrefix)) collections.push_back(role.substr(kPrefix.size()));
     if (collections.empty()) return {};
-    return " The wallet can then read all private values in " + join(collections) +
+    return ' ' + who + " can then read all private values in " + join(collections) +
            ", including existing ones. Its owner can keep copies after losing the role.";
 }
 
@@ -211,6 +212,38 @@ std::string OpenChanges::describe_register_function(const Json& action) const {
     return text + (mismatch.empty() ? "." : ". It does not match its source: " + mismatch + '.');
 }
 
+std::string OpenChanges::name_applicant(const Json& action) const {
+    const auto token = jose::parse_jws(text_of(action, "token"));
+    const auto key = token ? base::text(token->kid) : "unknown";
+    if (const auto registered = client::find(url_, "/v1/state/keys/" + key))
+        return "the registered wallet " + full_name_of(text_of(*registered, "wallet"));
+    const auto name = text_of(payload_in(action), "name");
+    return "the new wallet " + name_with_id(name, key, count_wallets(name) > 0);
+}
+
+std::string OpenChanges::describe_organisation_action(const Json& action) const {
+    const auto name = text_of(action, "action");
+    const auto roles = [&](const char* list) { return format_roles(texts_of(action, list)); };
+    const auto explain = [&](const char* list) {
+        return explain_reader_roles(texts_of(action, list), "Each wallet to which it gives them");
+    };
+    if (name == "organisation.create")
+        return fmt::format("Create the organisation {} with the name {}. Its manager is {}. Roles "
+                           "that it may give: {}.{}",
+                           text_of(action, "id"), base::quote_json(text_of(action, "name")),
+                           name_applicant(action), roles("roles"), explain("roles"));
+    const auto id = text_of(action, "organisation");
+    if (name == "organisation.grant")
+        return fmt::format("Change the roles that {} may give to its staff: grant {}, take {}.{}",
+                           id, roles("give"), roles("take"), explain("give"));
+    if (name == "organisation.suspend")
+        return "Suspend the organisation " + id + ". All its staff then count as revoked.";
+    if (name == "organisation.resume") return "End the suspension of the organisation " + id + '.';
+    if (name == "organisation.appoint")
+        return "Appoint " + name_applicant(action) + " as a manager of " + id + '.';
+    return base::write_json(action);
+}
+
 void OpenChanges::describe_set_params(const Json& action,
                                       std::vector<std::string>& sentences) const {
     const auto all = get(url_, "/v1/state/params");
@@ -260,6 +293,8 @@ void OpenChanges::describe_action(const Json& action, ChangedRoles& changed,
         sentences.push_back(describe_register_function(action));
     else if (name == "retire_function")
         sentences.push_back("Retire the function " + text_of(action, "name") + '.');
+    else if (name.starts_with("organisation."))
+        sentences.push_back(describe_organisation_action(action));
     else
         sentences.push_back(base::write_json(action));
 }
@@ -267,8 +302,21 @@ void OpenChanges::describe_action(const Json& action, ChangedRoles& changed,
 std::vector<std::string> OpenChanges::describe(const Change& change) const {
     std::vector<std::string> sentences;
     ChangedRoles changed;
-    for (const Json& action : change.actions) describe_action(action, changed, sentences);
+    const auto contracts = list_contracts(change);
+    for (std::int64_t index = 0; const Json& action : change.actions) {
+        const auto review = std::ranges::find(
+            contracts, index++, [](const Json& one) { return number_of(one, "action"); });
+        if (review == contracts.end())
+            describe_action(action, changed, sentences);
+        else
+            std::ranges::copy(texts_of(*review, "sentences"), std::back_inserter(sentences));
+    }
     return sentences;
+}
+
+Json::Array OpenChanges::list_contracts(const Change& change) const {
+    const Json* listed = find_in_attention(change);
+    return listed && listed->find("contracts") ? list_of(*listed, "contracts") : Json::Array{};
 }
 
 // The node may be older than this program or belong to the proposer.  So the warnings that follow
@@ -279,8 +327,9 @@ Json::Array OpenChanges::list_warnings(const Change& change) const {
         warnings = list_of(*listed, "warnings");
     const auto timeout =
         number_of(member_of(get(url_, "/v1/network"), "params"), "finality_timeout_blocks");
-    for (const auto& others : {api::warn_of_parameters(change.actions, timeout),
-                               request_switch_warnings(url_, change.actions)})
+    for (const auto& others :
+         {api::warn_of_parameters(change.actions, timeout),
+          api::warn_of_appointments(change.actions), request_switch_warnings(url_, change.actions)})
         for (const Json& other : others)
             if (std::ranges::count(warnings, other) == 0) warnings.push_back(other);
     return warnings;

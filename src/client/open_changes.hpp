@@ -44,6 +44,9 @@ class OpenChanges {
 
     /// A sentence for each thing that the change does.  Names the current values, too.
     [[nodiscard]] std::vector<std::string> describe(const Change& change) const;
+    /// What the node says about the contracts in the change: see
+    /// api/contracts/contract_reviews.hpp.
+    [[nodiscard]] base::Json::Array list_contracts(const Change& change) const;
     /// See api/status/change_warnings.hpp.
     [[nodiscard]] base::Json::Array list_warnings(const Change& change) const;
     [[nodiscard]] ApprovalCount count_approvals(const Change& change) const;
@@ -69,6 +72,9 @@ class OpenChanges {
     [[nodiscard]] std::string describe_set_roles(const base::Json& action,
                                                  ChangedRoles& changed) const;
     [[nodiscard]] std::string describe_register_function(const base::Json& action) const;
+    /// Names the signer of the action's wallet token, and says if the wallet is new.
+    [[nodiscard]] std::string name_applicant(const base::Json& action) const;
+    [[nodiscard]] std::string describe_organisation_action(const base::Json& action) const;
     void describe_set_params(const base::Json& action, std::vector<std::string>& sentences) const;
     void describe_action(const base::Json& action, ChangedRoles& changed,
                          std::vector<std::string>& sentences) const;

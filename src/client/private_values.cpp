@@ -5,6 +5,7 @@
 
 #include "api/request.hpp"
 #include "client/client.hpp"
+#include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "client/sign_in.hpp"
 
@@ -14,7 +15,16 @@ using base::Json;
 
 namespace {
 
+constexpr const char* kUndelivered = "not delivered by ";
+
 Json make_marker(const std::string& reason) { return Json::object({{"...", reason}}); }
+
+std::string explain_missing_value(const Json& item) {
+    const auto reason = text_of(item, "missing");
+    if (reason == "not_delivered") return kUndelivered + text_of(item, "by");
+    if (reason != "not_for_you") return reason;
+    return "only for " + join(texts_of(item, "organisations"));
+}
 
 }  // namespace
 
@@ -51,9 +61,7 @@ PrivateValues PrivateValues::from_answer(const Json& answer) {
     PrivateValues values;
     for (const auto& [digest, item] : members_of(member_of(answer, "private"))) {
         if (item.find("missing") != nullptr) {
-            values.missing_[digest] = text_of(item, "missing") == "deleted"
-                                          ? "deleted"
-                                          : "not delivered by " + text_of(item, "by");
+            values.missing_[digest] = explain_missing_value(item);
             continue;
         }
         auto disclosure = contract::parse_disclosure(text_of(item, "disclosure"));
@@ -82,7 +90,8 @@ Json PrivateValues::reveal(const Json& value) const {
 }
 
 bool PrivateValues::has_undelivered() const {
-    return std::ranges::any_of(missing_, [](const auto& item) { return item.second != "deleted"; });
+    return std::ranges::any_of(
+        missing_, [](const auto& item) { return item.second.starts_with(kUndelivered); });
 }
 
 }  // namespace client

@@ -41,7 +41,8 @@ class PrivateValues {
 
     /// Returns null if the node has not sent a disclosure with this digest.
     [[nodiscard]] const contract::Disclosure* find(const std::string& digest) const;
-    /// Says why `find` returns null: `deleted`, `not delivered by NAME` or `private`.
+    /// Says why `find` returns null: `deleted`, `not delivered by NAME`, `only for IDS` or
+    /// `private`.
     [[nodiscard]] std::string describe_missing(const std::string& digest) const;
     /// Replaces each digest by its value, or as `mark_digests` does.
     [[nodiscard]] base::Json reveal(const base::Json& value) const;

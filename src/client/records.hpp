@@ -55,7 +55,7 @@ struct ListedRecord {
     std::string key;
     base::Json stored;  // as in the ledger, with digests
     /// With private values.  One that cannot be shown is `{"...":REASON}`, and the reason is
-    /// `private`, `erased`, `deleted` or `not delivered by NAME`.
+    /// `private`, `erased`, `deleted`, `not delivered by NAME` or `only for IDS`.
     base::Json value;
     std::int64_t height = 0;  // of its last change
 };

@@ -48,7 +48,7 @@ Json::Array request_switch_warnings(const std::string& url, const Json::Array& a
     if (changes.empty()) return {};
     const auto body = base::write_json(Json::object({{"actions", changes}}));
     const auto reply =
-        http::http_request("POST", full_url(url, "/v1/protocol-check"), {"application/json", body});
+        send_request("POST", full_url(url, "/v1/protocol-check"), {"application/json", body});
     if (reply.status != 404) return list_of(read_reply(reply), "warnings");
     if (!sets_version) return {};
     return Json::Array(

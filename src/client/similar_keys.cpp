@@ -93,7 +93,7 @@ std::optional<std::vector<KeyMatch>> request_key_matches(const std::string& url,
     for (auto& batch : split_into_key_requests(texts)) {
         const auto body = base::write_json(Json::object({{"texts", std::move(batch)}}));
         const auto reply =
-            http::http_request("POST", full_url(url, "/v1/keys"), {"application/json", body});
+            send_request("POST", full_url(url, "/v1/keys"), {"application/json", body});
         const auto answer = base::parse_json(reply.body);
         if (reply.status != 200 || !answer || !answer->find("keys")) return std::nullopt;
         for (const Json& item : list_of(*answer, "keys"))

@@ -16,6 +16,7 @@
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
+#include "client/organisations/value_readers.hpp"
 #include "client/sealing.hpp"
 #include "client/transactions.hpp"
 #include "ledger/actions.hpp"
@@ -57,11 +58,11 @@ class Submitter {
             if (!std::ranges::all_of(attempts, [&](auto& one) { return is_excluded(one, seq); }))
                 continue;
             try {
-                if (auto sent = send(seq)) return std::move(*sent);
+                if (auto sent = send(wallet, seq)) return std::move(*sent);
             } catch (const NeedsApprovalError&) {
                 if (!may_propose || is_proposal_) throw;
                 propose();
-                if (auto sent = send(seq)) return std::move(*sent);
+                if (auto sent = send(wallet, seq)) return std::move(*sent);
             }
         }
     }
@@ -135,10 +136,11 @@ class Submitter {
     }
 
     /// Returns nothing if another program was faster.
-    std::optional<Submission> send(std::int64_t seq) {
+    std::optional<Submission> send(const Json& wallet, std::int64_t seq) {
         auto sealed = actions_;
         auto disclosures = disclosures_;
         seal_actions(url_, sealed, disclosures);
+        if (!disclosures.empty()) check_receiving_node(url_, wallet, sealed);
         const auto token = sign_unique(signer_, network_, seq, std::move(sealed));
         const SignedAttempt attempt{base::hex(base::sha256(token)), seq,
                                     now().seconds + ledger::kTxLifetimeMax, is_proposal_};
@@ -185,6 +187,7 @@ std::string sign_transaction(jose::Signer& signer, const std::string& url,
     const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
     seal_actions(url, actions, disclosures);
+    if (!disclosures.empty()) check_receiving_node(url, wallet, actions);
     auto token = sign_unique(signer, network, number_of(wallet, "next_seq"), std::move(actions));
     return contract::write_sd_jwt({std::move(token), std::move(disclosures)});
 }

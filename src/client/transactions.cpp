@@ -10,6 +10,7 @@
 #include "client/node_reply.hpp"
 #include "client/transaction_polls.hpp"
 #include "ledger/witnesses.hpp"
+#include "log/notes.hpp"
 
 namespace client {
 
@@ -113,6 +114,21 @@ Json wait_for_shared_block(const std::string& url, const std::string& id, api::W
 }
 
 }  // namespace
+
+std::int64_t wait_for_pending(const std::string& url, const std::string& wallet, int seconds) {
+    const auto deadline = steady_clock::now() + std::chrono::seconds{seconds};
+    for (bool is_first = true;; is_first = false) {
+        const auto last = find(url, "/v1/state/seqs/" + wallet);
+        const auto next = number_of(get(url, "/v1/wallets/" + wallet), "next_seq");
+        if (next - 1 == (last ? number_of(*last, "seq") : 0)) return next;
+        if (steady_clock::now() > deadline)
+            throw RefusedError{"Earlier transactions of this wallet are still pending, so the "
+                               "command cannot tell what is missing. `jotchain status` shows why."};
+        if (is_first)
+            logging::write_note("note: The command waits for pending transactions of this wallet.");
+        std::this_thread::sleep_for(200ms);
+    }
+}
 
 Json wait_for_block(const std::string& url, const std::string& id, int seconds) {
     return wait_for_shared_block(url, id, api::WaitGoal::block, seconds);

@@ -44,6 +44,10 @@ Submission submit_or_propose(jose::Signer& signer, const std::string& url,
                              const std::vector<contract::Disclosure>& disclosures = {},
                              const std::string& idempotency_key = {});
 
+/// Waits until the wallet has no pending transaction, and returns its next number.  Throws
+/// RefusedError after this time.
+std::int64_t wait_for_pending(const std::string& url, const std::string& wallet, int seconds);
+
 /// Waits until the transaction is in a block that another member has, too.  If no other wallet may
 /// mine, the node's own block is enough.
 ///

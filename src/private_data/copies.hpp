@@ -54,6 +54,10 @@ class CopyCheck {
     [[nodiscard]] bool has_keeper(const Copy& copy, const ledger::PrivateValue& value);
     /// Returns the nodes for which a value is deposited.  The first one is the best opener.
     [[nodiscard]] std::vector<const Readers::Reader*> recipients(const ledger::PrivateValue& value);
+    /// Returns true if the copy relies on a backup of the key of this node.
+    [[nodiscard]] bool needs_backup(const Copy& copy) const {
+        return copy.kind == Copy::Kind::deposit && copy.opener == own_;
+    }
 
   private:
     [[nodiscard]] bool outlives_this_disk(const Readers::Reader& reader) const;

@@ -478,10 +478,11 @@ Output Exchange::finish(const Situation& situation) {
         output_.answers.push_back(answer);
         return true;
     });
-    snapshot_ = std::make_shared<const Snapshot>(Snapshot{
-        key_, values_.all(), values_.count(), values_.cleared(), missing_.count(),
-        std::ssize(values_.only_here()), deposits_.count(), is_current_, values_.deleted_up_to(),
-        deleted_by_members_, shortfall_seconds_ > kHandOverSeconds, circumstances_});
+    snapshot_ = std::make_shared<const Snapshot>(
+        Snapshot{key_, values_.all(), values_.count(), values_.cleared(), missing_.count(),
+                 std::ssize(values_.only_here()), deposits_.count(), is_current_,
+                 values_.deleted_up_to(), deleted_by_members_,
+                 shortfall_seconds_ > kHandOverSeconds, circumstances_, values_.restricted()});
     return std::exchange(output_, {});
 }
 

@@ -24,6 +24,7 @@ struct Snapshot {
     /// nodes of other members.
     bool lacks_copies = false;
     Circumstances circumstances;
+    RestrictedCopies restricted = {};
 };
 
 }  // namespace private_data

@@ -152,6 +152,12 @@ void Values::check_copy(const ValueId& id, const Situation& situation, CopyCheck
     }
     set_member(only_here_, id, used != nullptr && is_only_here);
     set_member(due_, id, used != nullptr && (is_only_here || is_old));
+    if (used != nullptr && !used->organisations.empty()) {
+        auto& counts = restricted_in_sweep_;
+        auto& saved =
+            copy && check.needs_backup(*copy) ? counts.need_backup : counts.with_second_node;
+        ++(is_only_here ? counts.only_here : saved);
+    }
     if (!copy) return;
     auto& oldest = oldest_in_sweep_.try_emplace(copy->keeper, copy->confirmed).first->second;
     oldest = std::min(oldest, copy->confirmed);
@@ -197,6 +203,7 @@ void Values::sweep(const Situation& situation, const Circumstances& circumstance
     if (next != ids_.end()) return;
     deleted_up_to_ = sweep_height_;
     cleared_ = std::exchange(cleared_in_sweep_, 0);
+    restricted_ = std::exchange(restricted_in_sweep_, {});
     save_confirmations(writes);
 }
 

@@ -33,6 +33,13 @@ struct Circumstances {
     }
 };
 
+/// Counts the values of organisations by what would remain after the loss of this disk.
+struct RestrictedCopies {
+    std::int64_t with_second_node = 0;
+    std::int64_t need_backup = 0;  // only the key of this node opens their deposit
+    std::int64_t only_here = 0;
+};
+
 struct StoredValue {
     Origin origin;
     std::string disclosure;
@@ -68,6 +75,8 @@ class Values {
     [[nodiscard]] const std::set<ValueId>& due() const { return due_; }
     /// The number of values that no record has any more, at the time of the last complete sweep.
     [[nodiscard]] std::int64_t cleared() const { return cleared_; }
+    /// At the time of the last complete sweep.
+    [[nodiscard]] const RestrictedCopies& restricted() const { return restricted_; }
     /// All values that blocks up to this height have removed are deleted.
     [[nodiscard]] base::Height deleted_up_to() const { return deleted_up_to_; }
 
@@ -90,6 +99,8 @@ class Values {
     base::Height deleted_up_to_;
     std::int64_t cleared_in_sweep_ = 0;
     std::int64_t cleared_ = 0;
+    RestrictedCopies restricted_in_sweep_;
+    RestrictedCopies restricted_;
 };
 
 }  // namespace private_data

@@ -49,8 +49,9 @@ class ChainApi {
     std::string read_attention() {
         ledger::ValidationCache cache;
         api::KeyReplacements replacements;
+        api::ContractReviews contracts;
         return api::answer_attention("", *view_, view_->tip->header().iat, {}, cache, refusals_,
-                                     replacements)
+                                     replacements, contracts)
             .body;
     }
 

@@ -42,8 +42,8 @@ std::vector<ActionEffect> request_effects(const CommonOptions& common, const std
         // The rates of a node do not apply to its operator.  They would slow down a large file.
         const auto url = node_url(common);
         const auto key = common.home.empty() ? std::nullopt : node::find_api_key(common.home, url);
-        return http::http_request("POST", full_url(url, "/v1/dry-run"),
-                                  {"application/json", body, key.value_or("")});
+        return send_request("POST", full_url(url, "/v1/dry-run"),
+                            {"application/json", body, key.value_or("")});
     });
     if (reply.status == 413 && actions.size() > 1) {
         actions.resize(actions.size() / 2);
@@ -74,10 +74,6 @@ void collect_plain_values(const Json& stored, const Json& shown,
 }
 
 }  // namespace
-
-Json request_own_wallet(const std::string& url, const jose::Signer& signer) {
-    return get(url, "/v1/wallets/" + base::text(signer.key().id()));
-}
 
 DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* signer,
                      contract::Schema schema)

@@ -49,7 +49,4 @@ class DryRunner {
     std::map<std::string, client::RecordReader> readers_;
 };
 
-/// Returns the node's description of the wallet that has this key.
-base::Json request_own_wallet(const std::string& url, const jose::Signer& signer);
-
 }  // namespace tables

@@ -2,16 +2,15 @@
 #include "tables/import.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <map>
-#include <thread>
 #include <unordered_map>
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
+#include "client/organisations/value_readers.hpp"
 #include "client/transactions.hpp"
 #include "ledger/limits.hpp"
-#include "log/notes.hpp"
 #include "tables/record_search.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
@@ -85,7 +84,7 @@ void Import::find_correction() {
 void Import::check(jose::Signer& signer, const RowProgress& progress) {
     const auto wallet = request_own_wallet(url_, signer);
     check_import_role(settings_.action, get(url_, "/v1/functions/" + settings_.action), wallet);
-    wait_for_pending(text_of(wallet, "id"));
+    seq_ = wait_for_pending(url_, text_of(wallet, "id"), settings_.wait_seconds);
     check_rows(text_of(wallet, "id"), &signer, progress);
 }
 
@@ -146,22 +145,6 @@ void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
     }
 }
 
-void Import::wait_for_pending(const std::string& wallet) {
-    const auto deadline =
-        std::chrono::steady_clock::now() + std::chrono::seconds{settings_.wait_seconds};
-    for (bool is_first = true;; is_first = false) {
-        const auto last = find(url_, "/v1/state/seqs/" + wallet);
-        seq_ = number_of(get(url_, "/v1/wallets/" + wallet), "next_seq");
-        if (seq_ - 1 == (last ? number_of(*last, "seq") : 0)) return;
-        if (std::chrono::steady_clock::now() > deadline)
-            throw RefusedError{"Earlier transactions of this wallet are still pending, so the rows "
-                               "cannot be checked. `jotchain status` shows why."};
-        if (is_first)
-            logging::write_note("note: The import waits for pending transactions of this wallet.");
-        std::this_thread::sleep_for(std::chrono::milliseconds{200});
-    }
-}
-
 void Import::recognise_sent_rows(const RowList& rows) {
     std::map<std::string, std::int64_t> heights;
     for (auto* row : rows) {
@@ -198,6 +181,13 @@ RowList Import::select_rows(const std::function<bool(const ImportRow&)>& conditi
 }
 
 void Import::send(jose::Signer& signer, const RowProgress& progress) {
+    // The check compares the arguments with records, so it must not see the readers.
+    for (auto* row : settings_.readers.empty() ? RowList{} : select_rows(&ImportRow::is_unsaved)) {
+        add_further_readers(row->action, settings_.readers);
+        if (const auto sealed = SealedAction::seal(columns_.fields().schema(), row->action);
+            !sealed)
+            row->set_status(RowStatus::faulty, sealed.error());
+    }
     const auto unsaved = select_rows(&ImportRow::is_unsaved);
     if (unsaved.empty()) return;
     journal_.keep_only(rows_);

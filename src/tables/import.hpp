@@ -29,6 +29,7 @@ struct ImportSettings {
     bool prints_warning = true;   // for example, that only one node has the values
     bool restores_erased = false;
     bool allows_revert = false;
+    std::vector<std::string> readers = {};  // further organisations for `private(owner)` values
 };
 
 /// All functions can throw RefusedError and ConnectionError.
@@ -58,7 +59,6 @@ class Import {
     void find_correction();
     /// Signs in with `signer`, if the node needs that to show private values.
     void check_rows(const std::string& wallet, jose::Signer* signer, const RowProgress& progress);
-    void wait_for_pending(const std::string& wallet);
     void recognise_sent_rows(const RowList& rows);
     void refuse_outdated_rows(DryRunner& runner, bool is_preview);
     void refuse_duplicates(std::string ImportRow::*identity);

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/access/join_code.hpp"
 
+#include <utility>
+
 #include "base/json.hpp"
+#include "contract/contract.hpp"
 #include "ledger/tx.hpp"
 
 namespace api {
@@ -16,8 +19,10 @@ std::string group_join_code(std::string code) {
     return code;
 }
 
-std::string make_join_code(const base::KeyId& key, const std::string& name) {
-    const auto hash = base::sha256(base::text(key) + '.' + name);
+std::string make_join_code(const base::KeyId& key, const std::string& name,
+                           const std::string& subject) {
+    const auto hash =
+        base::sha256(base::text(key) + '.' + name + (subject.empty() ? "" : '\n' + subject));
     std::string code;
     for (std::size_t i = 0; i < kJoinCodeLength; ++i)
         code += kJoinCodeAlphabet[hash[i] % kJoinCodeAlphabet.size()];
@@ -26,6 +31,15 @@ std::string make_join_code(const base::KeyId& key, const std::string& name) {
 
 }  // namespace
 
+const char* name_of(ledger::Post post) {
+    switch (post) {
+        case ledger::Post::staff: return "staff";
+        case ledger::Post::first_manager: return "first_manager";
+        case ledger::Post::manager: return "manager";
+    }
+    std::unreachable();
+}
+
 std::optional<Applicant> read_applicant(std::string_view token) {
     const auto jws = jose::parse_jws(token, jose::Typ::wallet);
     if (!jws) return std::nullopt;
@@ -33,8 +47,20 @@ std::optional<Applicant> read_applicant(std::string_view token) {
     const auto* name = payload.find("name");
     const auto* exp = payload.find("exp");
     if (!name || !name->string() || !exp || !exp->integer()) return std::nullopt;
-    return Applicant{
-        make_join_code(jws->kid, *name->string()), *name->string(), jws->kid, {*exp->integer()}};
+    const auto* member = payload.find("sub");
+    const auto subject = member && member->string() ? *member->string() : "";
+    Applicant applicant{make_join_code(jws->kid, *name->string(), subject),
+                        *name->string(),
+                        jws->kid,
+                        {*exp->integer()}};
+    const auto id = subject.substr(subject.find('.') + 1);
+    for (const auto post :
+         {ledger::Post::staff, ledger::Post::first_manager, ledger::Post::manager})
+        if (contract::is_name(id) && subject == ledger::staff_subject(id, post)) {
+            applicant.organisation = id;
+            applicant.post = post;
+        }
+    return applicant;
 }
 
 std::optional<std::string> parse_join_code(std::string_view text) {

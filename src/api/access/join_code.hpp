@@ -2,15 +2,16 @@
 // The code of a request to join.  Anyone can send a request under any name, so the person tells the
 // code to an admin, for example by telephone.
 //
-// The code is a hash of the key and the name.  Both ends compute it from the token, so they need
-// not trust the node.  It has 80 bits, because an attacker can try billions of RSA keys per second
-// by multiplying primes from a list.
+// The code is a hash of the key, the name and `sub`.  Both ends compute it from the token, so they
+// need not trust the node.  It has 80 bits, because an attacker can try billions of RSA keys per
+// second by multiplying primes from a list.
 #pragma once
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "base/id.hpp"
+#include "ledger/organisations/organisation.hpp"
 
 namespace api {
 
@@ -20,7 +21,12 @@ struct Applicant {
     std::string name;
     base::KeyId key;
     base::Time exp;
+    std::string organisation = {};  // whose staff it wants to be; may be empty
+    ledger::Post post = ledger::Post::staff;
 };
+
+/// Returns `staff`, `first_manager` or `manager`.
+const char* name_of(ledger::Post post);
 
 /// Returns nullopt if the text is not a wallet token.  Does not verify the signature.
 std::optional<Applicant> read_applicant(std::string_view token);

@@ -10,6 +10,9 @@
 #include "api/json_response.hpp"
 #include "api/respond.hpp"
 #include "ledger/members.hpp"
+#include "ledger/organisations/record_lists.hpp"
+#include "ledger/organisations/staff_records.hpp"
+#include "ledger/protocol.hpp"
 
 namespace api {
 
@@ -21,6 +24,48 @@ bool may_decline(const Caller& caller, const ledger::State& state) {
     if (caller.has_api_key) return true;
     return caller.wallet &&
            std::ranges::binary_search(ledger::wallets_with_role(state, "admin"), *caller.wallet);
+}
+
+/// Returns the organisation that the caller manages, or an empty text.
+std::string find_managed_organisation(const Caller& caller, const ledger::State& state) {
+    const auto wallet = caller.wallet ? ledger::find_wallet(state, *caller.wallet) : std::nullopt;
+    const bool is_manager =
+        wallet && !wallet->revoked && wallet->staff && wallet->staff->is_manager;
+    return is_manager ? wallet->staff->organisation : "";
+}
+
+/// Returns false if the request was granted, or never can be.
+bool is_still_wanted(const Applicant& applicant, const ledger::State& state) {
+    const auto& id = applicant.organisation;
+    if (!state.get({"keys", base::text(applicant.key)})) return true;
+    const auto wallet =
+        id.empty() ? std::nullopt : ledger::find_wallet_by_key(state, applicant.key);
+    if (!wallet || wallet->revoked) return false;
+    if (!wallet->staff) return true;
+    return applicant.post == ledger::Post::manager && wallet->organisation() == id &&
+           !wallet->staff->is_manager;
+}
+
+/// Applies the rules of the action that would grant the request.  It does not look at the
+/// organisation, so an outsider of a closed network cannot learn whether it exists.
+base::RuleResult<void> check_join_token(const std::string& token, const ledger::TxContext& context,
+                                        ledger::ValidationCache& cache) {
+    ledger::Overlay discarded{&context.before};
+    const auto applicant = read_applicant(token);
+    if (!applicant || applicant->organisation.empty())
+        return ledger::register_wallet(ledger::register_wallet_action(token, {}), context,
+                                       discarded, cache);
+    if (ledger::rules_at(context.before, context.height).version < 2)
+        return base::Refusal{base::Fault::registration_wallet,
+                             "organisations need protocol version 2"};
+    ledger::Organisation organisation{applicant->organisation, {}};
+    const auto enlisted =
+        ledger::enlist(token, organisation, applicant->post, context, discarded, cache);
+    if (!enlisted) return enlisted.error();
+    if (!is_still_wanted(*applicant, context.before))
+        return base::Refusal{base::Fault::key_used,
+                             "it has this post in " + organisation.id + " already"};
+    return {};
 }
 
 /// Returns no codes unless the body is {"codes":[CODE,…]}.
@@ -50,16 +95,21 @@ base::Time JoinRequests::Entry::expires() const {
 }
 
 bool JoinRequests::Entry::is_open(const ledger::State& state, base::Time now) const {
-    return now <= expires() && !state.get({"keys", base::text(applicant.key)});
+    return now <= expires() && is_still_wanted(applicant, state);
 }
 
 Json JoinRequests::Entry::describe() const {
-    return Json::object({{"code", applicant.code},
-                         {"expires", expires().seconds},
-                         {"name", applicant.name},
-                         {"received", received.seconds},
-                         {"token", token},
-                         {"wallet", base::text(applicant.key)}});
+    auto item = Json::object({{"code", applicant.code},
+                              {"expires", expires().seconds},
+                              {"name", applicant.name},
+                              {"received", received.seconds},
+                              {"token", token},
+                              {"wallet", base::text(applicant.key)}});
+    if (!applicant.organisation.empty()) {
+        item.set("organisation", applicant.organisation);
+        item.set("post", name_of(applicant.post));
+    }
+    return item;
 }
 
 JoinRequests::JoinRequests(std::string_view saved, Save save) : save_{std::move(save)} {
@@ -87,9 +137,7 @@ Response JoinRequests::add(const Request& request, const ledger::TxContext& cont
     if (token.ends_with('\n')) token.pop_back();
     if (token.size() > kTokenBytesMax)
         return refused({base::Fault::token_too_large, "a request to join has at most 4,096 bytes"});
-    ledger::Overlay discarded{&context.before};
-    const auto action = ledger::register_wallet_action(token, {});
-    if (const auto valid = ledger::register_wallet(action, context, discarded, cache); !valid)
+    if (const auto valid = check_join_token(token, context, cache); !valid)
         return refused(valid.error());
     const auto applicant = read_applicant(token).value();
     for (const auto& entry : entries_)
@@ -117,15 +165,24 @@ Response JoinRequests::insert(const Entry& entry) {
 }
 
 Response JoinRequests::decline(const Request& request, const ledger::State& state) {
-    if (!may_decline(request.caller, state))
-        return refuse_caller(request.caller,
-                             "Only an admin or the operator of the node can decline a request.");
+    const bool may_decline_all = may_decline(request.caller, state);
+    const auto managed = find_managed_organisation(request.caller, state);
+    if (!may_decline_all && managed.empty())
+        return refuse_caller(
+            request.caller,
+            "Only an admin, a manager or the operator of the node can decline a request.");
     const auto codes = read_join_codes(request.body);
     if (codes.empty())
         return problem(400, "Bad Request", R"(The body must be {"codes":[CODE,…]}.)");
-    const auto count =
-        remove_if([&](const Entry& entry) { return codes.contains(entry.applicant.code); });
-    if (count == 0) return problem(404, "Not Found", "No request to join has such a code.");
+    const auto count = remove_if([&](const Entry& entry) {
+        return codes.contains(entry.applicant.code) &&
+               (may_decline_all || (entry.applicant.organisation == managed &&
+                                    entry.applicant.post == ledger::Post::staff));
+    });
+    if (count == 0)
+        return problem(404, "Not Found",
+                       may_decline_all ? "No request to join has such a code."
+                                       : "No request to join " + managed + " has such a code.");
     return json_response(Json::object({{"declined", static_cast<std::int64_t>(count)}}));
 }
 
@@ -135,8 +192,15 @@ void JoinRequests::remove_finished(const ledger::State& final_state, base::Time 
 
 Json::Array JoinRequests::list(const ledger::State& state, base::Time now) const {
     Json::Array open;
-    for (const auto& entry : entries_)
-        if (entry.is_open(state, now)) open.push_back(entry.describe());
+    for (const auto& entry : entries_) {
+        if (!entry.is_open(state, now)) continue;
+        auto& item = open.emplace_back(entry.describe());
+        if (const auto wallet = ledger::find_wallet_by_key(state, entry.applicant.key))
+            item.set("registered",
+                     Json::object({{"id", base::text(wallet->id)},
+                                   {"name", wallet->name},
+                                   {"roles", ledger::strings_to_json(wallet->roles)}}));
+    }
     return open;
 }
 

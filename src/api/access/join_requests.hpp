@@ -10,7 +10,7 @@
 
 namespace api {
 
-/// The wallet tokens that wait for an admin.  Not thread-safe.
+/// The wallet tokens that wait for an admin or a manager.  Not thread-safe.
 ///
 /// Anyone can send one, so the list has limits.  When it is full, a new request replaces the newest
 /// one of the address that has the most.  The only request of an address is never replaced.  A
@@ -33,10 +33,10 @@ class JoinRequests {
                  ledger::ValidationCache& cache);
     /// Answers POST /v1/join-requests/decline.
     Response decline(const Request& request, const ledger::State& state);
-    /// Removes expired requests, and those whose key is registered in the last final block.  Until
+    /// Removes expired requests, and those that the last final block has granted.  Until
     /// then, a reorganisation could undo the registration.
     void remove_finished(const ledger::State& final_state, base::Time now);
-    /// The requests whose key is not registered in this state, oldest first.
+    /// The requests that this state has not granted, oldest first.
     [[nodiscard]] base::Json::Array list(const ledger::State& state, base::Time now) const;
 
   private:

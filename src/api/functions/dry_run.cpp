@@ -9,9 +9,12 @@
 #include "api/respond.hpp"
 #include "chain/next_block.hpp"
 #include "contract/disclosure.hpp"
+#include "engine/view.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/unsigned_tx.hpp"
+#include "private_data/snapshot.hpp"
+#include "private_data/submission.hpp"
 
 namespace api {
 
@@ -28,10 +31,11 @@ constexpr std::size_t kDryRunRecordBytesMax = 4 << 20;
 /// The state of one request.  Call one of the two public functions, once.
 class DryRun {
   public:
-    DryRun(const chain::ValidBlock& tip, base::Time now, const ledger::Wallet& wallet,
+    DryRun(const engine::View& view, base::Time now, const ledger::Wallet& wallet,
            const RandomBytes& random_bytes, ledger::ValidationCache& cache)
-        : tip_{tip},
-          context_{chain::next_block_context(tip, now)},
+        : view_{view},
+          tip_{*view.tip},
+          context_{chain::next_block_context(tip_, now)},
           wallet_{wallet},
           random_bytes_{random_bytes},
           cache_{cache} {}
@@ -89,11 +93,16 @@ class DryRun {
         for (Json& action : actions) {
             const auto function = ledger::find_function(tip_.state, name_of(action), cache_);
             if (function == nullptr) continue;
-            std::vector<contract::Disclosure> unused;
+            std::vector<contract::Disclosure> values;
             auto sealed =
-                contract::seal(function->params.document(), action, random_bytes_, unused);
+                contract::seal(function->params.document(), action, random_bytes_, values);
             if (!sealed) return sealed.error();
             action = std::move(*sealed);
+            if (values.empty()) continue;
+            const auto valid = check_receiving_node(action, *function, wallet_, view_);
+            if (valid) continue;
+            if (valid.fault() == Fault::wrong_organisation) is_wrong_node_ = true;
+            return valid.error();
         }
         auto receipt = try_actions(wallet_, actions, context_, changes, cache_);
         if (receipt || receipt.fault() != Fault::needs_approval) return receipt;
@@ -138,6 +147,7 @@ class DryRun {
     }
 
     Response finish(Json answer) {
+        if (is_wrong_node_) return refused(Fault::wrong_organisation);
         answer.set("changes", describe_changes(changes_, tip_.state));
         if (record_bytes_ > kDryRunRecordBytesMax)
             return refuse_size("The changed records are too large for one answer.");
@@ -150,6 +160,7 @@ class DryRun {
         return json_response(answer);
     }
 
+    const engine::View& view_;
     const chain::ValidBlock& tip_;
     const ledger::TxContext context_;
     const ledger::Wallet& wallet_;
@@ -160,6 +171,7 @@ class DryRun {
     Json::Array events_;
     std::optional<Json> failure_;  // the first one
     bool needs_approval_ = false;
+    bool is_wrong_node_ = false;  // the request has values that this node must not see
     std::int64_t gas_ = 0;
     std::size_t record_bytes_ = 0;
 };
@@ -190,7 +202,17 @@ base::RuleResult<ledger::Receipt> try_actions(const ledger::Wallet& wallet, Json
     return ledger::apply_unsigned_tx(*tx, context, changes, cache);
 }
 
-Response answer_dry_run(std::string_view body, const chain::ValidBlock& tip, base::Time now,
+base::RuleResult<void> check_receiving_node(const Json& action, const contract::Function& function,
+                                            const ledger::Wallet& sender,
+                                            const engine::View& view) {
+    const auto& state = view.tip->state;
+    const auto node = view.private_values
+                          ? ledger::find_wallet_by_key(state, view.private_values->key)
+                          : std::nullopt;
+    return private_data::check_receiver(action, function, sender, node ? &*node : nullptr, state);
+}
+
+Response answer_dry_run(std::string_view body, const engine::View& view, base::Time now,
                         const RandomBytes& random_bytes, ledger::ValidationCache& cache) {
     const auto json = base::parse_json(body);
     if (!json) return refused(json.fault());
@@ -204,9 +226,9 @@ Response answer_dry_run(std::string_view body, const chain::ValidBlock& tip, bas
                        "The dry run has " + std::to_string(actions.size()) +
                            " actions; the limit is " + std::to_string(ledger::kActionsMax) +
                            ". Split the list.");
-    const auto wallet = find_named_wallet(tip.state, *json->find("wallet")->string());
+    const auto wallet = find_named_wallet(view.tip->state, *json->find("wallet")->string());
     if (!wallet) return refused(wallet.error());
-    DryRun run{tip, now, *wallet, random_bytes, cache};
+    DryRun run{view, now, *wallet, random_bytes, cache};
     const Json* each = json->find("each");
     return each && *each->boolean() ? run.run_each(actions) : run.run_together(actions);
 }

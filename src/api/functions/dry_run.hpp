@@ -11,8 +11,8 @@
 #include "api/request.hpp"
 #include "ledger/apply.hpp"
 
-namespace chain {
-struct ValidBlock;
+namespace engine {
+struct View;
 }
 
 namespace api {
@@ -28,10 +28,15 @@ base::RuleResult<ledger::Receipt> try_actions(const ledger::Wallet& wallet,
                                               ledger::Overlay& changes,
                                               ledger::ValidationCache& cache);
 
+/// Refuses a call whose private values this node must not see (rule 4.14).
+base::RuleResult<void> check_receiving_node(const base::Json& action,
+                                            const contract::Function& function,
+                                            const ledger::Wallet& sender, const engine::View& view);
+
 using RandomBytes = std::function<std::string(std::size_t)>;
 
 /// Answers POST /v1/dry-run.  `random_bytes` makes the salts for private values.
-Response answer_dry_run(std::string_view body, const chain::ValidBlock& tip, base::Time now,
+Response answer_dry_run(std::string_view body, const engine::View& view, base::Time now,
                         const RandomBytes& random_bytes, ledger::ValidationCache& cache);
 
 }  // namespace api

@@ -28,6 +28,14 @@ std::string decimal(base::uint128 number) {
     return {digits.rbegin(), digits.rend()};
 }
 
+/// Adds the organisation of the sender, if it has one.
+Json with_organisation(Json entry, const base::WalletId& sender, const ledger::State& state) {
+    const auto text = state.get({"wallets", base::text(sender)}).value_or("");
+    if (text.contains(R"("organisation":)"))
+        entry.set("organisation", *base::parse_json(text)->find("organisation"));
+    return entry;
+}
+
 }  // namespace
 
 std::optional<Json> payload_of(std::string_view token) {
@@ -66,15 +74,16 @@ Json rule_document(const base::Refusal& why) {
                          {"rule", rule.number}});
 }
 
-Json block_document(const chain::ExecutedBlock& block) {
+Json block_document(const chain::ExecutedBlock& block, const ledger::State& state) {
     const auto& header = block.header();
     Json::Array entries;
     for (std::size_t i = 0; i < block.content.entries.size(); ++i)
-        entries.push_back(
+        entries.push_back(with_organisation(
             Json::object({{"id", block.receipts.at(i).id.hex()},
                           {"payload", payload_of(block.content.entries[i]).value_or(Json{})},
                           {"receipt", ledger::to_json(block.receipts.at(i))},
-                          {"token", block.content.entries[i]}}));
+                          {"token", block.content.entries[i]}}),
+            block.receipts.at(i).sender, state));
     auto document = Json::object({{"difficulty", header.difficulty},
                                   {"entries", std::move(entries)},
                                   {"follow_up", chain::is_follow_up(block)},
@@ -139,7 +148,7 @@ Json transaction_document(const engine::View& view, const base::EntryId& id,
                                   {"token", token}});
         if (auto failure = failure_document(*view.tip, token, receipt, place->height))
             json.set("failure", std::move(*failure));
-        return json;
+        return with_organisation(std::move(json), receipt.sender, view.tip->state);
     }
     if (const auto* waiting = view.pending.find(id.hash))
         return Json::object(

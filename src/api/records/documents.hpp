@@ -16,7 +16,7 @@ namespace api {
 
 /// The payload of a token.  Null if it cannot be read.
 std::optional<base::Json> payload_of(std::string_view token);
-base::Json block_document(const chain::ExecutedBlock& block);
+base::Json block_document(const chain::ExecutedBlock& block, const ledger::State& state);
 /// Up to `count` blocks of the tip's chain at and below `from`, newest first, without their
 /// entries.  The list ends early at a snapshot, and at the limit of LimitedBlocks.
 base::Json blocks_document(const chain::ValidBlock& tip, base::Height from, std::int64_t count);

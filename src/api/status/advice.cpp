@@ -10,6 +10,7 @@
 #include "api/status/history_status.hpp"
 #include "api/status/leader_advice.hpp"
 #include "api/status/mining_advice.hpp"
+#include "api/status/organisation_status.hpp"
 #include "api/status/protocol_advice.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/recovery_advice.hpp"
@@ -332,6 +333,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (pending.empty() && sync.empty() && view.ready_peers > 0) add(late_leader_advice(view));
     for (auto& text : failed_leader_advice(view)) add(std::move(text));
     add(copies_advice(view));
+    for (auto& text : organisation_advice(view, info)) add(std::move(text));
     return sentences;
 }
 

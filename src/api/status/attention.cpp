@@ -60,13 +60,14 @@ class AttentionLists {
     }
 
     Json::Array list_changes(ledger::ValidationCache& cache, KeyReplacements& replacements,
-                             const NodeInfo& info) {
+                             ContractReviews& contracts, const NodeInfo& info) {
         std::multimap<base::Time, std::pair<std::string, ledger::Change>> by_time;
         for (const auto& record : context_.before.collection("changes"))
             if (auto change =
                     ledger::find_open_change(context_.before, record.key.key, context_.time))
                 by_time.emplace(change->iat, std::pair{record.key.key, *change});
         replacements.forget_ended(view_.tip->state);
+        contracts.begin(view_.tip->state);
         LimitedBlocks blocks{*view_.tip};
         Json::Array items;
         for (const auto& [id, change] : by_time | std::views::values) {
@@ -75,6 +76,7 @@ class AttentionLists {
             auto warnings = warn_of_change(id, change, *view_.tip, replacements, blocks);
             std::ranges::move(warn_of_switch(change.actions, view_, info),
                               std::back_inserter(warnings));
+            item.set("contracts", contracts.review(change.actions, warnings));
             item.set("warnings", std::move(warnings));
             if (wallet_) try_approval(id, item, cache);
         }
@@ -197,7 +199,7 @@ class AttentionLists {
 Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
                           Json::Array join_requests, ledger::ValidationCache& cache,
                           RefusalSearch& refusals, KeyReplacements& replacements,
-                          const NodeInfo& info) {
+                          ContractReviews& contracts, const NodeInfo& info) {
     std::optional<ledger::Wallet> wallet;
     if (const auto id = query_value(query, "wallet")) {
         auto found = find_named_wallet(view.tip->state, *id);
@@ -206,7 +208,7 @@ Response answer_attention(std::string_view query, const engine::View& view, base
     }
     AttentionLists lists{view, now, std::move(wallet)};
     auto answer = Json::object({{"height", view.tip->height().value}});
-    answer.set("changes", lists.list_changes(cache, replacements, info));
+    answer.set("changes", lists.list_changes(cache, replacements, contracts, info));
     answer.set("join_requests", std::move(join_requests));
     answer.set("refused", lists.list_refused(refusals));
     answer.set("waiting", lists.list_waiting());

@@ -2,6 +2,7 @@
 #pragma once
 #include <string_view>
 
+#include "api/contracts/contract_reviews.hpp"
 #include "api/records/refusal_search.hpp"
 #include "api/request.hpp"
 #include "api/status/key_replacements.hpp"
@@ -14,6 +15,6 @@ namespace api {
 Response answer_attention(std::string_view query, const engine::View& view, base::Time now,
                           base::Json::Array join_requests, ledger::ValidationCache& cache,
                           RefusalSearch& refusals, KeyReplacements& replacements,
-                          const NodeInfo& info = {});
+                          ContractReviews& contracts, const NodeInfo& info = {});
 
 }  // namespace api

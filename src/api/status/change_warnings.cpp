@@ -105,10 +105,28 @@ Json::Array warn_of_parameters(const Json::Array& actions, std::int64_t timeout_
     return warnings;
 }
 
+Json::Array warn_of_appointments(const Json::Array& actions) {
+    Json::Array warnings;
+    for (const Json& action : actions) {
+        const Json* name = action.find("action");
+        const Json* id = action.find("organisation");
+        if (!name || *name != Json{"organisation.appoint"} || !id || !id->string()) continue;
+        warnings.push_back(make_warning(
+            "appointment",
+            fmt::format("The new manager can act for {} at once, and revoke its other managers. "
+                        "Approve this only if the organisation has asked for it, because its "
+                        "managers have lost their keys. Its nodes give the new manager no private "
+                        "values until they have confirmed the appointment.",
+                        *id->string())));
+    }
+    return warnings;
+}
+
 Json::Array warn_of_change(const std::string& id, const ledger::Change& change,
                            const chain::ValidBlock& tip, KeyReplacements& replacements,
                            LimitedBlocks& blocks) {
     auto warnings = warn_of_parameters(change.actions, find_highest_timeout(tip.state));
+    std::ranges::move(warn_of_appointments(change.actions), std::back_inserter(warnings));
     const auto admins = ledger::wallets_with_role(tip.state, "admin");
     const auto valid = ledger::valid_approvals(change, tip.state, tip.rules.version);
     for (const auto& approver : change.approvals) {

@@ -70,8 +70,9 @@ struct SwitchingNetwork {
         ledger::ValidationCache cache;
         RefusalSearch refusals;
         KeyReplacements replacements;
-        const auto answer =
-            answer_attention("", view, net.next_time(), {}, cache, refusals, replacements, info);
+        ContractReviews contracts;
+        const auto answer = answer_attention("", view, net.next_time(), {}, cache, refusals,
+                                             replacements, contracts, info);
         return base::parse_json(answer.body)->find("changes")->array()->at(0);
     }
     [[nodiscard]] std::vector<std::string> warn_of_open_change() const {

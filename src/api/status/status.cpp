@@ -10,6 +10,7 @@
 #include "api/records/private_values.hpp"
 #include "api/status/advice.hpp"
 #include "api/status/history_status.hpp"
+#include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
 #include "chain/finality.hpp"
@@ -184,6 +185,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"pending", static_cast<std::int64_t>(view.pending_count)},
          {"wallet", info.wallet}});
     add_leaders(document, view);
+    add_organisation(document, view, info);
     if (!info.tls.fingerprint.empty())
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},
                                           {"fingerprint", info.tls.fingerprint},

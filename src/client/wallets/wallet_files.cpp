@@ -71,15 +71,19 @@ base::Json key_document(const jose::PublicKey& key) {
         {{"id", base::text(key.id())}, {"jwk", jose::to_jwk(key)}, {"pem", jose::to_pem(key)}});
 }
 
-std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
-                              const base::NetworkId* network, const base::WalletId* new_key_of) {
+std::string make_wallet_payload(const jose::PublicKey& key, const std::string& name,
+                                const base::NetworkId* network, const base::WalletId* new_key_of) {
     check_name(name);
     // The clock of the miner who adds the token to a block may be a minute behind ours.
     const base::Time from{now().seconds - 60};
+    return ledger::wallet_payload(name, key, network, from, {from.seconds + kWalletTokenSeconds},
+                                  new_key_of);
+}
+
+std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
+                              const base::NetworkId* network, const base::WalletId* new_key_of) {
     return jose::sign_token(signer, jose::Typ::wallet,
-                            ledger::wallet_payload(name, signer.key(), network, from,
-                                                   {from.seconds + kWalletTokenSeconds},
-                                                   new_key_of));
+                            make_wallet_payload(signer.key(), name, network, new_key_of));
 }
 
 base::WalletId parse_wallet_id(const std::string& text) {

@@ -43,6 +43,10 @@ base::Json key_document(const jose::PublicKey& key);
 std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
                               const base::NetworkId* network,
                               const base::WalletId* new_key_of = nullptr);
+/// Returns the payload of such a token.
+std::string make_wallet_payload(const jose::PublicKey& key, const std::string& name,
+                                const base::NetworkId* network,
+                                const base::WalletId* new_key_of = nullptr);
 /// Throws UsageError if the text is not the id of a wallet.
 base::WalletId parse_wallet_id(const std::string& text);
 /// Reads a wallet token from a file.  Throws UsageError if the file does not contain a token.

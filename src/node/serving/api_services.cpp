@@ -72,10 +72,10 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {
         case dry_run:
-            return api::answer_dry_run(request.body, tip, now, wallet::random_bytes, cache_);
+            return api::answer_dry_run(request.body, *view, now, wallet::random_bytes, cache_);
         case attention:
             return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,
-                                         replacements_, *info_.get());
+                                         replacements_, contracts_, *info_.get());
         case list_join_requests:
             return api::json_response(base::Json::object({{"join_requests", list()}}));
         case add_join_request:

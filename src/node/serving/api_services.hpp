@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "api/access/join_requests.hpp"
+#include "api/contracts/contract_reviews.hpp"
 #include "api/functions/function_catalog.hpp"
 #include "api/records/refusal_search.hpp"
 #include "api/status/key_replacements.hpp"
@@ -42,10 +43,11 @@ class ApiServices {
     std::atomic<std::uint64_t> join_revision_ = 0;
     std::mutex catalog_mutex_;
     api::FunctionCatalog catalog_;
-    // Only the thread of the worker uses the next four members.
+    // Only the thread of the worker uses the next five members.
     ledger::ValidationCache cache_;
     api::RefusalSearch refusals_;
     api::KeyReplacements replacements_;
+    api::ContractReviews contracts_;
     api::JoinRequests join_requests_;
     ApiWorker worker_;
 };

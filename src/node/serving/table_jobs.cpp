@@ -111,8 +111,8 @@ class TableJobs::Job {
 
     api::Response dry_run() {
         const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
-        return api::answer_dry_run(request_.body, *jobs_.view_.get()->tip, now,
-                                   wallet::random_bytes, cache_);
+        return api::answer_dry_run(request_.body, *jobs_.view_.get(), now, wallet::random_bytes,
+                                   cache_);
     }
 
     api::Response dispatch() {
@@ -194,6 +194,10 @@ std::optional<api::Response> TableJobs::refuse_action(const api::Caller& caller,
     if (!function) return api::problem(404, "Not Found", "There is no such function.");
     if (auto missing = contract::missing_role(*function, owner->roles))
         return api::refused({base::Fault::missing_role, std::move(*missing)});
+    if (const auto valid =
+            api::check_receiving_node(base::Json::object(), *function, *owner, *view);
+        !valid)
+        return api::refused(valid.error());
     return std::nullopt;
 }
 

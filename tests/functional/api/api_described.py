@@ -56,11 +56,14 @@ assert fetch(node.api + "/v1/workbook", b'{"name":"a","rows":[["id"]]}',
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")
+(node.home / "ping.jot").write_text('contract ping version 1; action ping() { emit("Ping", {}); }')
+node.cli("contract", "register", node.home / "ping.jot")
+node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "reads_students")
 assert post("/v1/keys", {"texts": ["s001"]})["keys"][0]["key"] == "S001"
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "script": "main.js", "action": "add_course", "document": "OPERATIONS.md",
-            "key": "S001", "transaction": transaction, "wallet": alice.id}
+            "key": "S001", "transaction": transaction, "wallet": alice.id, "contract": "ping", "organisation": "alpha"}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")
 UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS}

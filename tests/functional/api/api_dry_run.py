@@ -80,7 +80,13 @@ assert (invalid["needs_approval"], invalid["failure"]["name"]) == (False, "no_su
 for name, *members in map(str.split, (
         "set_roles give take wallet", "set_key token wallet", "set_params after changes", "revoke_wallet wallet",
         "restore_wallet wallet", "register_wallet roles token", "register_function token", "retire_function name",
-        "propose_change actions", "approve_change change", "withdraw_change change", "evidence votes")):
+        "propose_change actions", "approve_change change", "withdraw_change change", "evidence votes",
+        "contract.upload token", "contract.upload source", "contract.register token", "contract.retire name",
+        "organisation.create id name roles token", "organisation.grant give organisation take",
+        "organisation.suspend organisation", "organisation.resume organisation", "organisation.leave",
+        "organisation.appoint organisation token", "organisation.confirm appointment", "staff.add roles token",
+        "staff.set_roles give take wallet", "staff.revoke wallet", "staff.restore wallet",
+        "staff.set_manager manager wallet")):
     actions = [{"action": name, **dict.fromkeys(members, value)} for value in (None, -1, "", [], [{}, 1], {"a": []})]
     assert dry_run(alice, {"action": name}, *actions, each=True)["changes"] == []
 

@@ -195,6 +195,15 @@ assert (event["name"], event["version"]) == ("burn", 7), event
 dev.act("admin", "burn", id="B1")
 assert fetch(dev.api + "/v1/state/books/B1")[0] == 404
 
+# A `contract` gets a new version as a whole.
+NOTES = FOLDER / "notes.jot"
+NOTES.write_text(NOTES.read_text() + "action clear(id: string(1..32)) { delete notes_items[id]; }\n")
+assert [(e["name"], e["version"]) for e in (dev.event("registered"), dev.event("registered"))] == [
+    ("notes", 2), ("clear", 2)]
+assert "The contract notes version 2 matches its source" in dev.cli("contract", "verify", "notes")
+NOTES.write_text(NOTES.read_text().partition("action clear")[0])
+assert dev.event("registered")["version"] == 3 and "retired" in dev.get("/v1/state/functions/clear")
+
 # The wallet of the node gets the role to read a new collection with private values.
 FILE.write_text(FILE.read_text() + """collection phones: { number: private string; };
 action set_phone(number: private string(1..20)) { phones["desk"] = { number }; }

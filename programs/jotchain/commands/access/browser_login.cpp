@@ -13,6 +13,7 @@
 #include "certificates/certificate_draft.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
+#include "client/organisations/value_readers.hpp"
 #include "client/sign_in.hpp"
 #include "client/transactions.hpp"
 #include "ledger/actions.hpp"
@@ -122,14 +123,14 @@ class PageConnection {
 
 /// Prints the actions and the question.  Throws RefusedError if the user could not tell from the
 /// text what they do.
-void show_requested_actions(const Json::Array& actions) {
+void show_requested_actions(const Json::Array& actions, const std::vector<std::string>& readers) {
     if (base::write_json(actions).size() > api::kSigningRequestBytesMax)
         throw RefusedError{"The actions are larger than 8 KiB. Use `jotchain submit`."};
     std::string names;
     for (const Json& action : actions) {
         const auto* name =
             action.find("action") == nullptr ? nullptr : action.find("action")->string();
-        if (name == nullptr || !contract::is_name(*name))
+        if (name == nullptr || !(contract::is_name(*name) || ledger::find_protocol_action(*name)))
             throw RefusedError{
                 "An action must be a JSON object with its name in the member `action`."};
         // Their arguments are tokens and ids, in which a page could hide a new key for the wallet.
@@ -145,6 +146,7 @@ void show_requested_actions(const Json::Array& actions) {
     }
     print("\nThe page wants to submit this transaction:");
     for (const Json& action : actions) print("  " + base::write_json(action));
+    for (const auto& sentence : readers) print(sentence);
     // The question repeats the names, because a long action can push others off the screen.
     print("Sign " + names + "? Type yes or no.");
 }
@@ -192,9 +194,10 @@ Json sign_for_page(const Json& request, jose::Signer& signer, const std::string&
     try {
         if (const Json* certificate = request.find("certificate"))
             return certify_for_page(*certificate, signer, origin, reader, connection);
-        const auto& actions = list_of(request, "actions");
+        auto actions = list_of(request, "actions");
+        const auto readers = choose_readers(origin, signer, {}, actions);
         reader.discard_input();
-        show_requested_actions(actions);
+        show_requested_actions(actions, readers);
         if (!wait_for_yes(reader, connection))
             throw RefusedError{"The transaction was declined in the terminal."};
         return submit_for_page(actions, signer, origin);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/client.hpp"
-#include "client/members.hpp"
 #include "client/sign_in.hpp"
+#include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"

@@ -1,20 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+
 #include "api/access/join_code.hpp"
 #include "client/client.hpp"
-#include "client/members.hpp"
+#include "client/errors.hpp"
+#include "client/organisations/join_tokens.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/sign_in.hpp"
 #include "client/transactions.hpp"
-#include "client/user_files.hpp"
+#include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "ledger/organisations/record_lists.hpp"
 #include "ledger/tx.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "text/saved_text.hpp"
 
 namespace programs {
 
 using namespace client;
+using base::Json;
 
 namespace {
 
@@ -23,8 +31,15 @@ struct AdmitOptions {
     std::string request;  // a code or a file
     std::vector<std::string> declined;
     std::vector<std::string> roles;
+    std::string name;  // of a new organisation
     bool new_role = false;
+    bool manager = false;
 };
+
+std::string describe_wanted_post(const api::Applicant& applicant) {
+    if (applicant.organisation.empty()) return {};
+    return " as " + describe_post(applicant.organisation, applicant.post);
+}
 
 void print_join_requests(const CommonOptions& common) {
     const auto answer = get(node_url(common), "/v1/join-requests");
@@ -36,7 +51,12 @@ void print_join_requests(const CommonOptions& common) {
             "`jotchain wallet token --send`.");
     for (const auto& request : requests)
         if (const auto applicant = api::read_applicant(text_of(request, "token")))
-            print(applicant->code + "  " + base::quote_json(applicant->name));
+            print(applicant->code + "  " + base::quote_json(applicant->name) +
+                  describe_wanted_post(*applicant) +
+                  (request.find("registered")
+                       ? "  is registered as " +
+                             base::quote_json(text_of(member_of(request, "registered"), "name"))
+                       : ""));
     print("Anyone can send a request under any name. Ask the person for the code, and then run "
           "`jotchain admit CODE --role ROLE`.");
 }
@@ -56,34 +76,49 @@ void send_declined_codes(const AdmitOptions& options) {
     print("Declined " + std::to_string(count) + (count == 1 ? " request." : " requests."));
 }
 
-/// Computes the codes itself, because a malicious node could show its own key under any code.
-std::string fetch_join_token(const CommonOptions& common, const std::string& code) {
-    const auto answer = get(node_url(common), "/v1/join-requests");
-    for (const auto& request : list_of(answer, "join_requests")) {
-        auto token = text_of(request, "token");
-        const auto applicant = api::read_applicant(token);
-        if (!applicant || applicant->code != code) continue;
-        if (!common.json) print("The request is from " + base::quote_json(applicant->name) + '.');
-        return token;
-    }
-    throw UsageError{
-        "No request to join on this node has the code " + code +
-        ". Ask the person for the code again, and to which node the request was sent."};
+/// A registered wallet loses its roles when it becomes staff.  Returns those that it can get back.
+std::vector<std::string> find_kept_roles(const Json& wallet, const Json& organisation) {
+    std::vector<std::string> kept;
+    std::ranges::set_intersection(texts_of(wallet, "roles"), texts_of(organisation, "roles"),
+                                  std::back_inserter(kept));
+    return kept;
 }
 
-/// The name of a file loses nothing, so that it cannot become a code.
-std::string unwrap_code(const std::string& argument) {
-    return names_input(argument) ? argument : text::unwrap_token(argument);
+void admit_staff(const AdmitOptions& options, const JoinToken& request, const Json& organisation) {
+    const auto url = node_url(options.common);
+    const auto key = base::text(request.applicant.key);
+    const auto registered = find(url, "/v1/wallets/" + key);
+    const auto roles = registered && options.roles.empty()
+                           ? find_kept_roles(*registered, organisation)
+                           : split_lists(options.roles);
+    if (std::ranges::any_of(roles, ledger::is_network_role))
+        throw UsageError{
+            "A manager cannot give admin, miner or witness. Admit the wallet without them. "
+            "The admins then give them with `jotchain roles`."};
+    const auto signer = open_wallet(options.common);
+    require_manager(url, *signer, request.applicant.organisation);
+    Json::Array actions(1, Json::object({{"action", "staff.add"},
+                                         {"roles", ledger::strings_to_json(roles)},
+                                         {"token", request.token}}));
+    if (options.manager)
+        actions.push_back(
+            Json::object({{"action", "staff.set_manager"},
+                          {"manager", true},
+                          {"wallet", registered ? text_of(*registered, "id") : key}}));
+    submit_actions(options.common, *signer, std::move(actions));
 }
 
-/// A code comes first, so that a file with the name of a code cannot take its place.
-std::string find_token_to_admit(const AdmitOptions& options) {
-    if (const auto code = api::parse_join_code(unwrap_code(options.request)))
-        return fetch_join_token(options.common, *code);
-    if (!names_input(options.request))
-        throw UsageError{options.request + " is neither a file nor a code of 16 characters. "
-                                           "`jotchain admit` lists the requests to join."};
-    return read_wallet_token(options.request);
+void admit_without_organisation(const AdmitOptions& options, const std::string& token) {
+    const auto signer = open_wallet(options.common);
+    const auto own =
+        find(node_url(options.common), "/v1/wallets/" + base::text(signer->key().id()));
+    if (options.manager || (own && own->find("organisation") && !is_admin(*own)))
+        throw RefusedError{
+            "This request names no organisation, so only an admin can grant it. Staff ask "
+            "with the link from `jotchain organisation invite`."};
+    const auto roles = split_lists(options.roles);
+    submit_actions(options.common, *signer,
+                   {ledger::register_wallet_action(token, {roles.begin(), roles.end()})});
 }
 
 void admit(const AdmitOptions& options) {
@@ -91,10 +126,32 @@ void admit(const AdmitOptions& options) {
     if (options.request.empty() && !options.roles.empty())
         throw UsageError{"Pass the code of a request to join, or a file with a wallet token."};
     if (options.request.empty()) return print_join_requests(options.common);
-    const auto token = find_token_to_admit(options);
-    if (!options.new_role) check_roles(node_url(options.common), options.roles);
-    submit_actions(options.common, {ledger::register_wallet_action(
-                                       token, {options.roles.begin(), options.roles.end()})});
+    const auto url = node_url(options.common);
+    const auto request = find_join_token(url, options.request);
+    const auto& id = request.applicant.organisation;
+    if (request.is_from_node && !options.common.json)
+        print("The request is from " + base::quote_json(request.applicant.name) +
+              describe_wanted_post(request.applicant) + '.');
+    if (!id.empty()) require_version_2(url, "An organisation");
+    if (!options.new_role) check_roles(url, split_lists(options.roles));
+    const auto post = request.applicant.post;
+    if (post != ledger::Post::first_manager && !options.name.empty())
+        throw UsageError{
+            "--name is only for a request that creates an organisation. Leave it out."};
+    if (id.empty()) return admit_without_organisation(options, request.token);
+    if (post == ledger::Post::staff)
+        return admit_staff(options, request, request_organisation(url, id));
+    if (post == ledger::Post::manager)
+        throw UsageError{
+            "This request asks the admins for a manager of " + id +
+            ". If its managers have lost their keys, run `jotchain organisation appoint " + id +
+            ' ' + options.request + "`."};
+    if (options.name.empty())
+        throw UsageError{"This request creates the organisation " + id +
+                         ". Pass its full name with --name."};
+    submit_actions(
+        options.common,
+        {create_organisation_action(id, options.name, split_lists(options.roles), request.token)});
 }
 
 }  // namespace
@@ -104,7 +161,8 @@ void add_admit(CommandLine& line) {
         {.name = "admit",
          .summary = "Register a wallet, or list the requests to join.",
          .details =
-             "Only admins can register a wallet. Its owner runs `jotchain wallet token --send` and "
+             "Admins register wallets and organisations, and managers their staff. The owner of "
+             "the wallet runs `jotchain wallet token --send` and "
              "tells you the code, or gives you the output of `jotchain wallet token` as a file.",
          .example = "jotchain admit 7K3M-Q9TD-0XWB-52HC --role registrar"});
     auto& options = command.make_options<AdmitOptions>();
@@ -118,6 +176,10 @@ void add_admit(CommandLine& line) {
     command.add_list("--role ROLE", options.roles,
                      "role of the wallet: admin, miner, witness, or a role that a contract uses. "
                      "Repeat the option for each role.");
+    command.add_text("--name NAME", options.name,
+                     "full name of the organisation, if the request is for a new one. --role then "
+                     "names the roles that it may give.");
+    command.add_flag("--manager", options.manager, "make the new member of staff a manager");
     command.add_flag("--new-role", options.new_role, "allow roles that no function uses yet");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { admit(options); });

@@ -5,7 +5,9 @@
 #include <set>
 
 #include "api/records/documents.hpp"
+#include "api/request.hpp"
 #include "client/client.hpp"
+#include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -38,6 +40,7 @@ Json change_document(const OpenChanges& changes, const Change& change) {
         {{"actions", change.actions},
          {"approvals", static_cast<std::int64_t>(count.approved)},
          {"approved_by", Json::Array(change.approvals.begin(), change.approvals.end())},
+         {"contracts", changes.list_contracts(change)},
          {"ends", change.proposed.seconds + ledger::kChangeSeconds},
          {"id", change.id},
          {"needed", static_cast<std::int64_t>(count.needed)},
@@ -64,10 +67,12 @@ void print_change(const OpenChanges& changes, const Change& change) {
     for (const Json& warning : changes.list_warnings(change)) print(format_warning(warning));
 }
 
-/// Prints the source of the functions that the change registers.  Usually all have the same.
+/// Prints the source of the contracts and functions that the change registers.  Usually all have
+/// the same.
 void print_sources(const Change& change) {
     std::set<std::string> printed;
     for (const Json& action : change.actions) {
+        if (text_of(action, "action") != "register_function") continue;
         const Json* token = action.find("token");
         const auto payload = token == nullptr || token->string() == nullptr
                                  ? std::nullopt
@@ -75,6 +80,27 @@ void print_sources(const Change& change) {
         const Json* source = payload ? payload->find("source") : nullptr;
         if (source == nullptr || source->string() == nullptr) continue;
         if (printed.insert(*source->string()).second) print(*source->string());
+    }
+}
+
+/// The signed change names each source by its hash, so the node cannot show another one.
+void print_contract_sources(const std::string& url, const OpenChanges& changes,
+                            const Change& change) {
+    for (const Json& review : changes.list_contracts(change)) {
+        if (!review.find("source_key")) continue;
+        const auto upload =
+            find(url, "/v1/state/epochs/" + api::percent_encode(text_of(review, "source_key")));
+        if (!upload) continue;  // a warning says so
+        const auto source = text_of(*upload, "source");
+        const auto names_source = [id = Json{base::hex(base::sha256(source))}](const Json& action) {
+            return text_of(action, "action") == "contract.register" &&
+                   member_of(api::payload_of(text_of(action, "token")).value_or(Json{}),
+                             "source") == id;
+        };
+        if (std::ranges::none_of(change.actions, names_source))
+            throw RefusedError{
+                "The node shows another source than was proposed. Use your own node."};
+        print(source);
     }
 }
 
@@ -102,7 +128,9 @@ void show_changes(const ChangesOptions& options) {
     if (shown.empty()) return print("No change is waiting for approval.");
     for (const auto& change : shown) {
         print_change(changes, change);
-        if (options.source) print_sources(change);
+        if (!options.source) continue;
+        print_sources(change);
+        print_contract_sources(node_url(options.common), changes, change);
     }
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/client.hpp"
-#include "client/members.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
+#include "client/wallets/members.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -17,9 +19,12 @@ struct ReinstateOptions {
 };
 
 void reinstate(const ReinstateOptions& options) {
-    const auto id = find_wallet_id(node_url(options.common), options.wallet);
-    submit_actions(options.common,
-                   {base::Json::object({{"action", "restore_wallet"}, {"wallet", id}})});
+    const auto url = node_url(options.common);
+    const auto id = find_wallet_id(url, options.wallet);
+    const auto signer = open_wallet(options.common);
+    const auto* action = is_own_staff(url, *signer, id) ? "staff.restore" : "restore_wallet";
+    submit_actions(options.common, *signer,
+                   {base::Json::object({{"action", action}, {"wallet", id}})});
 }
 
 }  // namespace
@@ -27,7 +32,8 @@ void reinstate(const ReinstateOptions& options) {
 void add_reinstate(CommandLine& line) {
     auto& command = line.add({.name = "reinstate",
                               .summary = "Reinstate a wallet that was revoked.",
-                              .details = "Only admins can do this. The wallet has the same key and "
+                              .details = "Admins do this, and for staff only a manager of their "
+                                         "organisation. The wallet has the same key and "
                                          "the same roles as before.",
                               .example = "jotchain reinstate bob"});
     auto& options = command.make_options<ReinstateOptions>();

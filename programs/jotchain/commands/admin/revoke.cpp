@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/members.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
+#include "client/wallets/members.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "ledger/witnesses.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
@@ -32,8 +34,10 @@ void revoke(const RevokeOptions& options) {
             "witness`. " +
             kLeavingWitnessNote +
             " If its key was stolen, add --force, and run `jotchain finality recover` afterwards."};
-    submit_actions(options.common,
-                   {base::Json::object({{"action", "revoke_wallet"}, {"wallet", id}})});
+    const auto signer = open_wallet(options.common);
+    const auto* action = is_own_staff(url, *signer, id) ? "staff.revoke" : "revoke_wallet";
+    submit_actions(options.common, *signer,
+                   {base::Json::object({{"action", action}, {"wallet", id}})});
 }
 
 }  // namespace
@@ -42,7 +46,8 @@ void add_revoke(CommandLine& line) {
     auto& command =
         line.add({.name = "revoke",
                   .summary = "Revoke a wallet.",
-                  .details = "Only admins can do this. The network then accepts nothing that the "
+                  .details = "Admins do this, and for staff only a manager of their organisation. "
+                             "The network then accepts nothing that the "
                              "wallet signs. Its records remain. `jotchain reinstate` undoes it.",
                   .example = "jotchain revoke bob"});
     auto& options = command.make_options<RevokeOptions>();

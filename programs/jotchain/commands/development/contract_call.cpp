@@ -5,10 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
-#include <optional>
 
-#include "api/request.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
@@ -16,6 +13,7 @@
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/development/node_records.hpp"
 #include "workbench/private_values.hpp"
 
 namespace programs {
@@ -24,28 +22,6 @@ using namespace client;
 using base::Json;
 
 namespace {
-
-/// The records of a node.  Requests each record only once.
-class NodeRecords final : public contract::RecordView {
-  public:
-    explicit NodeRecords(std::string url) : url_{std::move(url)} {}
-    [[nodiscard]] std::optional<std::string_view> get(
-        const contract::RecordKey& key) const override {
-        auto known = known_.find(key);
-        if (known == known_.end()) known = known_.emplace(key, fetch(key)).first;
-        return known->second;
-    }
-
-  private:
-    [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
-        const auto record = client::find(url_, "/v1/state/" + api::percent_encode(key.collection) +
-                                                   '/' + api::percent_encode(key.key));
-        return record ? std::optional{base::write_json(*record)} : std::nullopt;
-    }
-
-    std::string url_;
-    mutable std::map<contract::RecordKey, std::optional<std::string>> known_;
-};
 
 workbench::Records read_records(const std::string& file, const lang::File& contract,
                                 workbench::PrivateValues& values) {
@@ -68,7 +44,8 @@ workbench::Trace trace_action(const CallOptions& options, const Source& source,
     json.set("action", action.name);
     const auto sealed = values.seal_arguments(action, json);
     if (!sealed) throw RefusedError{sealed.error().detail};
-    workbench::Caller caller{workbench::test_wallet_id(options.caller), options.roles};
+    workbench::Caller caller{workbench::test_wallet_id(options.caller), options.roles,
+                             options.organisation};
     if (const auto id = base::id_from_text<base::WalletId>(options.caller)) caller.id = *id;
     std::ranges::sort(caller.roles);
     const auto run = [&](const contract::RecordView& records) {
@@ -92,6 +69,8 @@ void add_call_options(Command& command, CallOptions& options) {
                      "JSON object with the arguments of the action, by name");
     command.add_text("--as WALLET", options.caller,
                      "wallet that calls the action: a name as in tests, or an id");
+    command.add_text("--of ORGANISATION", options.organisation,
+                     "id of the organisation of this wallet");
     command.add_list("--role ROLE", options.roles,
                      "role of this wallet. Repeat the option for each role.");
     command.add_text("--state FILE", options.records,

@@ -16,6 +16,7 @@ struct CallOptions {
     std::string action;
     std::string arguments;      // JSON: the action without its member `action`
     std::string caller = "me";  // a name as in tests, or the id of a wallet
+    std::string organisation;   // of the caller
     std::vector<std::string> roles;
     std::string records;  // file; empty: the records of the node
 };

@@ -15,7 +15,7 @@ namespace {
 
 /// `@` is replaced by the name of the contract.
 constexpr const char* kTemplate = R"(// Describe the purpose of this contract here.
-version 1;
+contract @ version 1;
 
 type Item {
     id: string(1..32);

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+
 #include "client/client.hpp"
-#include "client/contract_source.hpp"
 #include "client/errors.hpp"
-#include "client/sealing.hpp"
+#include "client/open_changes.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
+#include "programs/jotchain/commands/development/contract_registration.hpp"
 #include "programs/jotchain/commands/development/function_registration.hpp"
 
 namespace programs {
@@ -18,7 +22,85 @@ namespace {
 struct ContractRegisterOptions {
     CommonOptions common;
     std::string file;
+    bool adopt = false;
 };
+
+bool needs_organisations(const lang::Contract& contract) {
+    return std::ranges::any_of(contract.file.collections, &lang::Collection::is_owned) ||
+           std::ranges::any_of(contract.actions,
+                               [](const auto& action) { return action.image.ports > 1; });
+}
+
+void register_single_functions(const ContractRegisterOptions& options, const Source& source) {
+    if (options.adopt)
+        throw UsageError{
+            "--adopt needs protocol version 2, and a source that begins with `contract NAME`."};
+    if (!source.contract.file.name.empty())
+        print_error("note: Protocol version 1 has no contracts, so the actions become single "
+                    "functions. After the switch, register a higher version with --adopt.");
+    std::vector<Json> payloads;
+    payloads.reserve(source.contract.actions.size());
+    for (const auto& action : source.contract.actions)
+        payloads.push_back(lang::payload(action, source.text));
+    register_functions(options.common, std::move(payloads));
+}
+
+/// Returns the id of an open change that registers exactly this source, or an empty text.
+std::string find_contract_proposal(const std::string& url, const ComparedContract& contract) {
+    const OpenChanges changes{url};
+    for (const auto& change : changes.all())
+        for (const Json& review : changes.list_contracts(change))
+            if (review.find("verified") && flag_of(review, "verified") &&
+                text_of(review, "source_id") == text_of(contract.draft.payload, "source"))
+                return change.id;
+    return {};
+}
+
+void check_registration(const ContractRegisterOptions& options,
+                        const api::ContractDifference& difference) {
+    if (!difference.obstacles.empty())
+        throw RefusedError{"Nothing was registered.\n  " + join(difference.obstacles, "\n  ")};
+    if (!options.adopt && !difference.takeovers.empty())
+        throw RefusedError{
+            "Nothing was registered, because the contract affects other functions.\n  " +
+            join(difference.takeovers, "\n  ") + "\nIf you want that, add --adopt." +
+            (difference.cut_off.empty()
+                 ? ""
+                 : " The change then retires " + join(difference.cut_off) + '.')};
+}
+
+void register_as_unit(const ContractRegisterOptions& options, const Source& source) {
+    const auto& common = options.common;
+    const auto url = node_url(common);
+    const auto signer = open_wallet(common);
+    prepare_admin(url, *signer);
+    const ComparedContract contract{url, source};
+    if (contract.is_registered)
+        return common.json ? print_json(Json::object({{"applied", true}}))
+                           : print("This version of the contract is registered already.");
+    if (const auto id = find_contract_proposal(url, contract); !id.empty()) {
+        report_change(url, id, "This version is proposed already.", common.json);
+        return;
+    }
+    check_registration(options, contract.difference);
+    // The report of a proposal has these sentences.
+    if (!common.json && list_of(get(url, "/v1/state/roles/admin"), "wallets").size() == 1) {
+        print(contract.heading);
+        for (const auto& sentence : contract.difference.sentences) print("  " + sentence);
+    }
+    submit_actions(common, *signer, upload_contract(url, *signer, source, contract));
+}
+
+void print_reader_notes(const lang::File& file) {
+    for (const auto& collection : file.collections) {
+        if (!collection.type.has_private || collection.is_foreign) continue;
+        print_error(std::string{"note: This contract has private values. "} +
+                    (collection.type.has_own
+                         ? "Each manager lets the organisation's node read its own"
+                         : "Make sure that at least two members can read them") +
+                    ": jotchain roles WALLET --give reads_" + collection.name);
+    }
+}
 
 void register_contract(const ContractRegisterOptions& options) {
     const auto& common = options.common;
@@ -26,16 +108,14 @@ void register_contract(const ContractRegisterOptions& options) {
     const auto tests = run_tests(source);
     (common.json ? print_error : print)(tests.text);
     if (tests.failed > 0) throw RefusedError{"Nothing was registered, because tests failed."};
-    (void)node_url(common);  // if there is no node, do not ask for the passphrase
-    std::vector<Json> payloads;
-    payloads.reserve(source.contract.actions.size());
-    for (const auto& action : source.contract.actions)
-        payloads.push_back(lang::payload(action, source.text));
-    register_functions(common, *open_wallet(common), payloads);
-    for (const auto& role : find_reader_roles(source.contract.file))
-        print_error("note: This contract has private values. Make sure that at least two members "
-                    "can read them: jotchain roles WALLET --give " +
-                    role);
+    const auto url = node_url(common);
+    if (needs_organisations(source.contract))
+        require_version_2(url, "This contract uses organisations, and so it");
+    if (!source.contract.file.name.empty() && has_version_2(url))
+        register_as_unit(options, source);
+    else
+        register_single_functions(options, source);
+    print_reader_notes(source.contract.file);
 }
 
 }  // namespace
@@ -43,12 +123,18 @@ void register_contract(const ContractRegisterOptions& options) {
 void add_contract_register(CommandLine& line) {
     auto& command = line.add(
         {.name = "contract register",
-         .summary = "Register the actions of a contract in the network.",
-         .details = "Only admins can do this. The command first runs the tests of the contract. An "
-                    "action replaces its registered version only if its own version is higher.",
+         .summary = "Register a contract in the network, or a higher version of it.",
+         .details =
+             "Only admins can do this. The command first runs the tests of the contract. One "
+             "approval switches all its actions, and retires those that it no longer has. "
+             "Without `contract NAME` in the source, or in protocol version 1, each action "
+             "is a single function. After an interruption, run the command again.",
          .example = "jotchain contract register library.jot"});
     auto& options = command.make_options<ContractRegisterOptions>();
     command.add_text("file", options.file, "source of the contract").required();
+    command.add_flag("--adopt", options.adopt,
+                     "take over single functions and their collections, and retire those that "
+                     "could no longer use them");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { register_contract(options); });
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include "api/contracts/contract_reviews.hpp"
 #include "api/request.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
@@ -19,12 +20,31 @@ struct ContractVerifyOptions {
     std::string name;
 };
 
+void verify_contract(const ContractVerifyOptions& options) {
+    const auto url = node_url(options.common);
+    const auto contract = get(url, "/v1/contracts/" + api::percent_encode(options.name));
+    const auto version = number_of(contract, "version");
+    api::ContractDraft draft{contract, {}};
+    draft.payload.set("source", text_of(contract, "source_id"));
+    for (const auto& name : texts_of(contract, "functions"))
+        draft.functions.push_back(get(url, "/v1/state/functions/" + api::percent_encode(fmt::format(
+                                                                        "{}@{}", name, version))));
+    if (const auto mismatch = api::find_contract_mismatch(draft, text_of(contract, "source"));
+        !mismatch.empty())
+        throw RefusedError{fmt::format("The contract {} version {} does not match its source: {}.",
+                                       options.name, version, mismatch)};
+    if (options.common.json) return print_json(contract);
+    print(fmt::format("The contract {} version {} matches its source.\nsource {}, block {}",
+                      options.name, version, text_of(contract, "source_id"),
+                      number_of(contract, "height")));
+}
+
 void verify_function(const ContractVerifyOptions& options) {
     const auto function =
         get(node_url(options.common), "/v1/functions/" + api::percent_encode(options.name));
     const auto name = text_of(function, "name");
     const auto version = number_of(function, "version");
-    if (!function.find("token"))
+    if (!function.find("token") && !function.find("source"))
         throw RefusedError{"The node has started from a snapshot and does not have the source of " +
                            name + " yet. Try again later, or ask another node."};
     if (const auto mismatch = find_source_mismatch(function); !mismatch.empty())
@@ -40,15 +60,19 @@ void verify_function(const ContractVerifyOptions& options) {
 void add_contract_verify(CommandLine& line) {
     auto& command = line.add(
         {.name = "contract verify",
-         .summary = "Check that a registered function matches its published source.",
-         .details =
-             "The command compiles the source in the token of the function, and compares the "
-             "result with the registered program.",
+         .summary = "Check that a registered contract or function matches its published source.",
+         .details = "The command compiles the registered source, and compares the "
+                    "result with the registered program.",
          .example = "jotchain contract verify lend_book"});
     auto& options = command.make_options<ContractVerifyOptions>();
-    command.add_text("name", options.name, "name of the function, or NAME@VERSION").required();
+    command.add_text("name", options.name, "name of the contract or the function, or NAME@VERSION")
+        .required();
     add_common_options(command, options.common, {.node = true});
-    command.set_action([&options] { verify_function(options); });
+    command.set_action([&options] {
+        const auto record = "/v1/state/epochs/contract." + api::percent_encode(options.name);
+        find(node_url(options.common), record) ? verify_contract(options)
+                                               : verify_function(options);
+    });
 }
 
 }  // namespace programs

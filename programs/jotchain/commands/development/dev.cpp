@@ -21,6 +21,8 @@
 #include "http/http_client.hpp"
 #include "ledger/tx.hpp"
 #include "log/logger.hpp"
+#include "programs/jotchain/commands/development/contract_registration.hpp"
+#include "programs/jotchain/commands/development/function_registration.hpp"
 #include "programs/jotchain/dev/network.hpp"
 #include "programs/jotchain/dev/sample.hpp"
 #include "workbench/testing.hpp"
@@ -134,8 +136,10 @@ class DevSession {
             if (tests.failed > 0)
                 return log("tests_failed", "not registered, because tests failed\n" + tests.text);
             log("tests_passed", fmt::format("{} passed, 0 failed", tests.passed));
+            const bool is_unit = !source.contract.file.name.empty();
             give_reader_roles(source);
-            if (!register_changes(source)) log("unchanged", "no action has changed");
+            if (!(is_unit ? register_unit(source) : register_changes(source)))
+                log("unchanged", "no action has changed");
             if (first) suggest_call(source);
         } catch (const UsageError&) {
             // The file was deleted in the meantime.  The next poll reads it again.
@@ -151,13 +155,51 @@ class DevSession {
         const auto& url = network_.url();
         const auto& founder = network_.wallets().front();
         auto roles = find_reader_roles(source.contract.file);
-        for (const auto& role : texts_of(get(url, "/v1/wallets/" + founder.id), "roles"))
-            roles.erase(role);
-        if (roles.empty()) return;
+        const auto wallet = get(url, "/v1/wallets/" + founder.id);
+        for (const auto& role : texts_of(wallet, "roles")) roles.erase(role);
+        if (roles.empty() || wallet.find("organisation")) return;  // its manager decides
         const auto given = submit_or_propose(*signer_, url, {give_roles_action(founder.id, roles)});
         wait_for_block(url, given.id, kBlockSeconds);
         log_.write("roles", "the wallet " + founder.name + " can now read private values with " +
                                 join({roles.begin(), roles.end()}));
+    }
+
+    /// Registers a contract with the next free version.  Returns false if nothing has changed.
+    bool register_unit(Source source) {
+        const auto begin = Clock::now();
+        const auto& url = network_.url();
+        if (ComparedContract{url, source}.difference.sentences.empty()) return false;
+        auto version = source.contract.file.version;
+        const auto functions = get(url, "/v1/state/functions");
+        for (const auto& [name, current] : members_of(functions)) {
+            const Json* owner = current.find("contract");
+            if ((owner && *owner == Json{source.contract.file.name}) ||
+                std::ranges::count(source.contract.actions, name, &lang::CompiledAction::name) > 0)
+                version = std::max(version, number_of(current, "version") + 1);
+        }
+        source.text = lang::with_version(source.text, version);
+        source.contract = lang::compile(source.text).value();
+        const ComparedContract contract{url, source};
+        if (!contract.difference.obstacles.empty())
+            throw RefusedError{join(contract.difference.obstacles, " ")};
+        const auto id =
+            submit_or_propose(*signer_, url, upload_contract(url, *signer_, source, contract)).id;
+        for (const auto& action : source.contract.actions)
+            report_registration(source, action.name, version, id, begin);
+        return true;
+    }
+
+    /// Waits for the block of the transaction with this id.
+    void report_registration(const Source& source, const std::string& name, std::int64_t version,
+                             const std::string& id, Clock::time_point begin) const {
+        const auto height = number_of(wait_for_block(network_.url(), id, kBlockSeconds), "height");
+        const std::chrono::duration<double> elapsed = Clock::now() - begin;
+        log_.write(
+            "registered",
+            fmt::format("registered {} version {} in block {} after {:.1f} s", name, version,
+                        height, elapsed.count()),
+            Json::object(
+                {{"file", source.file}, {"height", height}, {"name", name}, {"version", version}}));
     }
 
     /// Registers the actions that differ from those of the node.  Returns false if there are none.
@@ -175,24 +217,15 @@ class DevSession {
             const auto text = action.version == source.contract.file.version
                                   ? source.text
                                   : lang::with_version(source.text, action.version);
-            const auto token = function_token(*signer_, action, text);
+            const auto token =
+                sign_payload(*signer_, jose::Typ::function, lang::payload(action, text));
             const auto accepted = submit_token(
                 network_.url(), sign_transaction(*signer_, network_.url(),
                                                  {ledger::register_function_action(token)}));
             submitted.push_back({action.name, action.version, text_of(accepted, "id")});
         }
-        for (const auto& [name, version, id] : submitted) {
-            const auto height =
-                number_of(wait_for_block(network_.url(), id, kBlockSeconds), "height");
-            const std::chrono::duration<double> elapsed = Clock::now() - begin;
-            log_.write("registered",
-                       fmt::format("registered {} version {} in block {} after {:.1f} s", name,
-                                   version, height, elapsed.count()),
-                       Json::object({{"file", source.file},
-                                     {"height", height},
-                                     {"name", name},
-                                     {"version", version}}));
-        }
+        for (const auto& [name, version, id] : submitted)
+            report_registration(source, name, version, id, begin);
         return !submitted.empty();
     }
 
@@ -203,11 +236,7 @@ class DevSession {
         if (latest == nullptr) return true;
         const auto version = number_of(*latest, "version");
         const auto& registered = member_of(functions, action.name + '@' + std::to_string(version));
-        const auto compiled = lang::payload(action, {});
-        const bool same = std::ranges::all_of(*compiled.members(), [&](const auto& member) {
-            const Json* value = registered.find(member.name);
-            return member.name == "version" || (value != nullptr && *value == member.value);
-        });
+        const bool same = is_same_program(lang::payload(action, {}), registered);
         if (same && latest->find("retired") == nullptr) return false;
         action.version = std::max(action.version, version + 1);
         return true;

@@ -8,10 +8,29 @@
 
 namespace programs {
 
-/// Signs and registers functions, or proposes them if more admins must approve.  It uses as few
-/// transactions as possible, so that other admins need not approve each function.  `payloads` are
-/// those of function tokens, without `iat`.
-void register_functions(const client::CommonOptions& common, jose::Signer& signer,
-                        const std::vector<base::Json>& payloads);
+/// Compares the payload of a function token with a record or another payload.  Ignores the version
+/// and the source.
+bool is_same_program(const base::Json& payload, const base::Json& other);
+
+/// Adds `iat` to the payload, and signs it.
+std::string sign_payload(jose::Signer& signer, jose::Typ typ, base::Json payload);
+
+/// Puts the actions into as few transactions as possible.  Each one also fits into a proposal if
+/// `may_be_proposed`.  An action that is too large gets a transaction of its own.
+std::vector<base::Json::Array> split_into_transactions(const std::string& url,
+                                                       const jose::PublicKey& key,
+                                                       const base::Json::Array& actions,
+                                                       bool may_be_proposed);
+/// Returns true if a transaction of this key can contain the action.
+bool fits_into_token(const jose::PublicKey& key, const base::Json& action);
+
+/// Throws RefusedError unless the signer is an admin.  Then waits for its pending transactions,
+/// which an interrupted run may have left.
+void prepare_admin(const std::string& url, const jose::Signer& signer);
+
+/// Signs and registers single functions, or proposes them if more admins must approve.  It leaves
+/// out those that are registered or proposed already, so a second run continues the first.
+/// `payloads` are those of function tokens, without `iat`.
+void register_functions(const client::CommonOptions& common, std::vector<base::Json> payloads);
 
 }  // namespace programs

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
-#include "client/errors.hpp"
 #include "client/join_link.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "contract/contract.hpp"
 #include "node/snapshot/admission.hpp"
+#include "programs/jotchain/cli/post_option.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/network/run_node.hpp"
 
@@ -23,9 +23,7 @@ struct JoinOptions {
 void join_network(JoinOptions options) {
     const auto magnet = read_join_link(options.link, options.node.node.trackers);
     if (!options.node.join_name.empty()) check_name(options.node.join_name);
-    if (const auto& id = options.node.organisation; !id.empty() && !contract::is_name(id))
-        throw UsageError{"--organisation: " + id +
-                         " is not the id of an organisation. Ask one of its managers for it."};
+    if (!options.node.organisation.empty()) check_organisation_id(options.node.organisation);
     run_node(options.node, &magnet);
     const bool waits =
         std::filesystem::exists(options.node.common.home + '/' + node::kAdmissionFile);
@@ -61,8 +59,10 @@ void add_join(CommandLine& line) {
     command.add_text("--name NAME", options.node.join_name,
                      "name in the request to join a closed network (default: the name from "
                      "`jotchain wallet new`)");
-    command.add_text("--organisation ID", options.node.organisation,
-                     "ask to join a closed network as staff of this organisation");
+    const auto organisation =
+        command.add_text("--organisation ID", options.node.organisation,
+                         "ask to join a closed network as staff of this organisation");
+    add_post_option(command, options.node.post, organisation);
     add_node_options(command, options.node);
     command.set_action([&options] { join_network(options); });
 }

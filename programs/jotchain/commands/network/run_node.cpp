@@ -12,10 +12,10 @@
 #include "api/access/credentials.hpp"
 #include "backup/backup_manifest.hpp"
 #include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "ledger/organisations/organisation.hpp"
 #include "log/log_text.hpp"
 #include "node/files/file_versions.hpp"
 #include "node/files/genesis_file.hpp"
@@ -125,13 +125,11 @@ NodeKeys open_keys(NodeOptions& options) {
         settings.vote_without_history = is_unused_key(common.home, keys.signer->key().id());
     const auto name = options.join_name.empty() ? wallet_name(common) : options.join_name;
     if (!name.empty())
-        settings.sign_join_request = [name, organisation = options.organisation](
-                                         jose::Signer& key, const base::NetworkId& network) {
-            auto token = sign_wallet_token(key, name, &network);
-            if (organisation.empty()) return token;
-            auto payload = *base::parse_json(jose::parse_jws(token, jose::Typ::wallet)->payload);
-            payload.set("sub", ledger::staff_subject(organisation));
-            return jose::sign_token(key, jose::Typ::wallet, base::write_json(payload));
+        settings.sign_join_request = [name, organisation = options.organisation,
+                                      post = options.post](jose::Signer& key,
+                                                           const base::NetworkId& network) {
+            return organisation.empty() ? sign_wallet_token(key, name, &network)
+                                        : sign_staff_token(key, name, network, organisation, post);
         };
     return keys;
 }

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "client/wallets/passphrases.hpp"
+#include "ledger/organisations/organisation.hpp"
 #include "node/node.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/settings.hpp"
@@ -21,6 +22,7 @@ struct NodeOptions {
     std::optional<bool> lsd;   // sets `node.lsd` or `node.no_lsd`
     std::string join_name;     // for a request to join; empty: the name of the wallet
     std::string organisation;  // likewise; may be empty
+    ledger::Post post = ledger::Post::staff;
     SettingSources sources;
     Configuration configuration;  // where the values above come from
 };

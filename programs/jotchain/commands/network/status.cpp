@@ -222,6 +222,12 @@ std::vector<std::string> describe_private_values(const Json& status) {
     for (const auto& name : texts_of(*held, "reads")) reads += (reads.empty() ? "" : ", ") + name;
     std::vector<std::string> lines{count(number_of(*held, "values"), "value") +
                                    "; this node may read " + (reads.empty() ? "none" : reads)};
+    for (const auto& [copies, text] :
+         {std::pair{"second_node", "have a copy on a second node"},
+          {"backup", "depend on the backup of this node's key, which opens their other copies"},
+          {"once", "exist only once"}})
+        if (status.find("organisation_copies") && text_of(status, "organisation_copies") == copies)
+            lines.push_back("values of " + text_of(status, "organisation") + ' ' + text);
     if (!flag_of(*held, "is_current"))
         lines.emplace_back("not shown until this node has caught up with the network");
     for (const auto& [member, text] :
@@ -276,10 +282,12 @@ void print_status(const Json& status) {
     print_row("sync", describe_sync(status));
     for (const char* name = "history"; const auto& line : describe_history_validation(status))
         print_row(std::exchange(name, ""), line);
-    print_row("this node",
-              status.find("member") != nullptr
-                  ? "is the member " + text_of(status, "member")
-                  : "is a stranger to its peers; with a registered wallet, start it with --member");
+    print_row(
+        "this node",
+        status.find("member") != nullptr
+            ? "is the member " + text_of(status, "member") +
+                  (status.find("organisation") ? " of " + text_of(status, "organisation") : "")
+            : "is a stranger to its peers; with a registered wallet, start it with --member");
     print_row(
         "port",
         std::to_string(number_of(status, "swarm_port")) +

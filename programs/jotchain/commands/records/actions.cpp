@@ -5,6 +5,7 @@
 
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
+#include "contract/disclosure.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -59,6 +60,9 @@ void show_action(const std::string& url, const ActionsOptions& options) {
                       describe_action_roles(function)));
     if (function.find("description")) print(text_of(function, "description"));
     print_action_fields(fields.fields());
+    if (contract::has_readers_argument(fields.schema().document()))
+        print("The private fields are only for your organisation, and for those that you name with "
+              "--readers.");
     const auto& examples = list_of(function, "examples");
     if (examples.empty()) return;
     print("Example:");

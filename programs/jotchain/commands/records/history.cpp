@@ -28,9 +28,11 @@ struct HistoryOptions {
 /// Shows the beginning of the id too, because two wallets can have the same name.
 std::string describe_version_author(const Json& version) {
     if (!version.find("wallet")) return "the protocol";
-    return fmt::format("{} ({}) with {}",
-                       version.find("name") ? text_of(version, "name") : "a wallet",
-                       text_of(version, "wallet").substr(0, 8), text_of(version, "action"));
+    return fmt::format(
+        "{} ({}){} with {}", version.find("name") ? text_of(version, "name") : "a wallet",
+        text_of(version, "wallet").substr(0, 8),
+        version.find("organisation") ? " of " + text_of(version, "organisation") : "",
+        text_of(version, "action"));
 }
 
 /// `older` is null for the first version.

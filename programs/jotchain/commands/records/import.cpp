@@ -18,6 +18,7 @@
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
 #include "tables/private_file.hpp"
 
@@ -34,6 +35,7 @@ struct TableImportOptions {
     std::optional<std::int64_t> header_row;
     std::string file;
     std::string result;
+    ReaderOptions readers;
     bool yes = false;
     bool dry_run = false;
     bool final = false;
@@ -87,8 +89,12 @@ class ImportCommand {
 
     void run() {
         const auto signer = open_wallet(options_.common);
+        base::Json::Array call(1, base::Json::object({{"action", options_.settings.action}}));
+        const auto readers =
+            choose_readers(node_url(options_.common), *signer, options_.readers.choice(), call);
         job_.check(*signer, make_progress("Checked"));
         if (!options_.common.json) report_.print_preview();
+        for (const auto& sentence : readers) print_error("note: " + sentence);
         if (!options_.dry_run) save(*signer);
         if (options_.common.json) print_json(report_.to_json());
         if (report_.count(tables::RowStatus::faulty) > 0) throw ExitCode{1};
@@ -191,6 +197,7 @@ void add_import(CommandLine& line) {
                      "also save rows that change a record back to earlier values");
     command.add_flag("--restore-erased", options.settings.restores_erased,
                      "also save rows that bring back erased values");
+    options.readers.add_to(command);
     command.add_flag("--dry-run", options.dry_run, "only show the preview");
     command.add_flag("--yes", options.yes, "do not ask");
     command.add_flag("--final", options.final,
@@ -200,6 +207,7 @@ void add_import(CommandLine& line) {
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] {
         options.choices.header_row = static_cast<int>(options.header_row.value_or(0));
+        options.settings.readers = options.readers.choice().further;
         const auto file = read_import_file(options);
         auto result = choose_result_path(options, file.format());
         require_answers(file);

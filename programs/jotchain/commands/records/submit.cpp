@@ -14,6 +14,7 @@
 #include "ledger/actions.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
 #include "programs/jotchain/commands/records/typed_actions.hpp"
@@ -34,6 +35,7 @@ struct SubmitOptions {
     bool dry_run = false;
     bool verbatim = false;
     WaitOptions wait;
+    ReaderOptions readers;
 };
 
 /// Makes an action of its name and the arguments FIELD=VALUE.
@@ -64,7 +66,8 @@ Json read_named_action(const SubmitOptions& options) {
 Json read_actions(const SubmitOptions& options) {
     const auto& text = options.action;
     // A file with the name of an action must not decide what the wallet signs.
-    if (contract::is_name(text)) return read_named_action(options);
+    if (contract::is_name(text) || ledger::find_protocol_action(text))
+        return read_named_action(options);
     if (!options.fields.empty())
         throw UsageError{"FIELD=VALUE can only follow the name of an action, as `jotchain actions` "
                          "lists it. JSON must be one argument, in single quotes."};
@@ -96,11 +99,12 @@ void print_planned_change(const Json& planned, const std::vector<contract::Discl
 }
 
 /// Signs nothing, and gives the node only the digests of private values.
-void show_dry_run(const CommonOptions& common, std::vector<Json> actions) {
+void show_dry_run(const CommonOptions& common, const jose::Signer& signer,
+                  std::vector<Json> actions) {
     const auto url = node_url(common);
     std::vector<contract::Disclosure> given;
     seal_actions(url, actions, given);
-    const auto key = base::text(open_wallet(common)->key().id());
+    const auto key = base::text(signer.key().id());
     const auto request = Json::object({{"actions", actions}, {"wallet", key}});
     const auto result = post(url, "/v1/dry-run", base::write_json(request));
     if (common.json) print_json(result);
@@ -131,8 +135,13 @@ void submit(const SubmitOptions& options) {
         throw UsageError{
             "A dry run does not look for earlier attempts. Leave out --idempotency-key."};
     if (!options.verbatim) prepare_typed_actions(node_url(options.common), actions);
-    if (options.dry_run) return show_dry_run(options.common, actions);
-    submit_actions(options.common, actions, options.wait,
+    const auto url =
+        node_url(options.common);  // if there is no node, do not ask for the passphrase
+    const auto signer = open_wallet(options.common);
+    for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
+        print_error("note: " + sentence);
+    if (options.dry_run) return show_dry_run(options.common, *signer, actions);
+    submit_actions(options.common, *signer, actions, options.wait,
                    options.keys.empty() ? "" : options.keys.front());
 }
 
@@ -160,6 +169,7 @@ void add_submit(CommandLine& line) {
         .required();
     command.add_list("fields", options.fields, "FIELD=VALUE for each field of the action");
     command.add_flag("--dry-run", options.dry_run, "show what would change, and submit nothing");
+    options.readers.add_to(command);
     command.add_flag("--verbatim", options.verbatim,
                      "sign the texts as they are. Otherwise they are normalised: composed (NFC), "
                      "and without spaces or invisible characters at the ends of keys and names.");

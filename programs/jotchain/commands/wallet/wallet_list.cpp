@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "client/client.hpp"
-#include "client/members.hpp"
+#include "client/wallets/members.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -37,6 +37,7 @@ void list_wallets(const WalletListOptions& options) {
         std::string name = text_of(wallet, "name");
         name.append(width - base::code_points(name), ' ');
         std::string line = id + "  " + name + "  " + format_roles(wallet);
+        if (wallet.find("organisation")) line += "  of " + text_of(wallet, "organisation");
         if (voting[id].present) line += "  is in the list of witnesses";
         if (voting[id].old) line += "  its old key still votes";
         if (const Json* height = wallet.find("revoked"))

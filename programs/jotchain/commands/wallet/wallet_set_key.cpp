@@ -5,10 +5,11 @@
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/members.hpp"
+#include "client/member_requests.hpp"
 #include "client/transactions.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
+#include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
 #include "node/files/vote_store.hpp"
@@ -205,6 +206,7 @@ void set_key(const WalletSetKeyOptions& options) {
         get(url, "/v1/wallets/" + (other.empty() ? base::text(signer->key().id()) : other));
     const auto id = text_of(wallet, "id");
     const auto new_key = unlock_new_key(options);
+    const ReplacingKey replacing{new_key.signer.get()};
     const auto token = new_key.signer ? sign_token_of(*new_key.signer, wallet, url)
                                       : read_wallet_token(options.token_file);
     if (other.empty())

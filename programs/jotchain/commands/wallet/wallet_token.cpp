@@ -2,10 +2,12 @@
 #include "api/access/join_code.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/pasted_link.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/post_option.hpp"
 
 namespace programs {
 
@@ -18,16 +20,38 @@ struct WalletTokenOptions {
     std::string name;
     std::string network;
     std::string new_key_of;
+    std::string organisation;
+    ledger::Post post = ledger::Post::staff;
     bool send = false;
 };
+
+std::string sign_join_token(const WalletTokenOptions& options, const std::string& name,
+                            const base::NetworkId& network) {
+    if (options.organisation.empty())
+        return sign_wallet_token(*open_wallet(options.common), name, &network);
+    check_organisation_id(options.organisation);
+    print_error("note: With this token, you agree to be " +
+                describe_post(options.organisation, options.post) +
+                ". A wallet never leaves its organisation, whose managers can revoke it.");
+    return sign_staff_token(*open_wallet(options.common), name, network, options.organisation,
+                            options.post);
+}
+
+/// A closed network shows only its welcome to a wallet that is not admitted.  Older nodes lack it.
+std::string request_network_id(const std::string& url) {
+    try {
+        return text_of(get(url, "/v1/welcome"), "network");
+    } catch (const RefusedError&) {
+        return text_of(get(url, "/v1/network"), "id");
+    }
+}
 
 /// Computes the code itself, because a malicious node could answer with the code of its own key.
 void send_join_request(const WalletTokenOptions& options, const std::string& name) {
     const auto url = node_url(options.common);
-    const auto network =
-        parse_network_id(options.network.empty() ? text_of(get(url, "/v1/network"), "id")
-                                                 : unwrap_hex_id(options.network));
-    const auto token = sign_wallet_token(*open_wallet(options.common), name, &network);
+    const auto network = parse_network_id(options.network.empty() ? request_network_id(url)
+                                                                  : unwrap_hex_id(options.network));
+    const auto token = sign_join_token(options, name, network);
     post(url, "/v1/join-requests", token);
     const auto applicant = api::read_applicant(token).value();
     if (options.common.json)
@@ -35,8 +59,11 @@ void send_join_request(const WalletTokenOptions& options, const std::string& nam
             {{"code", applicant.code}, {"name", name}, {"wallet", base::text(applicant.key)}}));
     print("Your request to join is pending on the node at " + url + ". Its code is " +
           applicant.code + '.');
-    print("Tell the code to an admin who knows you. The admin runs `jotchain admit CODE` with the "
-          "same node.");
+    print(options.organisation.empty() || options.post != ledger::Post::staff
+              ? "Tell the code to an admin who knows you. The admin runs `jotchain admit CODE` "
+                "with the same node."
+              : "Tell the code to a manager of " + options.organisation +
+                    " who knows you. The manager runs `jotchain admit CODE` with the same node.");
 }
 
 void print_wallet_token(const WalletTokenOptions& options) {
@@ -45,6 +72,9 @@ void print_wallet_token(const WalletTokenOptions& options) {
     if (options.send) return send_join_request(options, name);
     std::optional<base::NetworkId> network;
     if (!options.network.empty()) network = parse_network_id(unwrap_hex_id(options.network));
+    if (!options.organisation.empty() && !network)
+        throw UsageError{"--organisation needs --send or --network."};
+    if (!options.organisation.empty()) return print(sign_join_token(options, name, *network));
     std::optional<base::WalletId> wallet;
     if (!options.new_key_of.empty()) wallet = parse_wallet_id(options.new_key_of);
     print(sign_wallet_token(*open_wallet(options.common), name, network ? &*network : nullptr,
@@ -69,12 +99,17 @@ void add_wallet_token(CommandLine& line) {
     const auto send = command.add_flag("--send", options.send,
                                        "send the token to the node as a request to join its "
                                        "network, and print the code for the admin");
+    const auto organisation = command.add_text("--organisation ID", options.organisation,
+                                               "agree to be staff of this organisation, "
+                                               "permanently. A registered wallet can do this too.");
+    add_post_option(command, options.post, organisation);
     command
         .add_text("--new-key-of ID", options.new_key_of,
                   "make a token for `jotchain wallet set-key` instead, which replaces the key of "
                   "the wallet with this id; needs --network")
         .needs(network)
-        .excludes(send);
+        .excludes(send)
+        .excludes(organisation);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { print_wallet_token(options); });
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/members.hpp"
+#include "client/wallets/members.hpp"
 
 #include <set>
 

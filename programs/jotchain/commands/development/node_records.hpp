@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "api/request.hpp"
+#include "client/client.hpp"
+#include "contract/contract.hpp"
+
+namespace programs {
+
+/// The records of a node.  Requests each record only once.
+class NodeRecords final : public contract::RecordView {
+  public:
+    explicit NodeRecords(std::string url) : url_{std::move(url)} {}
+    [[nodiscard]] std::optional<std::string_view> get(
+        const contract::RecordKey& key) const override {
+        auto known = known_.find(key);
+        if (known == known_.end()) known = known_.emplace(key, fetch(key)).first;
+        return known->second;
+    }
+
+    /// Requests a collection of the protocol at once, and returns its keys.
+    std::vector<std::string> load(const std::string& collection) {
+        const auto records = client::get(url_, "/v1/state/" + collection);
+        std::vector<std::string> keys;
+        for (const auto& [key, value] : client::members_of(records)) {
+            known_[{collection, key}] = base::write_json(value);
+            keys.push_back(key);
+        }
+        return keys;
+    }
+
+  private:
+    [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
+        const auto record = client::find(url_, "/v1/state/" + api::percent_encode(key.collection) +
+                                                   '/' + api::percent_encode(key.key));
+        return record ? std::optional{base::write_json(*record)} : std::nullopt;
+    }
+
+    std::string url_;
+    mutable std::map<contract::RecordKey, std::optional<std::string>> known_;
+};
+
+}  // namespace programs

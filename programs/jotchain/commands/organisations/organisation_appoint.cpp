@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/client.hpp"
+#include "client/organisations/join_tokens.hpp"
+#include "client/organisations/staff.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
+
+namespace programs {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+struct OrganisationAppointOptions {
+    CommonOptions common;
+    std::string id;
+    std::string request;  // a code or a file
+};
+
+void submit_appointment(const OrganisationAppointOptions& options) {
+    const auto url = node_url(options.common);
+    request_organisation(url, options.id);
+    const auto token =
+        find_staff_token(url, options.request, options.id, ledger::Post::manager).token;
+    submit_actions(options.common, {Json::object({{"action", "organisation.appoint"},
+                                                  {"organisation", options.id},
+                                                  {"token", token}})});
+}
+
+}  // namespace
+
+void add_organisation_appoint(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "organisation appoint",
+         .summary = "Appoint a manager for an organisation whose managers have lost their keys.",
+         .details =
+             "Only admins can do this. The nodes of the organisation give the new manager no "
+             "private values until `jotchain organisation confirm`. A manager appoints "
+             "another one with `jotchain roles WALLET --manager`.",
+         .example = "jotchain organisation appoint alpha 7K3M-Q9TD-0XWB-52HC"});
+    auto& options = command.make_options<OrganisationAppointOptions>();
+    command.add_text("id", options.id, "id of the organisation").required();
+    command
+        .add_text("request", options.request,
+                  "code of the manager's request to join, or file with the wallet token")
+        .required();
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { submit_appointment(options); });
+}
+
+}  // namespace programs

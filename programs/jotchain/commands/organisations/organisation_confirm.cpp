@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/client.hpp"
+#include "client/organisations/staff.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
+
+namespace programs {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+struct OrganisationConfirmOptions {
+    CommonOptions common;
+    std::optional<std::int64_t> number;
+};
+
+void submit_confirmation(const OrganisationConfirmOptions& options) {
+    const auto& common = options.common;
+    const auto url = node_url(common);
+    const auto signer = open_wallet(common);
+    const auto number = options.number.value();
+    submit_actions(common, *signer,
+                   {Json::object({{"action", "organisation.confirm"}, {"appointment", number}})});
+    if (common.json) return;
+    const auto organisation =
+        request_organisation(url, organisation_of(request_own_wallet(url, *signer)));
+    for (const Json& appointment : list_of(organisation, "appointments"))
+        if (number_of(appointment, "number") == number)
+            print(flag_of(appointment, "confirmed")
+                      ? "All nodes accept this manager now."
+                      : "Only a node that runs with this wallet accepts this manager now.");
+}
+
+}  // namespace
+
+void add_organisation_confirm(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "organisation confirm",
+         .summary = "Accept a manager whom the admins have appointed for your organisation.",
+         .details = "The manager can then read the private values of the organisation. An earlier "
+                    "manager confirms this for all nodes, and the wallet of a node for this node.",
+         .example = "jotchain organisation confirm 1"});
+    auto& options = command.make_options<OrganisationConfirmOptions>();
+    command
+        .add_number("number", options.number, {1, ledger::kAppointmentsMax},
+                    "number of the appointment, as `jotchain organisation show` lists it")
+        .required();
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { submit_confirmation(options); });
+}
+
+}  // namespace programs

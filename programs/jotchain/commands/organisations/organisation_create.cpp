@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/client.hpp"
+#include "client/organisations/join_tokens.hpp"
+#include "client/organisations/staff.hpp"
+#include "client/wallets/members.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/list_options.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
+
+namespace programs {
+
+using namespace client;
+
+namespace {
+
+struct OrganisationCreateOptions {
+    CommonOptions common;
+    std::string id;
+    std::string request;  // a code or a file; empty: the own wallet
+    std::string name;
+    std::vector<std::string> roles;
+    bool new_role = false;
+};
+
+void submit_new_organisation(const OrganisationCreateOptions& options) {
+    const auto& id = options.id;
+    check_organisation_id(id);
+    const auto url = node_url(options.common);
+    require_version_2(url, "An organisation");
+    const auto roles = split_lists(options.roles);
+    if (!options.new_role) check_roles(url, roles);
+    constexpr auto kPost = ledger::Post::first_manager;
+    auto token =
+        options.request.empty() ? "" : find_staff_token(url, options.request, id, kPost).token;
+    const auto signer = open_wallet(options.common);
+    if (token.empty())
+        token =
+            sign_staff_token(*signer, text_of(request_own_wallet(url, *signer), "name"),
+                             parse_network_id(text_of(get(url, "/v1/network"), "id")), id, kPost);
+    submit_actions(options.common, *signer,
+                   {create_organisation_action(id, options.name, roles, token)});
+}
+
+}  // namespace
+
+void add_organisation_create(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "organisation create",
+         .summary = "Create an organisation with its first manager.",
+         .details = "Only admins can do this. A wallet never leaves its organisation. If it is "
+                    "registered already, it keeps admin, miner, witness and the roles that the "
+                    "organisation may give, and loses the others.",
+         .example = "jotchain organisation create alpha --name \"Alpha Labs\" --role clerk"});
+    auto& options = command.make_options<OrganisationCreateOptions>();
+    command.add_text("id", options.id, "id of the organisation, which contracts see").required();
+    command.add_text("request", options.request,
+                     "code of the manager's request to join, or file with the wallet token "
+                     "(default: your wallet becomes the manager)");
+    command.add_text("--name NAME", options.name, "full name of the organisation").required();
+    command.add_list("--role ROLE", options.roles,
+                     "role that it may give to its staff. Repeat the option for each role.");
+    command.add_flag("--new-role", options.new_role, "allow roles that no function uses yet");
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { submit_new_organisation(options); });
+}
+
+}  // namespace programs

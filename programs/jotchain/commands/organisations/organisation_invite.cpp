@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <utility>
+
+#include "api/access/join_code.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+
+namespace programs {
+
+using namespace client;
+using base::Json;
+using ledger::Post;
+
+namespace {
+
+struct OrganisationInviteOptions {
+    CommonOptions common;
+    std::string id;
+    std::string origin;
+    bool manager = false;
+};
+
+std::string describe_admission(const std::string& id, Post post) {
+    switch (post) {
+        case Post::staff: return "a manager runs:\n  jotchain admit CODE --role ROLE";
+        case Post::first_manager:
+            return "an admin creates the organisation, with the roles that it may give:\n  "
+                   "jotchain admit CODE --name NAME --role ROLE";
+        case Post::manager:
+            return "an admin runs:\n  jotchain organisation appoint " + id + " CODE";
+    }
+    std::unreachable();
+}
+
+void print_invitation(const OrganisationInviteOptions& options) {
+    const auto& id = options.id;
+    check_organisation_id(id);
+    const auto url = node_url(options.common);
+    require_version_2(url, "An organisation");
+    auto origin = options.origin.empty() ? url : options.origin;
+    if (!origin.starts_with("https://") && !origin.starts_with("http://"))
+        throw UsageError{"--url must begin with https:// or http://."};
+    while (origin.ends_with('/')) origin.pop_back();
+    const bool exists = find(url, "/v1/state/roles/organisation." + id).has_value();
+    if (options.manager) request_organisation(url, id);  // throws if it does not exist
+    auto post = exists ? Post::staff : Post::first_manager;
+    if (options.manager) post = Post::manager;
+    const auto link = origin + "/#welcome/join/" + id +
+                      (post == Post::staff ? "" : std::string{"/"} + api::name_of(post));
+    const auto request = write_request_command(id, post) + " --node " + origin;
+    if (origin.contains("://127.") || origin.contains("://localhost") ||
+        origin.contains("://[::1]"))
+        print_error("note: This address works only on this machine. Pass the node's public one "
+                    "with --url.");
+    if (options.common.json)
+        return print_json(
+            Json::object({{"command", request}, {"link", link}, {"post", api::name_of(post)}}));
+    print("With this link, a person asks to be " + describe_post(id, post) + ':');
+    print("  " + link);
+    print("Without a browser, these commands do the same:");
+    print("  jotchain wallet new --name NAME");
+    print("  " + request);
+    print("Both show a code. Ask the person for it. Then " + describe_admission(id, post));
+}
+
+}  // namespace
+
+void add_organisation_invite(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "organisation invite",
+         .summary = "Print the link with which an organisation or its staff asks to join.",
+         .details = "The link gives no rights. It opens a page that makes a wallet and sends a "
+                    "request to this node. `jotchain admit` grants the request, and creates the "
+                    "organisation if it is new.",
+         .example = "jotchain organisation invite alpha --url https://register.example.org"});
+    auto& options = command.make_options<OrganisationInviteOptions>();
+    command.add_text("id", options.id, "id of a new or an existing organisation").required();
+    command.add_text(
+        "--url URL", options.origin,
+        "address at which others reach the node (default: the one that this command uses)");
+    command.add_flag("--manager", options.manager,
+                     "invite a manager for `jotchain organisation appoint`");
+    add_common_options(command, options.common, {.node = true});
+    command.set_action([&options] { print_invitation(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
+#include "client/wallets/members.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
+
+namespace programs {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+struct OrganisationLeaveOptions {
+    CommonOptions common;
+    std::string id;
+};
+
+void submit_departure(const OrganisationLeaveOptions& options) {
+    const auto url = node_url(options.common);
+    if (is_needed_for_finality(url, request_organisation(url, options.id)))
+        throw RefusedError{
+            "Without the votes of " + options.id +
+            ", no block can become final. The admins must first take the role from its witness. " +
+            kLeavingWitnessNote};
+    const auto signer = open_wallet(options.common);
+    require_manager(url, *signer, options.id);
+    submit_actions(options.common, *signer, {Json::object({{"action", "organisation.leave"}})});
+}
+
+}  // namespace
+
+void add_organisation_leave(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "organisation leave",
+         .summary = "Take your organisation out of the network.",
+         .details =
+             "Only a manager can do this, and only the admins can undo it. The network then "
+             "treats all its staff as revoked, so export the private values first. The admins "
+             "must have taken the roles admin, miner and witness from the staff.",
+         .example = "jotchain organisation leave alpha"});
+    auto& options = command.make_options<OrganisationLeaveOptions>();
+    command.add_text("id", options.id, "id of your organisation").required();
+    add_common_options(command, options.common, {.node = true, .wallet = true});
+    command.set_action([&options] { submit_departure(options); });
+}
+
+}  // namespace programs

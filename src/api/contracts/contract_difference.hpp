@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says in words what a version of a contract would change.  The node does this for an open change,
+// and `jotchain contract diff` for a file.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "contract/contract.hpp"
+
+namespace api {
+
+/// A version of a contract that is not registered.  It has passed the checks of its tokens.
+struct ContractDraft {
+    base::Json payload;           // of the contract token
+    base::Json::Array functions;  // the payloads of the function tokens
+};
+
+struct ContractDifference {
+    /// All differences.  It is empty if only the version and the source differ.
+    std::vector<std::string> sentences;
+    /// Those sentences that say what the contract takes from other functions.
+    std::vector<std::string> takeovers;
+    /// Those sentences that say which private values get further readers.
+    std::vector<std::string> new_readers;
+    /// Why the network would refuse this version.  They are not among the `sentences`.
+    std::vector<std::string> obstacles;
+    /// The single functions that could no longer use one of their collections at all.
+    std::vector<std::string> cut_off;
+};
+
+/// `functions` are the keys of all records functions/NAME in the state.
+ContractDifference compare_contract(const ContractDraft& draft, const contract::RecordView& state,
+                                    const std::vector<std::string>& functions);
+
+/// Returns "Register the contract NAME version N.", with the version that it replaces.
+std::string announce_contract(const base::Json& payload, const contract::RecordView& state);
+
+}  // namespace api

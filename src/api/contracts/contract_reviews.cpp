@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/contracts/contract_reviews.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "api/records/documents.hpp"
+#include "api/status/change_warnings.hpp"
+#include "lang/compiler.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/registration.hpp"
+#include "ledger/organisations/record_lists.hpp"
+
+namespace api {
+
+using base::Json;
+using ledger::strings_in;
+using ledger::strings_to_json;
+
+namespace {
+
+Json describe_retirement(const std::string& name, const ledger::State& state) {
+    const auto record = ledger::find_contract(state, name).value_or(Json{});
+    const auto sentence =
+        fmt::format("Retire the contract {} with its actions {}. Its records stay.", name,
+                    fmt::join(strings_in(record.find("functions")), ", "));
+    return Json::object({{"name", name}, {"sentences", strings_to_json({sentence})}});
+}
+
+/// Returns the id of the wallet whose key has signed the token, even if it has replaced this key.
+std::string find_token_author(const std::string& token, const ledger::State& state) {
+    const auto record = state.get({"keys", base::text(jose::parse_jws(token).value().kid)});
+    return record ? *base::parse_json(*record)->find("wallet")->string() : "";
+}
+
+Json warn_of_source(const std::string& name, const std::string& problem) {
+    return make_warning(
+        "contract_unverified",
+        fmt::format("The source of the contract {} may not show what it does: {}.", name, problem));
+}
+
+}  // namespace
+
+std::string find_contract_mismatch(const ContractDraft& draft, const std::string& source) {
+    const auto compiled = lang::compile(source);
+    if (!compiled) return "it does not compile";
+    if (compiled->file.name.empty()) return "it declares no contract";
+    const auto expected = lang::contract_payload(*compiled, source, {});
+    for (const char* name : {"collections", "name", "source", "version"})
+        if (const Json* value = draft.payload.find(name); !value || *value != *expected.find(name))
+            return fmt::format("it gives another member `{}` of the contract token", name);
+    if (compiled->actions.size() != draft.functions.size()) return "it has other actions";
+    for (const auto& action : compiled->actions) {
+        const auto payload = lang::payload(action, {});
+        const auto is_same = [&payload](const Json& function) {
+            return std::ranges::all_of(*payload.members(), [&](const auto& member) {
+                return function.find(member.name) && *function.find(member.name) == member.value;
+            });
+        };
+        if (std::ranges::none_of(draft.functions, is_same))
+            return "it gives another function for the action " + action.name;
+    }
+    return {};
+}
+
+void ContractReviews::begin(const ledger::State& state) {
+    state_ = state;
+    functions_hash_.clear();
+    reviews_left_ = kReviewsPerRequestMax;
+    unused_ = std::exchange(reviews_, {});
+}
+
+// The ledger has validated the actions when they were proposed.
+Json::Array ContractReviews::review(const Json::Array& actions, Json::Array& warnings) {
+    Json::Array items;
+    for (std::int64_t index = -1; const Json& action : actions) {
+        ++index;
+        const auto& name = *action.find("action")->string();
+        if (name == "contract.retire") {
+            items.push_back(describe_retirement(*action.find("name")->string(), state_));
+        } else if (name == "contract.register") {
+            const auto& found = find_review(*action.find("token")->string());
+            items.push_back(found.item);
+            warnings.insert(warnings.end(), found.warnings.begin(), found.warnings.end());
+        } else {
+            continue;
+        }
+        items.back().set("action", index);
+    }
+    return items;
+}
+
+void ContractReviews::read_functions() {
+    std::string records;
+    functions_.clear();
+    state_.for_each_from({"functions", ""}, [&](auto collection, auto key, auto text) {
+        if (collection != "functions") return false;
+        if (key.contains('@')) return true;
+        functions_.emplace_back(key);
+        records.append(key).append(text);
+        return true;
+    });
+    functions_hash_ = base::hex(base::sha256(records));
+}
+
+const ContractReviews::Review& ContractReviews::find_review(const std::string& token) {
+    const auto id = base::sha256(token);
+    reviews_.insert(unused_.extract(id));
+    auto& review = reviews_[id];
+    if (functions_hash_.empty()) read_functions();
+    const auto author = find_token_author(token, state_);
+    const auto uploads = state_.get({ledger::kContractsCollection, "uploads." + author});
+    const auto basis = functions_hash_ + base::hex(base::sha256(uploads.value_or("")));
+    if (review.basis == basis) return review;
+    const auto payload = payload_of(token).value();
+    const auto& name = *payload.find("name")->string();
+    const auto prefix = "upload." + author + '.';
+    const auto& source = *payload.find("source")->string();
+    review.basis.clear();
+    review.warnings.clear();
+    review.item =
+        Json::object({{"name", name},
+                      {"sentences", strings_to_json({announce_contract(payload, state_)})},
+                      {"source_id", source},
+                      {"source_key", prefix + source},
+                      {"verified", false},
+                      {"version", *payload.find("version")}});
+    if (reviews_left_ == 0) {
+        review.warnings.push_back(make_warning(
+            "contract_unverified",
+            "This node has not examined the contract " + name + " yet. Try again.", true));
+        return review;
+    }
+    --reviews_left_;
+    complete(review, payload, prefix);
+    review.basis = basis;
+    return review;
+}
+
+/// `uploads` is how the keys of the author's uploads begin.
+void ContractReviews::complete(Review& review, const Json& payload,
+                               const std::string& uploads) const {
+    const auto& name = *payload.find("name")->string();
+    const auto read = [&](const std::string& id) {
+        return *base::parse_json(
+            state_.get({ledger::kContractsCollection, uploads + id}).value_or("null"));
+    };
+    ContractDraft draft{payload, {}};
+    for (const auto& id : strings_in(payload.find("functions")))
+        draft.functions.push_back(read(id));
+    const auto source = read(*payload.find("source")->string());
+    const auto is_function = [](const Json& upload) { return upload.find("token") != nullptr; };
+    if (!source.find("source") || !std::ranges::all_of(draft.functions, is_function))
+        return review.warnings.push_back(
+            make_warning("contract_incomplete",
+                         "A part of the contract " + name +
+                             " is no longer uploaded. Its proposer must withdraw this change, and "
+                             "register the contract again.",
+                         true));
+    if (!review.mismatch)
+        review.mismatch = find_contract_mismatch(draft, *source.find("source")->string());
+    review.item.set("verified", review.mismatch->empty());
+    const auto difference = compare_contract(draft, state_, functions_);
+    auto sentences = strings_in(review.item.find("sentences"));
+    for (const auto* more : {&difference.sentences, &difference.obstacles})
+        sentences.insert(sentences.end(), more->begin(), more->end());
+    if (review.mismatch->empty())
+        sentences.emplace_back("The node has compiled the source, and got exactly this contract.");
+    else
+        review.warnings.push_back(warn_of_source(name, *review.mismatch));
+    review.item.set("sentences", strings_to_json(sentences));
+    if (!difference.takeovers.empty())
+        review.warnings.push_back(make_warning(
+            "contract_takeover", "The contract " + name +
+                                     " takes names or collections that other functions have used. "
+                                     "It does not convert their records."));
+    if (!difference.new_readers.empty())
+        review.warnings.push_back(make_warning(
+            "contract_readers",
+            fmt::format("New values may get more readers than private values have had. {}",
+                        fmt::join(difference.new_readers, " "))));
+}
+
+}  // namespace api

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/contracts/contracts.hpp"
+
+#include "api/handler_checks.hpp"
+#include "api/json_response.hpp"
+#include "ledger/contracts/registration.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+Json summarise_contract(Json record) {
+    record.set("source_id", Json{*record.find("source")});
+    record.erase("source");
+    record.erase("token");
+    return record;
+}
+
+}  // namespace
+
+Response list_contracts(const ChainRequest& request) {
+    const auto first = ledger::contract_key("");
+    Json::Array contracts;
+    request.tip.state.for_each_from(first, [&](auto collection, auto key, auto text) {
+        if (collection != first.collection || !key.starts_with(first.key)) return false;
+        contracts.push_back(summarise_contract(*base::parse_json(text)));
+        return true;
+    });
+    return json_response(Json::object({{"contracts", std::move(contracts)}}));
+}
+
+Response get_contract(const ChainRequest& request) {
+    const auto& state = request.tip.state;
+    const auto record = ledger::find_contract(state, request.path.at("contract"));
+    if (!record) return not_found("There is no such contract.");
+    auto document = summarise_contract(*record);
+    document.set("source",
+                 ledger::find_contract_source(state, *record->find("source")->string()).value());
+    return json_response(document);
+}
+
+}  // namespace api

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/contracts/schema_members.hpp"
+
+#include <algorithm>
+
+#include "contract/disclosure.hpp"
+#include "ledger/organisations/record_lists.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+/// `member.type` has the limits of the enclosing lists.
+void add_schema_members(Json schema, const std::string& path, SchemaMember member,
+                        SchemaMembers& members) {
+    if (auto plain = member.is_private ? std::nullopt : contract::plain_schema(schema)) {
+        schema = std::move(*plain);
+        member.is_private = true;
+    }
+    if (const Json* properties = schema.find("properties"); properties && properties->members()) {
+        const auto required = ledger::strings_in(schema.find("required"));
+        for (const auto& [name, property] : *properties->members()) {
+            auto inner = member;
+            inner.is_required = member.is_required && std::ranges::count(required, name) > 0;
+            add_schema_members(property, path.empty() ? name : path + '.' + name, inner, members);
+        }
+        return;
+    }
+    const Json* items = schema.find("items");
+    if (schema.members())
+        for (const auto& [name, value] : *schema.members())
+            if (name != "description" && name != "items" && name != "title")
+                member.type.set(path + ' ' + name, value);
+    if (items != nullptr) return add_schema_members(*items, path + "[]", member, members);
+    members.emplace(path, std::move(member));
+}
+
+}  // namespace
+
+SchemaMembers list_schema_members(const Json* schema) {
+    SchemaMembers members;
+    if (schema != nullptr) add_schema_members(*schema, "", {Json::object()}, members);
+    members.erase(std::string{contract::kReadersArgument} + "[]");
+    return members;
+}
+
+}  // namespace api

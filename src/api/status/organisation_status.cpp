@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/status/organisation_status.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "api/status/advice.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "private_data/snapshot.hpp"
+
+namespace api {
+
+namespace {
+
+/// Returns the worst case among the restricted values, or an empty text if there are none.
+std::string_view classify_copies(const engine::View& view) {
+    if (view.private_values == nullptr) return {};
+    const auto& copies = view.private_values->restricted;
+    if (copies.only_here > 0) return "once";
+    if (copies.need_backup > 0) return "backup";
+    return copies.with_second_node > 0 ? "second_node" : "";
+}
+
+}  // namespace
+
+void add_organisation(base::Json& status, const engine::View& view, const NodeInfo& info) {
+    const auto own = find_own_wallet(view, info);
+    if (!own || !own->staff) return;
+    status.set("organisation", own->organisation());
+    if (const auto copies = classify_copies(view); !copies.empty())
+        status.set("organisation_copies", copies);
+}
+
+std::vector<std::string> organisation_advice(const engine::View& view, const NodeInfo& info) {
+    const auto own = find_own_wallet(view, info);
+    if (!own || !own->staff) return {};
+    const auto& state = view.tip->state;
+    const auto organisation = ledger::find_organisation(state, own->organisation()).value();
+    std::vector<std::string> sentences;
+    for (int number = 0; const auto& [manager, is_confirmed, nodes] : organisation.appointments) {
+        ++number;
+        const auto wallet = ledger::find_wallet(state, manager).value();
+        if (is_confirmed || wallet.revoked || std::ranges::binary_search(nodes, own->id)) continue;
+        sentences.push_back(fmt::format(
+            "The admins have appointed {} ({}) as a manager of {}. This node gives no private "
+            "values of the organisation to that wallet, or to staff whose rights come from it. If "
+            "your organisation has asked for this manager, run `jotchain organisation confirm {}`. "
+            "Otherwise a manager should revoke the wallet.",
+            base::quote_json(wallet.name), base::text(manager), organisation.id, number));
+    }
+    if (classify_copies(view) == "once")
+        sentences.push_back(fmt::format(
+            "Private values of {} exist only once, on this node. Run a second node of the "
+            "organisation{}.",
+            organisation.id,
+            view.private_values->circumstances.has_backup
+                ? ", or connect the node of any member, which keeps them encrypted"
+                : ". Or run `jotchain backup`, so that the encrypted copies on the nodes of other "
+                  "members can be opened after the loss of this disk"));
+    return sentences;
+}
+
+}  // namespace api

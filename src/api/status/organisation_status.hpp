@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the status says about a node whose wallet belongs to an organisation.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "api/status/node_info.hpp"
+#include "base/json.hpp"
+#include "engine/view.hpp"
+
+namespace api {
+
+/// Adds `organisation` and `organisation_copies`.
+void add_organisation(base::Json& status, const engine::View& view, const NodeInfo& info);
+/// Warns of values that exist once, and of appointments that this node ignores.
+std::vector<std::string> organisation_advice(const engine::View& view, const NodeInfo& info);
+
+}  // namespace api

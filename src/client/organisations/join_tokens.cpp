@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/organisations/join_tokens.hpp"
+
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "text/saved_text.hpp"
+
+namespace client {
+
+namespace {
+
+/// Computes the codes itself, because a malicious node could show its own key under any code.
+JoinToken fetch_join_token(const std::string& url, const std::string& code) {
+    const auto answer = get(url, "/v1/join-requests");
+    for (const auto& request : list_of(answer, "join_requests")) {
+        const auto token = text_of(request, "token");
+        const auto applicant = api::read_applicant(token);
+        if (applicant && applicant->code == code) return {token, *applicant, true};
+    }
+    throw UsageError{
+        "No request to join on this node has the code " + code +
+        ". Ask the person for the code again, and to which node the request was sent."};
+}
+
+/// The name of a file loses nothing, so that it cannot become a code.
+std::string unwrap_code(const std::string& argument) {
+    return names_input(argument) ? argument : text::unwrap_token(argument);
+}
+
+}  // namespace
+
+// A code comes first, so that a file with the name of a code cannot take its place.
+JoinToken find_join_token(const std::string& url, const std::string& request) {
+    if (const auto code = api::parse_join_code(unwrap_code(request)))
+        return fetch_join_token(url, *code);
+    if (!names_input(request))
+        throw UsageError{request + " is neither a file nor a code of 16 characters. "
+                                   "`jotchain admit` lists the requests to join."};
+    const auto token = read_wallet_token(request);
+    // The node says what is wrong with a token that lacks a member.
+    return {token, api::read_applicant(token).value_or(api::Applicant{})};
+}
+
+JoinToken find_staff_token(const std::string& url, const std::string& request,
+                           const std::string& organisation, ledger::Post post) {
+    auto found = find_join_token(url, request);
+    if (found.applicant.organisation != organisation || found.applicant.post != post)
+        throw UsageError{"This wallet has not agreed to be " + describe_post(organisation, post) +
+                         ". Its owner does that with `" +
+                         write_request_command(organisation, post) + "`."};
+    return found;
+}
+
+}  // namespace client

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+
+#include "api/access/join_code.hpp"
+
+namespace client {
+
+/// A wallet token that an admin or a manager has chosen.
+struct JoinToken {
+    std::string token;
+    api::Applicant applicant;
+    bool is_from_node = false;
+};
+
+/// `request` is the code of a request to join on the node, or a file with a wallet token.  Throws
+/// UsageError.
+JoinToken find_join_token(const std::string& url, const std::string& request);
+/// Does the same, and refuses a token that was not made for this post.
+JoinToken find_staff_token(const std::string& url, const std::string& request,
+                           const std::string& organisation, ledger::Post post);
+
+}  // namespace client

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/organisations/staff.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/access/join_code.hpp"
+#include "base/nearest.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/wallets/members.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "contract/contract.hpp"
+#include "ledger/organisations/record_lists.hpp"
+#include "ledger/witnesses.hpp"
+
+namespace client {
+
+using base::Json;
+
+void check_organisation_id(const std::string& id) {
+    if (!contract::is_name(id))
+        throw UsageError{base::quote_json(id) +
+                         " cannot be the id of an organisation. Use at most 64 lowercase letters, "
+                         "digits and underscores, and begin with a letter."};
+}
+
+bool has_version_2(const std::string& url) {
+    const auto network = get(url, "/v1/network");
+    return network.find("protocol_version") && number_of(network, "protocol_version") >= 2;
+}
+
+void require_version_2(const std::string& url, const std::string& what) {
+    if (!has_version_2(url))
+        throw RefusedError{what + " needs protocol version 2. The admins switch to it with "
+                                  "`jotchain network params --protocol-version 2`."};
+}
+
+Json request_organisation(const std::string& url, const std::string& id) {
+    check_organisation_id(id);
+    if (auto found = find(url, "/v1/organisations/" + id)) return std::move(*found);
+    const auto all = find(url, "/v1/state/roles/organisations");
+    const auto meant =
+        base::closest_match(id, all ? texts_of(*all, "ids") : std::vector<std::string>{});
+    throw UsageError{"There is no organisation " + id + '.' +
+                     (meant.empty() ? " `jotchain organisation list` shows all."
+                                    : " Did you mean " + meant + '?')};
+}
+
+Json request_own_wallet(const std::string& url, const jose::Signer& signer) {
+    return get(url, "/v1/wallets/" + base::text(signer.key().id()));
+}
+
+std::string organisation_of(const Json& answer) {
+    return answer.find("organisation") ? text_of(answer, "organisation") : "";
+}
+
+bool is_admin(const Json& wallet) {
+    return std::ranges::count(texts_of(wallet, "roles"), "admin") > 0;
+}
+
+bool is_manager_of(const std::string& organisation, const Json& wallet) {
+    return organisation_of(wallet) == organisation && flag_of(wallet, "manager");
+}
+
+void require_manager(const std::string& url, const jose::Signer& signer,
+                     const std::string& organisation) {
+    if (!is_manager_of(organisation, request_own_wallet(url, signer)))
+        throw RefusedError{"Only a manager of " + organisation +
+                           " can do this, and admins cannot. `jotchain organisation show " +
+                           organisation + "` lists its managers."};
+}
+
+bool is_own_staff(const std::string& url, const jose::Signer& signer, const std::string& wallet) {
+    const auto organisation = organisation_of(get(url, "/v1/wallets/" + wallet));
+    if (!organisation.empty()) require_manager(url, signer, organisation);
+    return !organisation.empty();
+}
+
+bool is_needed_for_finality(const std::string& url, const Json& organisation) {
+    auto voters = find_voting_keys(url);
+    const auto all = voters.size();
+    for (const Json& wallet : list_of(organisation, "staff")) voters.erase(text_of(wallet, "id"));
+    return !ledger::two_thirds(voters.size(), all);
+}
+
+std::string describe_post(const std::string& organisation, ledger::Post post) {
+    switch (post) {
+        case ledger::Post::staff: return "staff of " + organisation;
+        case ledger::Post::first_manager: return "the first manager of " + organisation;
+        case ledger::Post::manager:
+            return "a manager of " + organisation + " whom the admins appoint";
+    }
+    std::unreachable();
+}
+
+std::string write_request_command(const std::string& organisation, ledger::Post post) {
+    return "jotchain wallet token --send --organisation " + organisation +
+           (post == ledger::Post::staff ? "" : std::string{" --as "} + api::name_of(post));
+}
+
+std::string sign_staff_token(jose::Signer& signer, const std::string& name,
+                             const base::NetworkId& network, const std::string& organisation,
+                             ledger::Post post) {
+    check_organisation_id(organisation);
+    auto payload = *base::parse_json(make_wallet_payload(signer.key(), name, &network));
+    payload.set("sub", ledger::staff_subject(organisation, post));
+    return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
+}
+
+Json create_organisation_action(const std::string& id, const std::string& name,
+                                const std::vector<std::string>& roles, const std::string& token) {
+    check_name(name);
+    return Json::object({{"action", "organisation.create"},
+                         {"id", id},
+                         {"name", name},
+                         {"roles", ledger::strings_to_json(roles)},
+                         {"token", token}});
+}
+
+}  // namespace client

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/organisations/value_readers.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "api/contracts/schema_members.hpp"
+#include "client/argument_fields.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
+#include "contract/disclosure.hpp"
+#include "ledger/actions.hpp"
+#include "ledger/organisations/record_lists.hpp"
+
+namespace client {
+
+using base::Json;
+using contract::kReadersArgument;
+
+namespace {
+
+std::set<std::string> list_call_readers(const Json& wallet, const Json& action) {
+    const auto named = ledger::strings_in(action.find(kReadersArgument));
+    std::set<std::string> readers{named.begin(), named.end()};
+    readers.insert(organisation_of(wallet));
+    return readers;
+}
+
+/// Returns the arguments that `earlier` has restricted, and that `params` gives further readers. An
+/// argument that is gone counts if a new one could be the same under another name.
+std::set<std::string> find_opened_arguments(const Json& earlier, const Json& params) {
+    if (!contract::has_readers_argument(earlier)) return {};
+    const auto before = api::list_schema_members(&earlier);
+    const auto after = api::list_schema_members(&params);
+    const auto is_open = [&](const api::SchemaMember& member) {
+        return !member.is_private || !contract::has_readers_argument(params);
+    };
+    const bool has_new_open = std::ranges::any_of(after, [&](const auto& item) {
+        return !before.contains(item.first) && is_open(item.second);
+    });
+    std::set<std::string> opened;
+    for (const auto& [path, member] : before) {
+        const auto now = after.find(path);
+        if (member.is_private && (now == after.end() ? has_new_open : is_open(now->second)))
+            opened.insert(path);
+    }
+    return opened;
+}
+
+void refuse_new_readers(const std::string& url, const std::string& name, const Json& params) {
+    if (number_of(get(url, "/v1/state/functions/" + name), "version") == 1) return;
+    const auto functions = get(url, "/v1/state/functions");
+    for (const auto& [key, earlier] : members_of(functions)) {
+        if (!key.starts_with(name + '@')) continue;
+        const auto opened = find_opened_arguments(member_of(earlier, "params"), params);
+        if (opened.empty()) continue;
+        throw RefusedError{fmt::format(
+            "The readers have changed. In version {} of {}, only your organisation and those that "
+            "you named could read {}. Now others can. `jotchain actions {}` shows the fields. If "
+            "you agree, run `jotchain submit` or `jotchain import` with --accept-new-readers.",
+            number_of(earlier, "version"), name, fmt::join(opened, ", "), name)};
+    }
+}
+
+std::string describe_call_readers(const std::string& url, const Json& wallet, const Json& action) {
+    std::vector<std::string> names;
+    for (const auto& id : list_call_readers(wallet, action))
+        names.push_back(fmt::format("{} ({})", id, text_of(request_organisation(url, id), "name")));
+    return fmt::format("The private values of {} are only for {}.", text_of(action, "action"),
+                       fmt::join(names, ", "));
+}
+
+}  // namespace
+
+void add_further_readers(Json& action, const std::vector<std::string>& further) {
+    const Json* given = action.find(kReadersArgument);
+    if (given != nullptr && given->array() == nullptr) return;  // sealing reports this
+    auto readers = given != nullptr ? *given->array() : Json::Array{};
+    for (const auto& id : further)
+        if (std::ranges::count(readers, Json{id}) == 0) readers.emplace_back(id);
+    action.set(kReadersArgument, std::move(readers));
+}
+
+void check_receiving_node(const std::string& url, const Json& wallet,
+                          const Json::Array& sealed_actions) {
+    if (organisation_of(wallet).empty()) return;
+    Json status;
+    for (const Json& action : sealed_actions) {
+        if (action.find(kReadersArgument) == nullptr) continue;
+        if (status.is_null()) status = get(url, "/v1/status");
+        const auto node = organisation_of(status);
+        if (!node.empty() && list_call_readers(wallet, action).contains(node)) continue;
+        throw RefusedError{base::Refusal{
+            base::Fault::wrong_organisation,
+            fmt::format("nothing was sent, because the node belongs to {}, and you to {}",
+                        node.empty() ? "no organisation" : node, organisation_of(wallet))}};
+    }
+}
+
+std::vector<std::string> choose_readers(const std::string& url, const jose::Signer& signer,
+                                        const ReaderChoice& choice, Json::Array& actions) {
+    if (std::ssize(choice.further) > contract::kFurtherReadersMax)
+        throw UsageError{"--readers takes at most 8 organisations."};
+    const auto wallet = find(url, "/v1/wallets/" + base::text(signer.key().id())).value_or(Json{});
+    if (organisation_of(wallet).empty()) {
+        if (choice.further.empty()) return {};
+        throw UsageError{"Only the staff of an organisation can use --readers."};
+    }
+    std::map<std::string, bool> is_restricted;     // by function
+    std::map<std::string, std::string> sentences;  // by function and readers
+    for (Json& action : actions) {
+        const Json* member = action.find("action");
+        const auto* name = member == nullptr ? nullptr : member->string();
+        if (name == nullptr || ledger::find_protocol_action(*name)) continue;
+        const auto [known, is_new] = is_restricted.try_emplace(*name);
+        if (is_new) {
+            const auto params = ArgumentFields::request(url, *name).schema().document();
+            if (!choice.accepts_new_readers) refuse_new_readers(url, *name, params);
+            known->second = contract::has_readers_argument(params);
+        }
+        if (!known->second) continue;
+        add_further_readers(action, choice.further);
+        auto& sentence = sentences[known->first + base::write_json(*action.find(kReadersArgument))];
+        if (sentence.empty()) sentence = describe_call_readers(url, wallet, action);
+    }
+    if (sentences.empty() && !choice.further.empty())
+        throw UsageError{"--readers needs an action with `private(owner)` values. Leave it out."};
+    check_receiving_node(url, wallet, actions);
+    std::vector<std::string> list;
+    list.reserve(sentences.size());
+    for (auto& item : sentences) list.push_back(std::move(item.second));
+    return list;
+}
+
+}  // namespace client

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Who will read the `private(owner)` values that a wallet is about to sign (SPEC, section 12).
+#pragma once
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "jose/jws.hpp"
+
+namespace client {
+
+struct ReaderChoice {
+    std::vector<std::string> further = {};  // organisations besides that of the wallet
+    bool accepts_new_readers = false;       // for values that an earlier version has restricted
+};
+
+/// Adds the further readers to the argument `@readers` of a call.
+void add_further_readers(base::Json& action, const std::vector<std::string>& further);
+
+/// Throws RefusedError if the call has `@readers`, and the node belongs to none of its readers.  A
+/// node would refuse the values too, but only after it has seen them.  `wallet` is the node's
+/// description of the sender.
+void check_receiving_node(const std::string& url, const base::Json& wallet,
+                          const base::Json::Array& sealed_actions);
+
+/// Adds the chosen readers to the calls with `private(owner)` values, and returns sentences that
+/// say who can read them.  Throws as `check_receiving_node` does.  Also throws if a reader is
+/// unknown, if no call can have readers, or if the user must accept that the readers have changed.
+std::vector<std::string> choose_readers(const std::string& url, const jose::Signer& signer,
+                                        const ReaderChoice& choice, base::Json::Array& actions);
+
+}  // namespace client
