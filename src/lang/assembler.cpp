@@ -201,7 +201,7 @@ class Assembler {
         const auto& [name, column] = word;
         if (name.empty() || !std::ranges::all_of(name, continues_symbol) || !starts_symbol(name[0]))
             return fail(line, column, "not a valid name: " + name);
-        if (contract::latest_port_list().find(name))
+        if (contract::port_list(1)->find(name))  // a program may be older than a later port
             return fail(line, column, name + " is the name of a port");
         if (!names_.emplace(name, value).second)
             return fail(line, column, name + " is defined twice");

@@ -47,7 +47,7 @@ TEST(Compiler, reports_syntax_errors_with_their_position) {
         {"version 1;\n// caf\xE9\naction a() { }", "2:1", "not valid UTF-8", "save"});
     expect_first_error({std::string{"version 1;\n\n// \0", 16}, "3:1", "not valid UTF-8", "save"});
     for (const Mistake& mistake : std::vector<Mistake>{
-             {"contract x;", "1:1", "a declaration must begin here", "version 1;"},
+             {"module x;", "1:1", "a declaration must begin here", "version 1;"},
              {"version 0;", "1:9", "the version must be between 1", ""},
              {"version 9_007_199_254_740_992;", "1:9", "the version must be between 1", ""},
              {in_action("let x = 1"), "1:24", "`;` is missing before `}`", ""},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "lang/description.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
