@@ -5,7 +5,11 @@
 /** @param {string} name */
 export const isProtocolAction = (name) => ["approve_change", "evidence", "propose_change",
   "register_function", "register_wallet", "restore_wallet", "retire_function", "revoke_wallet",
-  "set_key", "set_params", "set_roles", "withdraw_change"].includes(name);
+  "set_key", "set_params", "set_roles", "withdraw_change", "contract.register", "contract.retire",
+  "contract.upload", "organisation.appoint", "organisation.confirm", "organisation.create",
+  "organisation.grant", "organisation.leave", "organisation.resume", "organisation.suspend",
+  "staff.add", "staff.restore", "staff.revoke", "staff.set_manager", "staff.set_roles",
+].includes(name);
 
 /** @param {string[]} roles */
 const sortRoles = (roles = []) => [...new Set(roles)].sort();

@@ -1,20 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import * as T from "./types.js" */
 import {revealAnswer} from "./disclosures.js";
-import {SignedOutError, isAbsent} from "./errors.js";
+import {SignedOutError, hasStatus, isAbsent} from "./errors.js";
 import {followTransaction} from "./follow.js";
 import {iterateRecords} from "./paging.js";
+import {checkReceiver} from "./readers.js";
 import {Session} from "./session.js";
 import {TaskQueue} from "./time.js";
 import {Transport, apiPath} from "./transport.js";
 
-/** The API of one node.  Anyone can read public values without signing in. */
+/** The API of one node.  In an open network, anyone can read public values without signing in. */
 export class Client {
   #network;
   #onLogin;
   #submissions = new TaskQueue();
   /** @type {Session | undefined} */
   #session;
+  /** Becomes true when the node has said that only members can read its network. */
+  isClosed = false;
 
   /** @param {string} url @param {T.ClientOptions} options */
   constructor(url, options = {}) {
@@ -55,9 +58,34 @@ export class Client {
     return (this.#session ?? this.transport).request(path, options);
   }
 
+  /**
+   * Like `request`, for documents that are the same for all callers.  It uses the session only in a
+   * closed network, so that it also works after a sign-out in an open one.
+   * @param {string} path @param {T.RequestOptions} options @returns {Promise<any>}
+   */
+  async requestShared(path, options = {}) {
+    try {
+      if (!this.isClosed) return await this.transport.request(path, options);
+    } catch (error) {
+      if (!hasStatus(error, 401)) throw error;
+      this.isClosed = true;
+    }
+    return this.#requireSession().request(path, options);
+  }
+
+  /** Returns what a node tells anyone, even in a closed network. @returns {Promise<T.Welcome>} */
+  async welcome() {
+    const welcome = await this.transport.request("/v1/welcome");
+    this.isClosed = welcome.closed;
+    this.#network ??= welcome.network;
+    return welcome;
+  }
+
   /** @returns {Promise<string>} */
   async networkId() {
-    return this.#network ??= (await this.request("/v1/network")).id;
+    // Older nodes lack /v1/welcome.
+    return this.#network ??= await this.request("/v1/network").then(({id}) => id, async (error) =>
+      hasStatus(error, 401) ? (await this.welcome()).network : Promise.reject(error));
   }
 
   /** @param {string} id of a wallet or of its key @returns {Promise<T.Member>} */
@@ -73,6 +101,21 @@ export class Client {
   /** @returns {Promise<T.LedgerFunction[]>} */
   async functions() {
     return (await this.request("/v1/functions")).functions;
+  }
+
+  /** @returns {Promise<T.Contract[]>} */
+  async contracts() {
+    return (await this.request("/v1/contracts")).contracts;
+  }
+
+  /** @returns {Promise<T.Organisation[]>} */
+  async organisations() {
+    return (await this.request("/v1/organisations")).organisations;
+  }
+
+  /** @param {string} id @returns {Promise<T.Organisation & {staff: T.Staff[]}>} */
+  async organisation(id) {
+    return this.request(apiPath("organisations", id));
   }
 
   /** @param {string} [wallet] @returns {Promise<T.Attention>} */
@@ -148,7 +191,9 @@ export class Client {
    */
   async dryRun(actions, {wallet, each, signal} = {}) {
     wallet ??= (await this.#requireSession().validLogin()).wallet;
-    return this.request("/v1/dry-run", {body: {wallet, each, actions: [actions].flat()}, signal});
+    const copy = structuredClone([actions].flat());  // The check must see what is sent.
+    await checkReceiver(this, wallet, copy);
+    return this.request("/v1/dry-run", {body: {wallet, each, actions: copy}, signal});
   }
 
   /**
@@ -170,7 +215,7 @@ export class Client {
    * @param {string} id @param {T.FollowOptions} options
    */
   follow(id, options = {}) {
-    return followTransaction(this.transport, id, options);
+    return followTransaction(this, id, options);
   }
 
   /**

@@ -43,6 +43,9 @@ export class ArgumentError extends InputError {
   }
 }
 
+/** Private values are for certain organisations, and the node belongs to none of them. */
+export class WrongOrganisationError extends InputError {}
+
 /** The node has answered with a problem document. */
 export class ApiError extends JotchainError {
   /** @param {Problem} problem @param {number} retryAfterSeconds */

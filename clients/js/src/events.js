@@ -26,12 +26,16 @@ async function* readMessages(pieces) {
  * Uses the access token if it is valid, because strangers cannot take the slots of such listeners.
  * @param {Client} client @param {RequestOptions} request
  */
-async function* openStream({transport, login}, request) {
+async function* openStream(client, request) {
+  const {transport} = client;
   try {
-    yield* transport.stream("/v1/events", {...request, token: login?.access_token});
+    yield* transport.stream("/v1/events", {...request, token: client.login?.access_token});
   } catch (error) {
     if (!hasStatus(error, 401)) throw error;
-    yield* transport.stream("/v1/events", request);
+    // In a closed network, this renews the token or ends the session.
+    await client.requestShared("/v1/status", {signal: request.signal});
+    const token = client.isClosed ? client.login?.access_token : undefined;
+    yield* transport.stream("/v1/events", {...request, token});
   }
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** @import {Transport} from "./transport.js" */
+/** @import {Client} from "./client.js" */
 /** @import {FollowOptions, Transaction} from "./types.js" */
-import {ApiError, LostError, RefusedError, UnconfirmedError, isTemporary} from "./errors.js";
+import {
+  ApiError, LostError, RefusedError, SignedOutError, UnconfirmedError, isTemporary,
+} from "./errors.js";
 import {sleep} from "./time.js";
 import {apiPath} from "./transport.js";
 
@@ -9,7 +11,7 @@ const POLL_SECONDS = 0.4;
 const WAIT_SECONDS = 2;
 /** A browser has only six connections to a node, so further calls poll. */
 const WAITING_REQUESTS_MAX = 2;
-/** @type {WeakMap<Transport, number>} */
+/** @type {WeakMap<Client, number>} */
 const waitingRequests = new WeakMap();
 
 /** A refusal counts only at the end, because a reorganisation can change the result.
@@ -23,19 +25,19 @@ function isComplete({id, status, reason, final, shared, failure, receipt}, until
 }
 
 /**
- * @param {Transport} transport @param {string} id
+ * @param {Client} client @param {string} id
  * @param {{wait?: string, timeout: number}} query @param {AbortSignal} [signal]
  * @returns {Promise<Transaction>}
  */
-async function requestTransaction(transport, id, query, signal) {
+async function requestTransaction(client, id, query, signal) {
   const count = (change = 0) => {
-    waitingRequests.set(transport, (waitingRequests.get(transport) ?? 0) + change);
-    return waitingRequests.get(transport) ?? 0;
+    waitingRequests.set(client, (waitingRequests.get(client) ?? 0) + change);
+    return waitingRequests.get(client) ?? 0;
   };
   const waits = query.wait && count() < WAITING_REQUESTS_MAX ? 1 : 0;
   count(waits);
   try {
-    return await transport.request(apiPath("transactions", id),
+    return await client.requestShared(apiPath("transactions", id),
       {query: waits ? query : {}, signal, retrySeconds: 0});
   } finally {
     count(-waits);
@@ -44,9 +46,9 @@ async function requestTransaction(transport, id, query, signal) {
 
 /**
  * The node delays its answer until the transaction has the state.  An older one answers at once.
- * @param {Transport} transport @param {string} id @param {FollowOptions} options
+ * @param {Client} client @param {string} id @param {FollowOptions} options
  */
-export async function followTransaction(transport, id, options) {
+export async function followTransaction(client, id, options) {
   const {until, timeoutSeconds = 600, onChange, signal} = options;
   const deadline = Date.now() + 1000 * timeoutSeconds;
   let previous, cause;
@@ -56,14 +58,15 @@ export async function followTransaction(transport, id, options) {
     const begun = Date.now(), waited = wait;
     const timeout = Math.max(0, Math.min(WAIT_SECONDS, Math.floor((deadline - begun) / 1000)));
     try {
-      const found = await requestTransaction(transport, id, {wait, timeout}, signal);
+      const found = await requestTransaction(client, id, {wait, timeout}, signal);
       const state = [found.status, found.block, found.shared, found.final, found.private].join();
       if (state !== previous) onChange?.(found);
       previous = state;
       if (isComplete(found, until)) return found;
       if (onChange) wait = found.shared ? "final" : "block";
     } catch (error) {
-      if (error instanceof ApiError && error.code === "not_indexed")
+      if (error instanceof SignedOutError ||
+        (error instanceof ApiError && error.code === "not_indexed"))
         throw new UnconfirmedError(id, error);
       if (!isTemporary(error)) throw error;
       cause = error;

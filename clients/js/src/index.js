@@ -11,7 +11,7 @@ export {isSealed} from "./disclosures.js";
 export {
   ApiError, ArgumentError, CertificateError, FunctionChangedError, InputError, JotchainError,
   LostError, NetworkError, NotFinalError, RefusedError, SignedOutError, UnconfirmedError,
-  VerificationError, WrongPassphraseError,
+  VerificationError, WrongOrganisationError, WrongPassphraseError,
 } from "./errors.js";
 export {watchEvents} from "./events.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";

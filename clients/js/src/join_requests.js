@@ -3,7 +3,7 @@
 // Both compute it from the token, so that the node cannot substitute another key.
 /** @import {Client} from "./client.js" */
 /** @import {Wallet} from "./wallet.js" */
-/** @import {JoinRequest} from "./types.js" */
+/** @import {Invitation, JoinRequest} from "./types.js" */
 import {sha256} from "./encoding.js";
 import {verify} from "./errors.js";
 import {readSelfSignedToken} from "./tokens.js";
@@ -12,16 +12,23 @@ const CODE_ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 /** Verifies the signature of a request. @param {string} token @returns {Promise<JoinRequest>} */
 export async function readJoinRequest(token) {
-  const {kid, payload: {name}} = await readSelfSignedToken(token, "wallet+jwt");
+  const {kid, payload: {name, sub}} = await readSelfSignedToken(token, "wallet+jwt");
   verify(typeof name === "string", "The request to join has no name.");
-  const characters = Array.from(await sha256(kid, ".", name), (byte) => CODE_ALPHABET[byte % 32]);
+  const [, kind, organisation] = /^(organisation|first_manager|manager)\.(.+)$/s.exec(sub) ?? [];
+  const post = /** @type {Invitation["post"]} */ (kind === "organisation" ? "staff" : kind);
+  const hash = await sha256(kid, ".", organisation ? `${name}\n${sub}` : name);
+  const characters = Array.from(hash, (byte) => CODE_ALPHABET[byte % 32]);
   const code = [0, 4, 8, 12].map((start) => characters.slice(start, start + 4).join("")).join("-");
-  return {code, name, token, wallet: kid};
+  return {code, name, token, wallet: kid, ...organisation && {organisation, post}};
 }
 
-/** @param {Client} client @param {Wallet} wallet @param {string} name */
-export async function requestToJoin(client, wallet, name) {
-  const token = await wallet.registrationRequest({name, network: await client.networkId()});
+/**
+ * @param {Client} client @param {Wallet} wallet @param {string} name
+ * @param {Partial<Invitation>} [invitation] the organisation that the wallet wants to join
+ */
+export async function requestToJoin(client, wallet, name, invitation) {
+  const network = await client.networkId();
+  const token = await wallet.registrationRequest({...invitation, name, network});
   await client.request("/v1/join-requests", {body: token});
   return readJoinRequest(token);
 }

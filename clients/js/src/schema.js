@@ -25,6 +25,12 @@ export function privateSchema({items, description = ""}) {
   if (items?.properties?.["..."]) return parseJson(toBytes(description.replace(/^private /, "")));
 }
 
+/** The argument that names further organisations that may read the private values of a call. */
+export const READERS = "@readers";
+
+/** Whether the private values of a call are only for organisations. @param {Schema} schema */
+export const isRestricted = ({properties = {}}) => Object.hasOwn(properties, READERS);
+
 /** @param {number} size @param {string} what */
 function checkRange(size, what, min = -Infinity, max = Infinity) {
   if (size < min) return `must ${what} at least ${min}`;
@@ -63,6 +69,9 @@ export class Sealer {
     if (plain) return this.#sealPrivate(plain, value, path);
     const reason = findMismatch(schema, value);
     if (reason) throw new ArgumentError(path, reason);
+    // With this argument, the transaction is invalid if a new version lifts the restriction first.
+    if (isObject(value) && isRestricted(schema))
+      value = {...value, [READERS]: value[READERS] ?? []};
     if (isObject(value)) return this.#sealMembers(schema, value, path);
     if (!schema.items) return value;
     const items = [];

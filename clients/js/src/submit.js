@@ -11,8 +11,9 @@ import {
   ApiError, ArgumentError, FunctionChangedError, InputError, NetworkError, RefusedError,
   UnconfirmedError, VerificationError, isAbsent,
 } from "./errors.js";
+import {checkReceiver} from "./readers.js";
 import {findRival} from "./rivals.js";
-import {Sealer} from "./schema.js";
+import {READERS, Sealer} from "./schema.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
 import {signingInput} from "./tokens.js";
 import {apiPath} from "./transport.js";
@@ -36,9 +37,10 @@ function checkProposal(proposal) {
 
 /**
  * Asks for the schemas each time, because a new version can make an argument private.
- * @param {Client} client @param {Action[]} actions @param {SubmitOptions["functions"]} expected
+ * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
+ * @param {SubmitOptions["functions"]} expected
  */
-export async function sealActions(client, actions, expected = []) {
+export async function sealActions(client, sender, actions, expected = []) {
   if (actions.length < 1 || actions.length > ACTIONS_MAX)
     throw new InputError(`A transaction has 1 to ${ACTIONS_MAX} actions, not ${actions.length}.`);
   const sealer = new Sealer();
@@ -62,6 +64,8 @@ export async function sealActions(client, actions, expected = []) {
     if (error instanceof ArgumentError) error.action = sealed.length;
     throw error;
   }
+  const restricted = actions.filter((_, index) => READERS in sealed[index]);
+  if (restricted.length > 0) await checkReceiver(client, sender, restricted);
   return {sealed, disclosures: sealer.disclosures};
 }
 
@@ -85,7 +89,7 @@ async function sendTransaction(client, token, disclosures) {
     // 503 at any point.
     const mayHaveArrived = problem?.name === "seq_used" || (status === 503 && !problem?.rule);
     if (!isUncertain && !mayHaveArrived) throw error;
-    const found = await client.transport.request(apiPath("transactions", id)).catch((cause) => {
+    const found = await client.requestShared(apiPath("transactions", id)).catch((cause) => {
       if (!isAbsent(cause)) throw new UnconfirmedError(id, error, resend);
     });
     if (found && found.status !== "lost") return {id, private: found.private, resend};
@@ -139,7 +143,7 @@ export async function signAndSubmit(client, wallet, actions, options) {
   for (;;) {
     const earlier = await log?.review(deadline, signal);
     if (typeof earlier === "object") return earlier;
-    const {sealed, disclosures} = await sealActions(client, actions, functions);
+    const {sealed, disclosures} = await sealActions(client, wallet.keyId, actions, functions);
     const seq = options.seq ?? earlier ?? (await client.member(wallet.keyId)).next_seq;
     const accepted = await send(sealed, disclosures, seq).catch((error) => {
       if (!(orPropose && error instanceof ApiError && error.code === "needs_approval")) throw error;

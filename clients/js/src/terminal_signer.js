@@ -43,7 +43,7 @@ export class TerminalSigner {
   async submit(client, actions, {signal, functions, idempotencyKey} = {}) {
     if (idempotencyKey !== undefined) throw new InputError("An idempotency key needs a `Wallet`.");
     // This reports wrong arguments as a wallet does.  The command must show the plain values.
-    await sealActions(client, actions, functions);
+    await sealActions(client, client.login?.wallet ?? "", actions, functions);
     return this.#ask(client, {actions}, signal);
   }
 

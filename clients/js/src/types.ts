@@ -42,6 +42,8 @@ export interface Problem {
   name?: string; failure?: Failure;
 }
 
+export interface Welcome { network: string; name: string; closed: boolean }
+
 // ---- signing ----
 
 export interface Login {
@@ -103,6 +105,7 @@ export interface FollowOptions extends Abortable {
 export interface TransactionSummary {
   id: string; height: number; iat: number; wallet: string; name: string; action: string;
   actions: number; refusal?: string; event?: string; changes: number; records: RecordName[];
+  organisation?: string;
 }
 export interface Outcome {
   status: "applied" | "refused"; gas: number; message?: string;
@@ -125,7 +128,9 @@ export interface ListOptions extends ReadOptions, PageOptions {
   where?: Record<string, string | number | boolean>;
 }
 export interface PrivateItem {
-  disclosure?: string; missing?: "not_delivered" | "deleted"; by?: string;
+  disclosure?: string; missing?: "not_delivered" | "deleted" | "not_for_you"; by?: string;
+  /** The value is only for these. */
+  organisations?: string[];
 }
 export interface Page {
   height: number; final: number; next?: string;
@@ -135,7 +140,7 @@ export interface Page {
 export interface Row<T> { key: string; value: T; height: number }
 export interface Version<T> {
   height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
-  name?: string; changed: string[]; from_snapshot?: boolean;
+  name?: string; organisation?: string; changed: string[]; from_snapshot?: boolean;
 }
 export interface Collection {
   name: string; count: number; protocol: boolean; members: {name: string; private: boolean}[];
@@ -149,18 +154,48 @@ export interface Schema {
 }
 export interface LedgerFunction {
   name: string; version: number; params: Schema; roles: string[]; collections: string[];
-  contract?: {id: string; description?: string}; description?: string;
+  contract?: {id: string; name?: string; description?: string}; description?: string;
   examples: Record<string, Json>[];
 }
 export interface Member {
   id: string; jwk: PublicKey; kid: string; name: string; roles: string[]; next_seq: number;
   lost: string[]; revoked?: number;
+  /** Only staff have these.  `reads` lists the collections whose values the wallet may read. */
+  organisation?: string; manager?: boolean; confirmed?: boolean; reads?: string[];
+}
+
+// ---- contracts and organisations ----
+
+/** The rules check only `owned` and `shared`.  The other members can be missing or wrong. */
+export interface CollectionDescription {
+  owned?: true; shared?: true; private?: "readers" | "owner"; schema?: Schema; members?: string[];
+  description?: string;
+}
+export interface Contract {
+  name: string; version: number; functions: string[]; source_id: string; height: number;
+  collections: Record<string, CollectionDescription>; retired?: number;
+}
+export interface Appointment {
+  number: number; manager: string; confirmed: boolean; nodes: string[];
+}
+export interface Organisation {
+  id: string; name: string; roles: string[]; managers: string[]; staff_count: number;
+  appointments: Appointment[]; suspended?: number;
+}
+/** The posts are for `staff.add`, `organisation.create` and `organisation.appoint`. */
+export interface Invitation { organisation: string; post: "staff" | "first_manager" | "manager" }
+export interface Staff {
+  id: string; name: string; roles: string[]; manager: boolean; confirmed: boolean; revoked?: number;
 }
 
 // ---- what needs attention ----
 
 export interface Person { wallet: string; name: string }
-export interface JoinRequest extends Person { code: string; token: string }
+export interface JoinRequest extends Person, Partial<Invitation> {
+  code: string; token: string;
+  /** The node states that the key is that of this member. */
+  registered?: {id: string; name: string; roles: string[]};
+}
 export interface OpenTransaction extends Person {
   id: string; status: Transaction["status"]; seq: number; action: string; actions: number;
 }
@@ -168,6 +203,12 @@ export interface OpenChange {
   id: string; actions: Action[]; height: number; iat: number; expires: number; needed: number;
   missing: number; proposer: Person; approvals: Person[]; waiting_for: Person[];
   can_approve?: boolean; would_apply?: boolean; reason?: string; warnings?: ChangeWarning[];
+  contracts?: ContractChange[];
+}
+/** What the action with the index `action` changes.  `verified`: the source gives its functions. */
+export interface ContractChange {
+  action: number; name: string; sentences: string[]; version?: number; source_id?: string;
+  source_key?: string; verified?: boolean;
 }
 export interface ChangeWarning {
   code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import {Client} from "./client.js" */
-/** @import {Action, Login, PublicKey, Signer, SubmitOptions} from "./types.js" */
+/** @import {Action, Invitation, Login, PublicKey, Signer, SubmitOptions} from "./types.js" */
 import {toBase64url, toBytes} from "./encoding.js";
 import {InputError} from "./errors.js";
 import {signAndSubmit} from "./submit.js";
@@ -40,14 +40,21 @@ export class Wallet {
   /**
    * Returns the token with which an admin registers this key.  With `replaces`, the token can only
    * replace the key of the wallet with this id.  Without `network`, only a new network takes it.
-   * @param {{name: string, network?: string, replaces?: string}} request
+   * With `organisation`, the wallet agrees to take `post` in the organisation with this id.
+   * @param {{name: string, network?: string, replaces?: string} & Partial<Invitation>} request
    */
-  async registrationRequest({name, network, replaces}) {
+  async registrationRequest({name, network, replaces, organisation, post = "staff"}) {
     if (!/^\P{Cc}{1,64}$/u.test(name))
       throw new InputError("A name has 1 to 64 characters and no control characters.");
+    if (replaces && organisation)
+      throw new InputError("A token either replaces a key or joins an organisation.");
+    if (!["staff", "first_manager", "manager"].includes(post))
+      throw new InputError("The post is staff, first_manager or manager.");
+    const prefix = post === "staff" ? "organisation" : post;
+    const sub = organisation ? `${prefix}.${organisation}` : replaces;
     const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS;
     return this.signToken("wallet+jwt",
-      {name, jwk: this.jwk, aud: network, sub: replaces, iat, exp: iat + REGISTRATION_SECONDS});
+      {name, jwk: this.jwk, aud: network, sub, iat, exp: iat + REGISTRATION_SECONDS});
   }
 
   /**

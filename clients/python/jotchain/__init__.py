@@ -3,6 +3,7 @@
 from .client import Client
 from .disclosures import is_sealed
 from .errors import (ApiError, ArgumentError, CertificateError, InputError, JotchainError, LostError, NetworkError,
-                     RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongPassphraseError)
+                     RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongOrganisationError,
+                     WrongPassphraseError)
 from .proofs import verify_proof
 from .wallet import Wallet

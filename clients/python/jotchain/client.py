@@ -6,6 +6,7 @@ import time
 from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
 from .errors import ApiError, InputError, SignedOutError, verify
 from .events import EventStream
+from .readers import check_receiver
 from .session import Session
 from .submission import Submission, sign_unique
 from .tokens import read_token
@@ -16,7 +17,7 @@ IDLE_PAGES_MAX = 1000  # An honest node sends an empty page only after it has se
 
 
 class Client:
-    """Anyone can read public values without signing in.  Several threads can share a client.
+    """In an open network, anyone can read public values without signing in.  Several threads can share a client.
 
     `network` is the id of the network for which wallets sign; by default, the client asks the node.  The other options
     are `fingerprint`, `timeout_seconds` and `retry_seconds`."""
@@ -24,6 +25,7 @@ class Client:
     def __init__(self, url, *, network=None, **options):
         self.transport = Transport(url, **options)
         self._network, self._session = network, None
+        self._is_closed = False
         self._submitting = threading.Lock()
 
     def sign_in(self, wallet, scope="private"):
@@ -41,18 +43,37 @@ class Client:
             if error.status != 401:
                 raise
 
-    def request(self, path, query=None, body=None):
+    def request(self, path, query=None, body=None, **options):
         """Returns the document of any endpoint.  With `body`, a token or a dictionary, the request is a POST."""
         try:
-            return self.transport.request(path, query, body, self._token())
+            return self.transport.request(path, query, body, self._token(), **options)
         except ApiError as error:
             if error.status != 401:
                 raise
             self._session = None
             raise SignedOutError("Nobody is signed in, or the session has ended. Call `sign_in`.") from error
 
+    def request_shared(self, path, query=None, **options):
+        """Like `request`, for documents that are the same for all callers.  It uses the session only in a closed
+        network, so that it also works after a sign-out in an open one."""
+        try:
+            if not self._is_closed:
+                return self.transport.request(path, query, **options)
+        except ApiError as error:
+            if error.status != 401:
+                raise
+            self._is_closed = True
+        return self.request(path, query, **options)
+
+    def welcome(self):
+        """Returns what a node tells anyone, even in a closed network: `network`, `name` and `closed`."""
+        return self.transport.request("/v1/welcome")
+
     def network_id(self):
-        self._network = self._network or self.request("/v1/network")["id"]
+        try:
+            self._network = self._network or self.request_shared("/v1/network")["id"]  # Older nodes lack /v1/welcome.
+        except SignedOutError:
+            self._network = self.welcome()["network"]
         return self._network
 
     def collections(self):
@@ -60,6 +81,16 @@ class Client:
 
     def functions(self):
         return self.request("/v1/functions")["functions"]
+
+    def contracts(self):
+        return self.request("/v1/contracts")["contracts"]
+
+    def organisations(self):
+        return self.request("/v1/organisations")["organisations"]
+
+    def organisation(self, organisation_id):
+        """Returns an organisation with its `staff`."""
+        return self.request(api_path("organisations", organisation_id))
 
     def record(self, collection, key, *, private=False):
         """Returns the value of a record, or None if it does not exist."""
@@ -96,6 +127,7 @@ class Client:
     def dry_run(self, *actions, wallet=None, each=False):
         """Says what the actions would change.  With `each`, the run continues after a refusal."""
         wallet = wallet or self._require_session().login["wallet"]
+        check_receiver(self, wallet, actions)
         return self.request("/v1/dry-run", body={"wallet": wallet, "actions": [*actions], "each": each})
 
     def sign_transaction(self, wallet, *actions):
@@ -114,7 +146,7 @@ class Client:
     def follow(self, transaction_id, *, until="final", timeout_seconds=600):
         """Returns the transaction when it is final, or with until="block" when its block is not only on this node.
         Raises RefusedError, LostError or UnconfirmedError."""
-        return follow_transaction(self.transport, transaction_id, until, timeout_seconds)
+        return follow_transaction(self, transaction_id, until, timeout_seconds)
 
     def submit_and_follow(self, *actions, until="final", timeout_seconds=600, **options):
         """Submits the actions with the options of `submit`, and returns the transaction as `follow` does."""

@@ -49,6 +49,10 @@ class ArgumentError(InputError):
         self.path, self.reason, self.action = path, reason, 0
 
 
+class WrongOrganisationError(InputError):
+    """Private values are for certain organisations, and the node belongs to none of them."""
+
+
 class ApiError(JotchainError):
     """The node has answered with a problem document."""
 

@@ -10,6 +10,7 @@ from .errors import ArgumentError
 TYPES = {"array": (list, "a list"), "boolean": (bool, "true or false"), "integer": (int, "a whole number"),
          "object": (dict, "an object"), "string": (str, "text")}
 RANGES = (("minimum", "maximum"), ("minLength", "maxLength"), ("minItems", "maxItems"))
+READERS = "@readers"  # names further organisations that may read the private values of a call
 
 
 def _find_mismatch(schema, value):
@@ -43,6 +44,9 @@ class Sealer:
         if reason := _find_mismatch(schema, value):
             raise ArgumentError(path, reason)
         if isinstance(value, dict):
+            # With this argument, the transaction is invalid if a new version lifts the restriction first.
+            if READERS in schema.get("properties", {}):
+                value = {READERS: []} | value
             names = sorted({*value, *schema.get("required", ())})
             return {name: self._seal_member(schema, value, name, (*path, name)) for name in names}
         if isinstance(value, list):

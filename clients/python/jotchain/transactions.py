@@ -6,7 +6,7 @@ import time
 from .disclosures import join_sd_jwt
 from .encoding import sha256
 from .errors import (ApiError, ArgumentError, InputError, JotchainError, LostError, NetworkError, RefusedError,
-                     UnconfirmedError, VerificationError)
+                     SignedOutError, UnconfirmedError, VerificationError)
 from .schema import Sealer
 from .transport import api_path
 
@@ -15,7 +15,10 @@ POLL_SECONDS = 0.2
 WAIT_SECONDS = 2
 PROTOCOL_ACTIONS = {"approve_change", "evidence", "propose_change", "register_function", "register_wallet",
                     "restore_wallet", "retire_function", "revoke_wallet", "set_key", "set_params", "set_roles",
-                    "withdraw_change"}
+                    "withdraw_change", "contract.register", "contract.retire", "contract.upload",
+                    "organisation.appoint", "organisation.confirm", "organisation.create", "organisation.grant",
+                    "organisation.leave", "organisation.resume", "organisation.suspend", "staff.add", "staff.restore",
+                    "staff.revoke", "staff.set_manager", "staff.set_roles"}
 
 
 def _check_proposal(proposal):
@@ -59,7 +62,7 @@ def send_transaction(client, token, disclosures):
         # The first copy of a repeated request may have used the number, and a node that stops answers 503 at any point.
         if is_uncertain or error.code == "seq_used" or (error.status == 503 and "rule" not in error.problem):
             try:
-                found = client.transport.request(api_path("transactions", transaction_id))
+                found = client.request_shared(api_path("transactions", transaction_id))
                 if found["status"] != "lost":
                     return found
             except JotchainError as cause:
@@ -80,7 +83,7 @@ def _is_complete(transaction, until):
     return is_complete
 
 
-def follow_transaction(transport, transaction_id, until, timeout_seconds):
+def follow_transaction(client, transaction_id, until, timeout_seconds):
     """The node delays its answer until the transaction has the state.  An older one answers at once."""
     deadline, cause = time.monotonic() + timeout_seconds, None
     while True:
@@ -88,11 +91,11 @@ def follow_transaction(transport, transaction_id, until, timeout_seconds):
         query = {"wait": "block" if until == "block" else "final",
                  "timeout": int(max(0, min(WAIT_SECONDS, deadline - begun)))}
         try:
-            transaction = transport.request(api_path("transactions", transaction_id), query, retry=False)
+            transaction = client.request_shared(api_path("transactions", transaction_id), query, retry=False)
             if _is_complete(transaction, until):
                 return transaction
         except JotchainError as error:
-            if isinstance(error, ApiError) and error.code == "not_indexed":
+            if isinstance(error, SignedOutError) or (isinstance(error, ApiError) and error.code == "not_indexed"):
                 raise UnconfirmedError(transaction_id) from error
             if not error.is_temporary:
                 raise

@@ -21,6 +21,7 @@ HEADER = {"alg": re.escape(ALGORITHM), "cty": r"jwk\+json", "enc": "A256GCM", "p
 FILE_BYTES_MAX = 65_536
 CLOCK_TOLERANCE_SECONDS = 300
 REGISTRATION_SECONDS = 30 * 86_400
+SUBJECT_PREFIXES = {"staff": "organisation.", "first_manager": "first_manager.", "manager": "manager."}
 DAMAGED = "The file is damaged, or is not a wallet file. Use its backup."
 
 
@@ -82,9 +83,15 @@ class Wallet:
         text = signing_input(typ, self.key_id, payload)
         return f"{text}.{self.sign_text(text)}"
 
-    def registration_request(self, name, network=None, replaces=None):
+    def registration_request(self, name, network=None, replaces=None, organisation=None, post="staff"):
         """Returns the token with which an admin registers this key.  Without `network`, only `jotchain network create`
-        accepts it.  With `replaces`, it can only replace the key of the wallet with this id."""
-        optional = {member: value for member, value in (("aud", network), ("sub", replaces)) if value}
+        accepts it.  With `replaces`, it can only replace the key of the wallet with this id.  With `organisation`,
+        the wallet agrees to take `post` in the organisation with this id."""
+        if replaces and organisation:
+            raise InputError("A token either replaces a key or joins an organisation.")
+        if post not in SUBJECT_PREFIXES:
+            raise InputError("The post is staff, first_manager or manager.")
+        subject = SUBJECT_PREFIXES[post] + organisation if organisation else replaces
+        optional = {member: value for member, value in (("aud", network), ("sub", subject)) if value}
         required = {"name": name, "jwk": self.jwk} | validity(REGISTRATION_SECONDS)
         return self.sign_token("wallet+jwt", required | optional)

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// A node sees the private values that it receives (docs/SPEC.md, "Values of organisations").
+/** @import {Client} from "./client.js" */
+/** @import {Action} from "./types.js" */
+import {isProtocolAction} from "./actions.js";
+import {WrongOrganisationError, isAbsent} from "./errors.js";
+import {READERS, Sealer, isRestricted} from "./schema.js";
+import {apiPath} from "./transport.js";
+
+/** @param {Client} client @param {Action} call */
+async function hasRestrictedValues(client, {action, ...values}) {
+  if (isProtocolAction(action)) return false;
+  const {params} = await client.request(apiPath("functions", action));
+  const sealer = new Sealer();
+  if (isRestricted(params)) await sealer.seal(params, values);
+  return sealer.disclosures.length > 0;
+}
+
+/**
+ * Throws if the actions have private values that the organisation of the node may not read.
+ * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
+ */
+export async function checkReceiver(client, sender, actions) {
+  const member = await client.member(sender).catch((error) => {
+    if (!isAbsent(error)) throw error;
+  });
+  if (!member?.organisation) return;
+  const {organisation} = await client.request("/v1/status");
+  const elsewhere = actions.filter((call) =>
+    ![member.organisation, call[READERS] ?? []].flat().includes(organisation));
+  for (const call of elsewhere) {
+    // oxlint-disable-next-line no-await-in-loop -- the first such action ends the search
+    if (await hasRestrictedValues(client, call))
+      throw new WrongOrganisationError(`This node may not read the private values of ` +
+        `${call.action}, so they were not sent. Use a node of ${member.organisation}.`);
+  }
+}

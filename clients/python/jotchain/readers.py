@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A node sees the private values that it receives (docs/SPEC.md, "Values of organisations")."""
+from collections.abc import Iterable
+from typing import Any
+
+from .errors import ApiError, WrongOrganisationError
+from .schema import READERS, Sealer
+from .transactions import PROTOCOL_ACTIONS
+from .transport import api_path
+
+
+def _has_restricted_values(client: Any, call: dict[str, Any]) -> bool:
+    if call["action"] in PROTOCOL_ACTIONS:
+        return False
+    schema, sealer = client.request(api_path("functions", call["action"]))["params"], Sealer()
+    if READERS in schema.get("properties", {}):
+        sealer.seal(schema, {name: value for name, value in call.items() if name != "action"})
+    return bool(sealer.disclosures)
+
+
+def check_receiver(client: Any, sender: str, actions: Iterable[dict[str, Any]]) -> None:
+    """Raises WrongOrganisationError if the actions have private values that the organisation of the node may not read.
+    `sender` is the id of a wallet or of its key."""
+    try:
+        own = client.request(api_path("wallets", sender)).get("organisation")
+    except ApiError as error:
+        if not error.is_absent:
+            raise
+        return
+    if not own:
+        return
+    receiver = client.request("/v1/status").get("organisation")
+    for call in actions:
+        if receiver not in (own, *call.get(READERS, ())) and _has_restricted_values(client, call):
+            raise WrongOrganisationError(f"This node may not read the private values of {call['action']}, so they were "
+                                         f"not sent. Use a node of {own}.")
