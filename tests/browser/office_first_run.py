@@ -77,6 +77,7 @@ page.open(redirect.as_uri())
 page.click("Continue")
 page.see("The name needs 1 to 64 characters.")
 page.fill("Name of the network", "Ostervik University")
+page.see("Only members (recommended)")
 page.check_accessibility("setup_name")
 page.click("Continue")
 page.see("Make your wallet")
@@ -102,7 +103,8 @@ assert read_roles() == {"Anna Lindqvist": ["admin", *READS.split(",")],
                         "Node 1": ["miner", "publisher", *READS.split(","), "witness"]}
 requests = [event["params"]["request"] for event in browser.events if event["method"] == "Network.requestWillBeSent"]
 posted, = (one["postData"] for one in requests if one["url"].endswith("/setup") and one["method"] == "POST")
-assert set(json.loads(posted)) == {"name", "token"} and PASSPHRASE not in posted
+assert set(json.loads(posted)) == {"closed", "name", "token"} and PASSPHRASE not in posted
+assert node.get("/v1/welcome")["closed"], "the page recommends a closed network"
 
 # The link and the command work only once.
 assert socket.socket().connect_ex((host, int(port))) != 0 and not redirect.exists()

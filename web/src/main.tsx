@@ -3,24 +3,25 @@ import {computed, effect, signal} from "@preact/signals";
 import {render} from "preact";
 import {startSessions, watchAddress} from "./account/session";
 import {App} from "./shell/app";
-import {hasOpenChanges} from "./state/changes";
+import {hasOpenChanges, waitUntil} from "./state/changes";
 import {followNode} from "./state/event_slots";
-import {loadNetwork} from "./state/network";
+import {isLoaded, isOutside, loadNetwork} from "./state/network";
 import {walletId} from "./state/session";
 import {chooseLanguage, t} from "./texts";
 
 const isVisible = signal(!document.hidden);
 document.addEventListener("visibilitychange", () => isVisible.value = !document.hidden);
-const needsEvents = computed(() => isVisible.value || hasOpenChanges.value);
+const needsEvents = computed(() => isLoaded.value && (isVisible.value || hasOpenChanges.value));
 
 const root = document.getElementById("app")!;
 
 async function start() {
   await Promise.all([chooseLanguage(), startSessions().then(loadNetwork)]);
+  await waitUntil(() => isLoaded.value || isOutside.value);
   watchAddress();
   render(<App/>, root);
   effect(() => {
-    if (!needsEvents.value) return;
+    if (!needsEvents.value || isOutside.value) return;
     const controller = new AbortController();
     followNode(walletId.value, isVisible.value, controller.signal);
     return () => controller.abort();

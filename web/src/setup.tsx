@@ -15,7 +15,8 @@ import {chooseLanguage, t} from "./texts";
 import "./texts/en_pages";
 import {Button, Facts, Note} from "./ui/basics";
 
-type Plan = Awaited<ReturnType<typeof createWalletFile>> & {networkName: string; owner: string};
+type Choices = {networkName: string; isClosed: boolean};
+type Plan = Awaited<ReturnType<typeof createWalletFile>> & Choices & {owner: string};
 
 const WAIT_SECONDS = 60;
 
@@ -26,21 +27,31 @@ let secret = "";
 const callSetup = (body?: object) =>
   client.transport.request("/setup", {body, token: secret, timeoutSeconds: WAIT_SECONDS});
 
-function NameNetwork() {
-  const submit = async (data: FormData) =>
-    step.value = <MakeWallet networkName={readName(data, t.setup.wrongName)}/>;
+const AccessField = () => <fieldset class="roles">
+  <legend>{t.closed.question}</legend>
+  <p class="hint">{t.closed.permanent}</p>
+  {(["closed", "open"] as const).map((access) => <label class="tickbox">
+    <input type="radio" name="access" value={access} defaultChecked={access === "closed"}/>
+    <span>{t.closed[access]} <small>{t.closed[`${access}Hint`]}</small></span>
+  </label>)}
+</fieldset>;
+
+function NameNetwork({mayClose}: {mayClose: boolean}) {
+  const submit = async (data: FormData) => step.value = <MakeWallet
+    networkName={readName(data, t.setup.wrongName)} isClosed={data.get("access") === "closed"}/>;
   return <Card title={t.account.create}>
-    <CardForm action={t.setup.next} onSubmit={submit}>{(error) =>
-      <Input name="name" label={t.setup.name} hint={t.account.nameHint} error={error}/>}
-    </CardForm>
+    <CardForm action={t.setup.next} onSubmit={submit}>{(error) => <>
+      <Input name="name" label={t.setup.name} hint={t.account.nameHint} error={error}/>
+      {mayClose && <AccessField/>}
+    </>}</CardForm>
   </Card>;
 }
 
-function MakeWallet({networkName}: {networkName: string}) {
+function MakeWallet(choices: Choices) {
   async function submit(data: FormData) {
     const owner = readName(data);
     const file = await createWalletFile(owner, readPassphrase(data));
-    step.value = <Confirm {...file} networkName={networkName} owner={owner}/>;
+    step.value = <Confirm {...file} {...choices} owner={owner}/>;
   }
   return <Card title={t.account.make}>
     <p>{t.account.makeIntro}</p>
@@ -55,9 +66,10 @@ function explainRefusal(error: unknown): never {
   throw hasEnded || error instanceof NetworkError ? new Error(t.setup.ended) : error;
 }
 
-async function createNetwork({wallet, networkName, owner}: Plan) {
+async function createNetwork({wallet, networkName, isClosed, owner}: Plan) {
   const token = await wallet.registrationRequest({name: owner});
-  const {origin, link} = await callSetup({name: networkName, token}).catch(explainRefusal);
+  const {origin, link} =
+    await callSetup({name: networkName, token, closed: isClosed}).catch(explainRefusal);
   stopWatchingLink();
   step.value = <Created origin={origin} link={link}/>;
 }
@@ -74,7 +86,8 @@ const Created = ({origin, link}: {origin: string; link: string}) => <Card title=
 /** A browser can lose a download without notice, and the network would then have no admin. */
 const Confirm = (plan: Plan) => <Card title={t.setup.findFile}>
   <Facts rows={[[t.navigation.network, plan.networkName], [t.account.name, plan.owner],
-    [t.account.file, plan.fileName]]}/>
+    [t.account.file, plan.fileName],
+    [t.closed.question, plan.isClosed ? t.closed.closed : t.closed.open]]}/>
   <Note kind="warn" title={t.setup.onlyAdmin}>{t.setup.checkDownloads}</Note>
   <Button icon="import" onClick={plan.save}>{t.account.saveAgain}</Button>
   <CardForm action={t.setup.create} onSubmit={() => createNetwork(plan)}>{() => null}</CardForm>
@@ -89,7 +102,8 @@ async function followLink([, , given]: string[]) {
   secret = given ?? "";
   await languageIsLoaded;
   document.title = t.account.create;
-  step.value = await callSetup().then(() => <NameNetwork/>, () => <NeedsLink/>);
+  step.value = await callSetup()
+    .then(({may_close}) => <NameNetwork mayClose={may_close}/>, () => <NeedsLink/>);
 }
 
 const languageIsLoaded = chooseLanguage();

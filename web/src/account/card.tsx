@@ -4,11 +4,18 @@ import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
 import {Field} from "../forms/field";
 import {Brand} from "../shell/navigation";
+import {isOutside} from "../state/network";
+import {t} from "../texts";
 import {Note} from "../ui/basics";
 import {FieldError, explainFailure} from "./failures";
 
 export const Card = ({title, children}: {title: string; children?: Children}) =>
   <div class="welcome"><Brand/><h1>{title}</h1>{children}</div>;
+
+export const Footer = () => <footer>
+  <a href="#sign-in">{t.common.signIn}</a>
+  {!isOutside.value && <a href="#home">{t.navigation.home}</a>}
+</footer>;
 
 type InputProps = {
   name: string; label: string; hint?: string; type?: "password" | "file"; autocomplete?: string;

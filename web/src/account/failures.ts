@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import {ApiError} from "jotchain";
 import {describeError} from "../state/errors";
+import {isOutside} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_organisations";
 
 export class FieldError extends Error {
   constructor(readonly field: string, message: string) {
@@ -18,6 +20,7 @@ export async function readBlockTime(height: number): Promise<number> {
 }
 
 async function describeClock() {
+  if (isOutside.value) return t.closed.wrongClock;
   const {height, head_age: age} = await client.request("/v1/status");
   const minutes = Math.round((Date.now() / 1000 - age - await readBlockTime(height)) / 60);
   return t.account.wrongClock(Math.abs(minutes), minutes > 0);

@@ -5,7 +5,7 @@ import {ApiError} from "jotchain/errors";
 import {unwrapToken} from "jotchain/saved_text";
 import {TerminalSigner} from "jotchain/terminal_signer";
 import type {Wallet} from "jotchain/wallet";
-import type {Signer} from "jotchain/types";
+import type {Invitation, Signer} from "jotchain/types";
 import {linkTo, route} from "../state/router";
 import {client, terminalToken, walletId} from "../state/session";
 import {watchIdleTime} from "./idle";
@@ -18,12 +18,23 @@ export const applicant = signal<Wallet | undefined>(undefined);
 const TERMINAL_CHECK_MS = 5000;
 
 let returnAddress = "#home";
+/** The link of an organisation that the user has opened.  A sign-in leads back to it. */
+let invitationAddress: string | undefined;
+
+export const linkToInvitation = ({organisation, post}: Invitation) =>
+  linkTo("welcome", "join", organisation, ...post === "staff" ? [] : [post]);
+export const linkToJoin = () => invitationAddress ?? "#welcome/join";
 
 export async function signIn(signer: Signer) {
   await client.signIn(signer);
+  const wasApplicant = signer === applicant.value;
   notice.value = applicant.value = undefined;
-  location.replace(returnAddress);
+  location.replace(wasApplicant ? returnAddress : invitationAddress ?? returnAddress);
 }
+
+/** Returns false if the wallet is not admitted, or is revoked.  A closed network says no more. */
+export const trySignIn = (signer: Signer) => signIn(signer).then(() => true, (error) =>
+  error instanceof ApiError && error.code === "unknown_wallet" ? false : Promise.reject(error));
 
 export function signOut(reason?: "idle") {
   client.signOut().catch(() => {});  // The token expires if the node cannot revoke it.
@@ -42,6 +53,8 @@ async function signInWithCode(code: string) {
 function followAddress([page, ...args]: string[]) {
   if (page === "login") signInWithCode(unwrapToken(args[0] ?? ""));
   else if (page !== "sign-in" && page !== "welcome") returnAddress = linkTo(page, ...args);
+  const isInvitation = page === "welcome" && args[0] === "join" && !!args[1];
+  if (page !== "sign-in") invitationAddress = isInvitation ? linkTo(page, ...args) : undefined;
 }
 
 function showSignInAfterSessions() {

@@ -3,6 +3,7 @@ import {describeDuties, describeReading} from "../members/roles";
 import {me} from "../state/network";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
 import {Button, Facts, Heading, downloadFile} from "../ui/basics";
+import {Affiliation} from "../ui/values";
 import {forgetFile, idleMinutes, rememberedFile, rememberedName, theme} from "./preferences";
 import {signOut} from "./session";
 
@@ -19,9 +20,10 @@ const Choice = ({title, value, options, onChoose}: ChoiceProps) => <section>
 
 function OwnWallet() {
   if (!me.value) return <Button href="#sign-in" icon="lock">{t.common.signIn}</Button>;
-  const {id, name, roles} = me.value;
+  const {id, name, roles, organisation} = me.value;
   return <>
-    <Facts rows={[[t.members.name, name], [t.members.roles, describeDuties(roles)],
+    <Facts rows={[[t.members.name, <>{name}<Affiliation id={organisation}/></>],
+      [t.members.roles, describeDuties(roles)],
       [t.members.mayRead, describeReading(roles)], [t.labels.id, <code>{id}</code>]]}/>
     <div class="buttons">
       <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>

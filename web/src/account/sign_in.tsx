@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-import {ApiError, InputError, WrongPassphraseError, openWallet, unwrapToken} from "jotchain";
+import {
+  ApiError, InputError, type Wallet, WrongPassphraseError, openWallet, unwrapToken,
+} from "jotchain";
 import {WALLET_BYTES_MAX} from "jotchain/wallet_file";
-import {nameOf} from "../state/network";
+import {isOutside, nameOf} from "../state/network";
 import {navigate} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_organisations";
 import {formatDay} from "../texts/format";
 import {Button, Icon, Note} from "../ui/basics";
 import {listAdmins} from "../ui/values";
 import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
 import {forgetFile, rememberedFile, rememberedName} from "./preferences";
-import {applicant, notice, signIn, signOut} from "./session";
+import {applicant, linkToJoin, notice, signIn, signOut, trySignIn} from "./session";
 
 function refuseFile(error: unknown): never {
   if (error instanceof WrongPassphraseError)
@@ -29,24 +32,34 @@ export async function findOwner(keyId: string) {
   }
 }
 
+/** Returns false if the network does not know the wallet. */
+async function signInOrExplain(wallet: Wallet) {
+  if (isOutside.value) return trySignIn(wallet);
+  const owner = await findOwner(wallet.keyId);
+  if (!owner) return false;
+  if (owner.revoked) {
+    const day = formatDay(await readBlockTime(owner.revoked));
+    throw new Error(owner.organisation ? t.organisations.revoked(day)
+      : t.account.revoked(day, listAdmins()));
+  }
+  if (owner.kid !== wallet.keyId) throw new Error(t.account.replaced);
+  await signIn(wallet);
+  return true;
+}
+
 async function submit(data: FormData) {
   const file = data.get("file") as File | null;
   if (file?.name === "") throw new FieldError("file", t.account.chooseFile);
   if (file && file.size > WALLET_BYTES_MAX) throw new FieldError("file", t.account.tooLarge);
   const text = file ? unwrapToken(new Uint8Array(await file.arrayBuffer())) : rememberedFile.value;
   const wallet = await openWallet(text, String(data.get("passphrase"))).catch(refuseFile);
-  const owner = await findOwner(wallet.keyId);
-  if (!owner) {
+  if (!await signInOrExplain(wallet)) {
     applicant.value = wallet;
-    return navigate("#welcome/join");
+    return navigate(linkToJoin());
   }
-  if (owner.revoked)
-    throw new Error(t.account.revoked(formatDay(await readBlockTime(owner.revoked)), listAdmins()));
-  if (owner.kid !== wallet.keyId) throw new Error(t.account.replaced);
-  await signIn(wallet);
   if (!data.has("remember")) return;
   rememberedFile.value = text;
-  rememberedName.value = owner.name;
+  rememberedName.value = client.login!.name;
 }
 
 const RememberedWallet = () => <ul class="todo"><li>
@@ -65,7 +78,7 @@ export function SignInPage() {
   </Card>;
   const isRemembered = !!rememberedFile.value;
   return <Card title={t.account.openWallet}>
-    {warning}
+    {warning || (isOutside.value && <p>{t.closed.onlyMembers}</p>)}
     <CardForm action={t.common.signIn} onSubmit={submit}>{(error) => <>
       {isRemembered ? <RememberedWallet/>
         : <Input name="file" type="file" label={t.account.file} error={error}/>}
@@ -77,7 +90,9 @@ export function SignInPage() {
     </>}</CardForm>
     <p class="under">{t.account.staysHere} <code>jotchain login --browser</code></p>
     <footer>
-      <a href="#welcome">{t.account.haveNone}</a><a href="#welcome/lost">{t.account.lost}</a>
+      {isOutside.value ? <a href={linkToJoin()}>{t.closed.askToJoin}</a>
+        : <a href="#welcome">{t.account.haveNone}</a>}
+      <a href="#welcome/lost">{t.account.lost}</a>
     </footer>
   </Card>;
 }

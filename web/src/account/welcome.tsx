@@ -1,29 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 // The first visit: a new wallet, and its request to join or to replace a lost key.
-import {type Wallet, listJoinRequests, readJoinRequest, requestToJoin} from "jotchain";
-import type {JoinRequest} from "jotchain/types";
+import {Wallet, listJoinRequests, readJoinRequest, requestToJoin} from "jotchain";
+import type {Invitation, JoinRequest} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {Field} from "../forms/field";
-import {SharedLink, nameMember, sortedMembers} from "../members/common";
-import {nameOf, network} from "../state/network";
+import {isOrganisationId, nameMember, showOrganisation, sortedMembers} from "../members/common";
+import {isManager, isOutside, me, nameOf, organisations} from "../state/network";
 import {useQuery} from "../state/query";
-import {type PageProps, linkTo} from "../state/router";
+import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
-import {Button, Copyable, Icon, Loaded} from "../ui/basics";
-import {listAdmins} from "../ui/values";
-import {Card, CardForm} from "./card";
+import {Button, Copyable, Icon, Loaded, Note} from "../ui/basics";
+import {Card, CardForm, Footer} from "./card";
 import {FieldError} from "./failures";
 import {
   NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
 } from "./new_wallet";
-import {applicant, signIn} from "./session";
-import {SignInPage, findOwner} from "./sign_in";
+import {applicant} from "./session";
+import {SignInPage} from "./sign_in";
+import {RequestCode, WaitForAdmin} from "./waiting";
 
 const SETUP_COMMAND = "jotchain setup --api-port 8001";
-
-const Footer = () =>
-  <footer><a href="#sign-in">{t.common.signIn}</a><a href="#home">{t.navigation.home}</a></footer>;
 
 const Way = ({to, title, hint}: {to: string; title: string; hint: string}) =>
   <a class="way" href={to}><b>{title}</b><span>{hint}</span><Icon name="right"/></a>;
@@ -43,67 +40,59 @@ const CreateNetwork = () => <Card title={t.account.create}>
 </Card>;
 
 /** A node does not keep such a request, so the link for the admin contains it. */
-const requestNewKey = async (wallet: Wallet, replaces: string) => readJoinRequest(
-  await wallet.registrationRequest({name: nameOf(replaces), network: network.value.id, replaces}));
+const requestNewKey = async (wallet: Wallet, name: string, replaces: string) => readJoinRequest(
+  await wallet.registrationRequest({name, network: await client.networkId(), replaces}));
 
-const OwnerField = ({error}: {error?: string}) => <Field label={t.account.name} error={error}>
+const OwnerField = ({error}: {error?: string}) => <Field label={t.account.name} error={error}
+  hint={organisations.value.size > 0 && t.organisations.lostKey}>
   {(control) => <select name="owner" required {...control}>
     <option/>
-    {sortedMembers.value.map(({id}) => <option key={id} value={id}>{nameMember(id)}</option>)}
+    {sortedMembers.value.filter((one) => !one.organisation)
+      .map(({id}) => <option key={id} value={id}>{nameMember(id)}</option>)}
   </select>}
 </Field>;
 
-/** Signs in when the network knows the key, unless the page has forgotten the key by then. */
-async function checkRequest({wallet: keyId, code}: JoinRequest, isLost: boolean) {
-  // A request leaves the list when it is admitted, so the list must be read first.
-  const isOpen = isLost || (await listJoinRequests(client)).some((one) => one.code === code);
-  if (!await findOwner(keyId)) return isOpen ? "open" : "declined";
-  if (applicant.value?.keyId === keyId) await signIn(applicant.value);
-  return "admitted";
+type ApplyProps = {
+  isLost: boolean; waiting?: JoinRequest; invitation?: Invitation;
+  /** The wallet whose key is lost.  Without it, the user chooses a member. */
+  lostWallet?: string;
+};
+
+const describeInvitation = ({organisation, post}: Invitation) => t.organisations.invited[post](
+  post === "first_manager" ? organisation : showOrganisation(organisation));
+
+function introduce(isLost: boolean) {
+  if (isLost) return t.account.lostIntro;
+  if (!applicant.value) return t.account.makeIntro;
+  return isOutside.value ? t.closed.notAdmitted : t.account.notAdmitted;
 }
 
-type WaitProps = {request: JoinRequest; isLost: boolean; saveFile?: () => void};
-
-function WaitForAdmin({request, isLost, saveFile}: WaitProps) {
-  const {data: state} = useQuery(["wallets", ":attention"], () => checkRequest(request, isLost));
-  const link = isLost ? linkTo("members", "key", request.token)
-    : linkTo("members", "join", request.wallet);
-  if (state === "admitted" || state === "declined")
-    return <Card title={t.account[state]}>
-      <p role="alert">{state === "admitted" ? t.account.signInNow : t.account.ask(listAdmins())}</p>
-      <Footer/>
-    </Card>;
-  return <Card title={t.account.almost}>
-    <p role="alert">{t.account.tellCode(listAdmins())}</p>
-    <p class="big"><code>{request.code}</code></p>
-    <SharedLink link={link}>{isLost ? t.account.mustSendLink : t.account.maySendLink}</SharedLink>
-    <p class="under">{t.account.continues}</p>
-    {saveFile && <Button icon="import" onClick={saveFile}>{t.account.saveAgain}</Button>}
-  </Card>;
-}
-
-function Apply({isLost, waiting}: {isLost: boolean; waiting?: JoinRequest}) {
+function Apply({isLost, waiting, invitation, lostWallet}: ApplyProps) {
   const [request, setRequest] = useState(waiting);
   const [file, setFile] = useState<{save: () => void}>();
+  const choosesOwner = isLost && !lostWallet;
   async function makeWallet(name: string, passphrase: string) {
     const made = await createWalletFile(name, passphrase);
     setFile(made);
     return applicant.value = made.wallet;
   }
   async function submit(data: FormData) {
-    const owner = String(data.get("owner"));
+    const owner = lostWallet ?? String(data.get("owner"));
     if (isLost && !owner) throw new FieldError("owner", t.account.chooseName);
-    const name = isLost ? nameOf(owner) : readName(data);
+    const name = choosesOwner ? nameOf(owner) : readName(data);
     const wallet = applicant.value ?? await makeWallet(name, readPassphrase(data));
-    setRequest(await (isLost ? requestNewKey(wallet, owner) : requestToJoin(client, wallet, name)));
+    setRequest(await (isLost ? requestNewKey(wallet, name, owner)
+      : requestToJoin(client, wallet, name, invitation)));
   }
   if (request) return <WaitForAdmin request={request} isLost={isLost} saveFile={file?.save}/>;
   const isNew = !applicant.value;
+  const ask = invitation ? t.closed.askToJoin : t.account.askAdmins;
   return <Card title={isLost ? t.account.lost : isNew ? t.account.make : t.account.join}>
-    <p>{isLost ? t.account.lostIntro : isNew ? t.account.makeIntro : t.account.notAdmitted}</p>
-    <CardForm action={isNew ? t.account.makeAndSave : t.account.askAdmins} onSubmit={submit}>
+    <p>{introduce(isLost)}</p>
+    {invitation && <Note kind="good" title={describeInvitation(invitation)}/>}
+    <CardForm action={isNew ? t.account.makeAndSave : ask} onSubmit={submit}>
       {(error) => <>
-        {isLost ? <OwnerField error={error?.field === "owner" ? error.message : ""}/>
+        {choosesOwner ? <OwnerField error={error?.field === "owner" ? error.message : ""}/>
           : <NameField error={error}/>}
         {isNew && <PassphraseFields error={error}/>}
       </>}
@@ -113,15 +102,51 @@ function Apply({isLost, waiting}: {isLost: boolean; waiting?: JoinRequest}) {
   </Card>;
 }
 
-function Join() {
-  const requests = useQuery([], async () => applicant.value ? listJoinRequests(client) : []);
+function Join({invitation}: {invitation?: Invitation}) {
+  const requests = useQuery([], async () =>
+    applicant.value && !isOutside.value ? listJoinRequests(client) : []);
+  const isOwn = ({wallet, organisation, post}: JoinRequest) => wallet === applicant.value?.keyId &&
+    (!invitation || (organisation === invitation.organisation && post === invitation.post));
   return <Loaded query={requests}>{(all) =>
-    <Apply isLost={false} waiting={all.find(({wallet}) => wallet === applicant.value?.keyId)}/>}
+    <Apply isLost={false} invitation={invitation} waiting={all.find(isOwn)}/>}
   </Loaded>;
 }
 
-export function WelcomePage({args: [step]}: PageProps) {
+/** A member has opened the link of an organisation.  Its own staff can ask to be appointed. */
+function Adopt({invitation}: {invitation: Invitation}) {
+  const [request, setRequest] = useState<JoinRequest>();
+  const {name, organisation: own} = me.value!;
+  const {signer} = client;
+  const toOffice = <Button href="#home">{t.account.toOffice}</Button>;
+  const mayBeAppointed =
+    invitation.post === "manager" && invitation.organisation === own && !isManager(own);
+  if (own && !mayBeAppointed)
+    return <Card title={t.organisations.isStaff(showOrganisation(own))}>{toOffice}</Card>;
+  if (request) return <RequestCode request={request}>{toOffice}</RequestCode>;
+  return <Card title={t.organisations.adopt(showOrganisation(invitation.organisation))}>
+    <p>{t.account.signedInAs(name)}. {describeInvitation(invitation)}</p>
+    {!own && <Note kind="warn" title={t.organisations.adoptAdvice}/>}
+    {signer instanceof Wallet ? <CardForm action={t.closed.askToJoin}
+      onSubmit={() => requestToJoin(client, signer, name, invitation).then(setRequest)}>
+      {() => null}
+    </CardForm> : <Note kind="lock" title={t.organisations.needsFile}/>}
+    {toOffice}
+  </Card>;
+}
+
+/** A visitor of a closed network cannot choose among its members, so the link names the wallet. */
+const Lost = ({wallet}: {wallet?: string}) => !isOutside.value ? <Apply isLost/>
+  : wallet ? <Apply isLost lostWallet={wallet}/> : <Card title={t.account.lost}>
+    <p>{t.closed.askForLink}</p><p>{t.organisations.lostKey}</p><Footer/>
+  </Card>;
+
+export function WelcomePage({args: [step, id, post = "staff"]}: PageProps) {
   if (step === "create") return <CreateNetwork/>;
-  if (walletId.value) return <SignInPage/>;
-  return step === "join" ? <Join/> : step === "lost" ? <Apply isLost/> : <Start/>;
+  const invitation = step === "join" && id ? {organisation: id, post} as Invitation : undefined;
+  if (invitation && !(isOrganisationId(id) && Object.hasOwn(t.organisations.invited, post)))
+    return <Card title={t.organisations.damagedLink}><Footer/></Card>;
+  if (walletId.value)
+    return invitation && me.value ? <Adopt invitation={invitation}/> : <SignInPage/>;
+  if (step === "join") return <Join invitation={invitation}/>;
+  return step === "lost" ? <Lost wallet={id}/> : <Start/>;
 }

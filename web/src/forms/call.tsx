@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Forms that call a function of a contract.
+import {signal} from "@preact/signals";
 import {ArgumentError} from "jotchain";
+import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
@@ -11,12 +13,15 @@ import {labelOf} from "../texts/format";
 import {Sheet} from "../ui/sheet";
 import {Draft} from "./draft";
 import {Fields} from "./fields";
+import {ReaderFields, findObstacle} from "./readers";
 import {createsRecord, findSubject, findWrapper, memberOf} from "./schema";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
 
 /** The arguments that the user enters for one version of a function. */
 export class Call {
   readonly draft: Draft;
+  /** The organisations that may read the private values, besides that of the user. */
+  readonly readers = signal<string[]>([]);
 
   constructor(readonly called: LedgerFunction, values?: unknown) {
     this.draft = new Draft(called.params, values);
@@ -25,11 +30,17 @@ export class Call {
   }
 
   get action(): Action {
-    return {action: this.called.name, ...this.draft.value as object};
+    return {action: this.called.name, ...this.draft.value as object, ...this.readersArgument};
+  }
+
+  get readersArgument() {
+    return isRestricted(this.called.params) ? {[READERS]: this.readers.value} : {};
   }
 
   /** Passes valid arguments to `send`.  Returns false if a field shows a fault instead. */
   async submit<T>(send: (action: Action) => Promise<T>) {
+    const obstacle = findObstacle(this.called, this.readers.value);
+    if (obstacle) throw new Error(obstacle);
     const matches = await compareWithStoredKeys(this.draft);
     // A new version could publish a value that the form has marked as private.
     const current = findFunction(this.called.name);
@@ -82,5 +93,6 @@ export function CallSheet({name, title, action, values, fixed, ...props}: CallSh
     isDangerous={props.isDangerous} onSubmit={submit}>
     {props.children}
     <Fields draft={call.draft} fixed={fixed}/>
+    <ReaderFields called={call.called} chosen={call.readers}/>
   </Sheet>;
 }

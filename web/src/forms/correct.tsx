@@ -21,11 +21,12 @@ import {formatTime, labelOf} from "../texts/format";
 import {Sheet, showDialog} from "../ui/sheet";
 import {Call} from "./call";
 import {Fields} from "./fields";
+import {ReaderFields} from "./readers";
 import {entriesOf, findWrapper, memberOf, titleOf} from "./schema";
 
 /** The new values of members.  An undefined value removes its member. */
 type Edits = Map<string, unknown>;
-type Correction = {called: LedgerFunction; seen: SeenRecord; edits: Edits};
+type Correction = {called: LedgerFunction; seen: SeenRecord; edits: Edits; readers: object};
 
 const editsOfChanges = new WeakMap<Change, Edits>();
 
@@ -43,7 +44,7 @@ function toArguments({params}: LedgerFunction, key: string, record: unknown, edi
   return wrapper ? {[wrapper]: values} : values;
 }
 
-async function saveCorrection({called, seen, edits: newEdits}: Correction) {
+async function saveCorrection({called, seen, edits: newEdits, readers}: Correction) {
   const {collection, key} = seen;
   const edits = new Map([...findWaitingEdits(collection, key), ...newEdits]);
   const earlier = offlineSince.value ? findChange(collection, key) : undefined;
@@ -54,7 +55,7 @@ async function saveCorrection({called, seen, edits: newEdits}: Correction) {
     const stored = await readRecord(collection, key, {private: false});
     if (!stored) throw new Error(t.forms.deletedMeanwhile);
     const missing = savedAt && stored.height >= savedAt ? newEdits : edits;
-    return [{...toArguments(called, key, stored.value, missing), action: called.name}];
+    return [{...toArguments(called, key, stored.value, missing), ...readers, action: called.name}];
   }
   const change = await save(makeActions, {title: t.forms.corrected(titleOf(seen.value) ?? key),
     link: linkToRecord(collection, key), records: [{collection, key}]}, [called]);
@@ -130,11 +131,12 @@ export function CorrectSheet({name, collection, id, value, title}: CorrectSheetP
     const differences = findDifferences(unwrap(draft.initial), unwrap(draft.value));
     return new Map(differences.map((one) => [one.name, one.after]));
   }
-  const submit = () => call.submit(() =>
-    submitCorrection({called, seen: {collection, key: id, value}, edits: findEdits()}));
+  const submit = () => call.submit(() => submitCorrection({called, edits: findEdits(),
+    seen: {collection, key: id, value}, readers: call.readersArgument}));
   return <Sheet title={title ?? t.forms.correctTitle(titleOf(value) ?? id)} action={t.common.save}
     onSubmit={submit}>
     <Fields draft={draft} fixed={["id"]}/>
+    <ReaderFields called={called} chosen={call.readers}/>
     <p class="hint">{t.forms.staysInHistory}</p>
   </Sheet>;
 }

@@ -11,9 +11,10 @@ import {formatList, labelOf} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
 import {SearchField, Table} from "../ui/record_table";
-import {Badge, listAdmins} from "../ui/values";
+import {Badge, askManager, listAdmins} from "../ui/values";
 import {Call} from "./call";
 import {Fields} from "./fields";
+import {ReaderFields} from "./readers";
 
 const listRoles = ({roles}: LedgerFunction) =>
   formatList(roles.map(labelOf), "disjunction") || t.forms.everyMember;
@@ -85,6 +86,7 @@ function FunctionForm({called}: {called: LedgerFunction}) {
       {sent.note.value}
     </Note>}
     <Fields draft={call.draft}/>
+    <ReaderFields called={call.called} chosen={call.readers}/>
     <button class="main" aria-disabled={isBusy}>{t.forms.send}</button>
     <Preview call={call}/>
   </form>;
@@ -92,7 +94,7 @@ function FunctionForm({called}: {called: LedgerFunction}) {
 
 const NotAllowed = ({called}: {called: LedgerFunction}) => me.value
   ? <Empty icon="lock" title={t.forms.notAllowed}>
-    {t.forms.needsRole(listRoles(called), listAdmins())}
+    {askManager() ?? t.forms.needsRole(listRoles(called), listAdmins())}
   </Empty>
   : <Empty icon="lock" title={t.errors.signedOut}
     buttons={<Button class="main" href="#sign-in">{t.common.signIn}</Button>}/>;

@@ -3,6 +3,7 @@
 // members can have names such as `__proto__`.
 import {privateSchema} from "jotchain";
 import {isObject} from "jotchain/encoding";
+import {READERS} from "jotchain/schema";
 import type {LedgerFunction, Schema} from "jotchain/types";
 import {collections} from "../state/network";
 
@@ -22,6 +23,23 @@ export function plainSchema(schema: Schema): Schema {
   } catch {
     return {type: "string"};
   }
+}
+
+function isSealable(schema: Schema) {
+  try {
+    return !!privateSchema(schema);
+  } catch {
+    return false;  // Nothing can be sealed for an argument with a damaged description.
+  }
+}
+
+/** Returns all arguments of a function, also those inside objects and lists. */
+export function listArguments(schema: Schema, path = ""): {path: string; isPrivate: boolean}[] {
+  if (isSealable(schema)) return [{path, isPrivate: true}];
+  if (schema.items) return listArguments(schema.items, path);
+  if (!schema.properties) return [{path, isPrivate: false}];
+  return Object.entries(schema.properties)
+    .flatMap(([name, part]) => listArguments(part, path ? `${path}.${name}` : name));
 }
 
 const hasLength = (schema: Schema, length: number) =>
@@ -55,7 +73,8 @@ export function orderMembers({properties = {}, required = []}: Schema) {
     const {type} = plainSchema(properties[name]);
     return (type === "object" || type === "array" ? 2 : 0) + (required.includes(name) ? 0 : 1);
   };
-  return Object.entries(properties).sort(([a], [b]) => rank(a) - rank(b) || compareNames(a, b));
+  return Object.entries(properties).filter(([name]) => name !== READERS)
+    .sort(([a], [b]) => rank(a) - rank(b) || compareNames(a, b));
 }
 
 /** `student`, `student_id`, `best_student` and `students` all name the collection `students`. */
@@ -76,7 +95,7 @@ export const findSubject = ({name, collections: used}: LedgerFunction) =>
 
 /** Returns the name of the only argument if it is an object, as in `update_student(student)`. */
 export function findWrapper({properties = {}, required = []}: Schema) {
-  const [name, ...others] = Object.keys(properties);
+  const [name, ...others] = Object.keys(properties).filter((one) => one !== READERS);
   if (!others.length && required.length && properties[name].type === "object") return name;
 }
 

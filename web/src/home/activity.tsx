@@ -7,7 +7,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatTime, labelOf} from "../texts/format";
 import {Avatar, Loaded} from "../ui/basics";
-import {Badge, HeightBadge} from "../ui/values";
+import {Affiliation, Badge, HeightBadge} from "../ui/values";
 
 const LINES_MAX = 8;
 
@@ -36,8 +36,8 @@ function linkToSubject({action, records, height}: TransactionSummary) {
 /** The node names only the first action of a transaction. */
 function describe({action, actions, refusal}: TransactionSummary) {
   if (refusal) return t.home.tried(labelOf(action));
-  const first =
-    Object.hasOwn(t.home.did, action) ? t.home.did[action] : t.home.used(labelOf(action));
+  const did: Record<string, string> = {...t.home.did, ...t.staff.did};
+  const first = Object.hasOwn(did, action) ? did[action] : t.home.used(labelOf(action));
   return actions > 1 ? `${first} ${t.home.andMore(actions - 1)}` : first;
 }
 
@@ -48,7 +48,9 @@ export function Activity() {
     <h2>{t.home.activity}</h2>
     <Loaded query={runs}>{(rows) => <ol class="feed">{rows.map((row) => <li key={row.id}>
       <Avatar name={row.name}/>
-      <a href={linkToSubject(row)}><b><bdi>{row.name}</bdi></b> {describe(row)}</a>
+      <a href={linkToSubject(row)}>
+        <b><bdi>{row.name}</bdi></b><Affiliation id={row.organisation}/> {describe(row)}
+      </a>
       <span class="under">
         {row.refusal ? <Badge state="refused"/> : <HeightBadge height={row.height}/>}
         {formatTime(row.iat)}

@@ -2,9 +2,12 @@
 // What the user should do next.
 import {type Poll, addOwnVotes} from "../university/campus/data";
 import {useOutdated} from "../university/certificates/notices";
-import {admins, attention, hasRole, mayCall, network} from "../state/network";
+import {
+  admins, attention, hasRole, isForMe, listUnconfirmed, mayCall, me, network,
+} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
+import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {asSentence, formatList} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
@@ -23,7 +26,11 @@ async function countOpenVotes(signal: AbortSignal) {
 }
 
 function* listNetworkTasks(): Generator<Task> {
-  const {refused, changes, join_requests: requests} = attention.value;
+  const {refused, changes} = attention.value;
+  const requests = attention.value.join_requests.filter(isForMe);
+  const own = me.value?.organisation ?? "";
+  if (listUnconfirmed(own).length > 0) yield {icon: "warn", link: linkTo("organisations", own),
+    title: t.staff.unconfirmed, text: t.staff.needsConfirmation};
   const proposers = changes.filter((one) => one.can_approve).map(({proposer}) => proposer.name);
   if (refused.length > 0) yield {icon: "warn", link: "#changes",
     title: t.home.refused(refused.length), text: asSentence(refused[0].reason)};
@@ -32,11 +39,10 @@ function* listNetworkTasks(): Generator<Task> {
     text: t.home.proposedBy(formatList([...new Set(proposers)]))};
   if (network.value.contract_notices.length > 0) yield {icon: "warn", link: "#network",
     title: t.home.oldContract, text: t.home.oldContractAdvice};
-  if (!hasRole("admin")) return;
   // Anyone can choose the name in a request, so it appears only beside its code.
   if (requests.length > 0) yield {icon: "members", link: "#members",
     title: t.home.requests(requests.length), action: t.home.answer};
-  if (admins.value.length === 1) yield {icon: "members", link: "#members",
+  if (hasRole("admin") && admins.value.length === 1) yield {icon: "members", link: "#members",
     title: t.home.inviteAdmins, text: t.home.inviteAdvice, action: t.home.invite};
 }
 

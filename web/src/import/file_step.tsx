@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
+import {ReaderFields, findObstacle} from "../forms/readers";
 import {findFunction, functions, mayCall} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -27,6 +28,8 @@ export function FileStep({target, onTarget, onRead}: Props) {
     input.current!.value = "";  // The user may choose the same file again after correcting it.
     setReading(true);
     try {
+      const obstacle = findObstacle(target);
+      if (obstacle) throw new Error(obstacle);
       if (file.size > FILE_MIB_MAX << 20) throw new Error(t.import.tooLarge(FILE_MIB_MAX));
       // The node gets the file several times, and the user may save it again meanwhile.
       const source = new Source(target, file.name, new Blob([await file.arrayBuffer()]));
@@ -54,6 +57,7 @@ export function FileStep({target, onTarget, onRead}: Props) {
           .map(({name}) => <option value={name}>{labelOf(name)}</option>)}
       </select>
     </div>
+    <ReaderFields called={target}/>
     <div class="drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
       <Icon name="import"/>
       <h2>{isReading ? t.common.loading : t.import.drop}</h2>

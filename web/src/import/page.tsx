@@ -9,7 +9,7 @@ import {t} from "../texts";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Copyable, Empty, Heading, Note, NotFound} from "../ui/basics";
-import {listAdmins} from "../ui/values";
+import {askManager, listAdmins} from "../ui/values";
 import {CheckStep} from "./check_step";
 import {ColumnsStep} from "./columns_step";
 import {FileStep} from "./file_step";
@@ -71,7 +71,7 @@ function Obstacle({target}: {target?: LedgerFunction}) {
   if (!target) return <Empty icon="import" title={t.import.noFunctions}/>;
   if (!me.value) return <Empty icon="lock" title={t.import.signIn} buttons={signIn}/>;
   if (!mayCall(target.name)) return <Note kind="lock" title={t.import.notAllowed}>
-    {t.import.needsRole(target.roles.map(labelOf).join(", "), listAdmins())}
+    {askManager() ?? t.import.needsRole(target.roles.map(labelOf).join(", "), listAdmins())}
   </Note>;
   return <section>
     <Note kind="lock" title={t.import.inTerminal}>{t.import.inTerminalAdvice}</Note>

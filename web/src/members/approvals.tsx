@@ -9,21 +9,21 @@ import {formatTime} from "../texts/format";
 import {Button, Heading, Loaded, Meter, Note} from "../ui/basics";
 import {RecordBadge} from "../ui/values";
 import {ChangePage, useOpenChanges} from "./change";
-import {nameMember, neededApprovals, showInvitation} from "./common";
-import {describeActions, titleChange} from "./describe_actions";
+import {nameWithOrganisation, neededApprovals, showInvitation} from "./common";
+import {describeActions, findLeading, titleChange} from "./describe_actions";
 import {type EndedChange, listEndedChanges} from "./ended_changes";
 
 type ItemProps = {id: string; actions: Action[]; iat: number; proposer: string; children: Children};
 
 function Item({id, actions, iat, proposer, children}: ItemProps) {
-  const first = useQuery([], () => describeActions(actions.slice(0, 1))).data?.[0];
+  const first = useQuery([], () => describeActions([actions[findLeading(actions)]])).data?.[0];
   return <li>
     <div>
       <h3><a href={linkTo("approvals", id)}>
         {first ? titleChange(first, actions.length) : id.slice(0, 12)}
       </a></h3>
       <p class="under">
-        {t.members.proposedBy(nameMember(proposer), formatTime(iat))}{" "}
+        {t.members.proposedBy(nameWithOrganisation(proposer), formatTime(iat))}{" "}
         <RecordBadge collection="changes" id={id}/>
       </p>
     </div>

@@ -7,18 +7,18 @@ import {useState} from "preact/hooks";
 import {readVersions} from "../records/history";
 import {findChange, save} from "../state/changes";
 import {describeError} from "../state/errors";
-import {hasRole, me, members, network} from "../state/network";
+import {hasRole, me, members, network, organisations} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence, formatClock, formatDay, formatList} from "../texts/format";
 import {Avatar, Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
-import {RecordBadge} from "../ui/values";
+import {Affiliation, RecordBadge} from "../ui/values";
 import {ChangeWarnings, isForbidden} from "./change_warnings";
 import {NameWarning, TerminalNote, mayAdminister, nameMember} from "./common";
 import {
-  type ActionText, type Line, describeActions, formatJson, titleChange,
+  type ActionText, type Line, describeActions, findLeading, formatJson, titleChange,
 } from "./describe_actions";
 import {type EndedChange, readEndedChange} from "./ended_changes";
 import {showInvisible} from "./names";
@@ -74,7 +74,12 @@ const ActionSection = ({text, title, isOpen}: {text: ActionText; title: string; 
   <section>
     <h2>{title}</h2>
     <Lines lines={text.lines} isOpen={isOpen}/>
+    {text.sentences && <ul class="sentences after">
+      {text.sentences.map((sentence) => <li>{showInvisible(sentence)}</li>)}
+    </ul>}
     <p class="after">{text.effects.join(" ")}</p>
+    {text.isVerified &&
+      <Note kind="good" title={t.contracts.verified}>{t.contracts.verifiedAdvice}</Note>}
     {text.wallet && <Identity wallet={text.wallet} chosenName={text.chosenName}/>}
     {text.details?.map(([title, text]) => <Details title={title} text={text}/>)}
   </section>;
@@ -85,8 +90,9 @@ const People = ({proposer, approvals, absent = []}: PeopleProps) => <ul class="f
   {[...new Set([proposer, ...approvals, ...absent])].map((wallet) =>
     <li class={absent.includes(wallet) ? "absent" : undefined}>
       <Avatar name={nameMember(wallet)}/>
-      <p>{nameMember(wallet)}<br/><span class="under">{wallet === proposer ? t.members.proposedIt
-        : absent.includes(wallet) ? t.members.notYet : t.members.approved}</span></p>
+      <p>{nameMember(wallet)}<Affiliation id={members.value.get(wallet)?.organisation}/><br/>
+        <span class="under">{wallet === proposer ? t.members.proposedIt
+          : absent.includes(wallet) ? t.members.notYet : t.members.approved}</span></p>
     </li>)}
 </ul>;
 
@@ -140,10 +146,13 @@ type LayoutProps = {change: OpenChange | EndedChange; children: Children};
 function ChangeLayout({change, children}: LayoutProps) {
   const {id, actions} = change;
   const concerned = actions.map(({wallet}) => members.value.get(String(wallet)));
-  const query = useQuery(["functions"], () => describeActions(actions), [concerned, network.value]);
   const isOpen = !("end" in change);
+  const contracts = isOpen ? change.contracts : undefined;
+  const query = useQuery(["functions"], () => describeActions(actions, contracts),
+    [concerned, network.value, contracts, [...organisations.value]]);
+  const titleOf = (texts: ActionText[]) => titleChange(texts[findLeading(actions)], texts.length);
   return <Loaded query={query}>{(texts) => <>
-    <Heading title={titleChange(texts[0], texts.length)}
+    <Heading title={titleOf(texts)}
       back={["#approvals", t.navigation.approvals]}
       under={<RecordBadge collection="changes" id={id}/>}/>
     {!isOpen && <Note kind={change.end === "applied" ? "good" : "lock"}
@@ -154,7 +163,7 @@ function ChangeLayout({change, children}: LayoutProps) {
           title={texts.length > 1 ? `${index + 1}. ${text.title}` : t.members.content}/>)}
         <section>
           {isOpen && texts.some((text) => text.hasProgram) && <ProgramWarning id={id}/>}
-          {isOpen && <Decision change={change} title={titleChange(texts[0], texts.length)}/>}
+          {isOpen && <Decision change={change} title={titleOf(texts)}/>}
           <Details title={t.members.exact} text={formatJson({id, actions})}/>
         </section>
       </div>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node computes the warnings about a change (src/api/change_warnings.hpp).
 import type {ChangeWarning, OpenChange} from "jotchain/types";
+import {memberOf} from "../forms/schema";
 import {findChange, save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {linkTo} from "../state/router";
@@ -22,7 +23,7 @@ function translate({code, message, wallet = "", wallets = [wallet], from = 0}: C
   const texts = t.changeWarnings;
   const names = formatList(wallets.map((id) => nameMember(id)), "conjunction");
   return Object.hasOwn(texts, code) ? texts[code](names, formatDay(from))
-    : ["", showInvisible(message)];
+    : [memberOf(t.contracts.warnings, code) as string ?? "", showInvisible(message)];
 }
 
 /** Any transaction shows that an admin has not left.  This one changes nothing. */

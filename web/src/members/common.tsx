@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import {computed} from "@preact/signals";
-import {admins, hasRole, members} from "../state/network";
+import {linkToInvitation} from "../account/session";
+import {admins, hasRole, isManager, me, members, nameOrganisation} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_members";
+import "../texts/en_organisations";
 import {compareTexts} from "../texts/unicode";
 import {Copyable, Note} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
@@ -16,8 +19,18 @@ export const sortedMembers = computed(() => [...members.value.values()]
 
 /** `jotchain login --browser` does not sign actions of the protocol. */
 export const mayAdminister = () => hasRole("admin") && !!client.signer?.hasKey;
-export const TerminalNote = () =>
-  hasRole("admin") && !mayAdminister() ? <Note kind="lock" title={t.members.needsFile}/> : null;
+export const mayManage = (organisation?: string) =>
+  isManager(organisation) && !!client.signer?.hasKey;
+
+export function TerminalNote() {
+  if (client.signer?.hasKey) return null;
+  if (hasRole("admin")) return <Note kind="lock" title={t.members.needsFile}/>;
+  return isManager(me.value?.organisation)
+    ? <Note kind="lock" title={t.organisations.needsFile}/> : null;
+}
+
+export const isOrganisationId = (text: string) => /^[a-z][a-z0-9_]{0,63}$/.test(text);
+export const showOrganisation = (id: string) => showInvisible(nameOrganisation(id));
 
 const nameCounts = computed(() => {
   const counts = new Map<string, number>();
@@ -43,6 +56,9 @@ export function nameMember(id: string) {
   return showInvisible(name) + (countNamed(name) > 1 ? ` (${id.slice(0, 10)})` : "");
 }
 
+export const nameWithOrganisation = (id: string, own = members.value.get(id)?.organisation) =>
+  nameMember(id) + (own ? ` (${showOrganisation(own)})` : "");
+
 type LinkProps = {link: string; origin?: string; children: string};
 
 export function SharedLink({link, origin = location.origin, children}: LinkProps) {
@@ -60,3 +76,8 @@ export const Invitation = ({origin}: {origin?: string}) =>
   <SharedLink link="#welcome/join" origin={origin}>{t.members.invitation}</SharedLink>;
 export const showInvitation = () =>
   showDialog(<Sheet title={t.members.invite}><Invitation/></Sheet>);
+export const showStaffInvitation = (id: string) => showDialog(<Sheet title={t.members.invite}>
+  <SharedLink link={linkToInvitation({organisation: id, post: "staff"})}>
+    {t.organisations.staffInvitation}
+  </SharedLink>
+</Sheet>);

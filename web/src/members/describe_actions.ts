@@ -3,14 +3,18 @@
 // all arguments of every action, and no description that the proposer has written.
 import {readJoinRequest, readToken} from "jotchain";
 import {fromBase64url, sha256, toHex} from "jotchain/encoding.js";
-import type {Action, LedgerFunction} from "jotchain/types";
+import type {Action, ContractChange, LedgerFunction} from "jotchain/types";
+import {listArguments} from "../forms/schema";
+import {
+  type ContractAction, type OrganisationAction, describeContract, describeOrganisation,
+} from "../organisations/describe_actions";
 import {findFunction, members, network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
 import {nameMember} from "./common";
 import {showInvisible} from "./names";
-import {describeRoles, isPowerful, isReading, listArguments} from "./roles";
+import {describeRoles, explainRoles, listRoles} from "./roles";
 
 export type Line = {what: string; now?: string; after: string};
 export type ActionText = {
@@ -21,10 +25,13 @@ export type ActionText = {
   chosenName?: string;
   /** The action registers a program, which only a command can compare with its source. */
   hasProgram?: boolean;
+  /** The node's account of a contract, and whether its source gives the proposed functions. */
+  sentences?: string[]; isVerified?: boolean;
   details?: [title: string, text: string][];
 };
 
 type ProtocolAction =
+  | ContractAction | OrganisationAction
   | {action: "register_wallet"; token: string; roles: string[]}
   | {action: "set_roles"; wallet: string; give: string[]; take: string[]}
   | {action: "revoke_wallet" | "restore_wallet"; wallet: string}
@@ -39,9 +46,6 @@ type Person = {name: string; roles: string[]};
 type Changed = Map<string, Person>;
 
 export const formatJson = (value: unknown) => JSON.stringify(value, null, 2);
-const listRoles = (roles: string[]) => describeRoles(roles) || t.members.none;
-const explainRoles = (roles: string[]) => [...new Set(roles.filter(isPowerful)
-  .map((role) => t.members.roleEffects[isReading(role) ? "reads" : role]))];
 const findPerson = (wallet: string, changed: Changed) => changed.get(wallet) ??
   {name: nameMember(wallet), roles: members.value.get(wallet)?.roles ?? []};
 
@@ -137,7 +141,9 @@ const describeParameters = (changes: Record<string, number>, after: number) => (
   effects: [t.members.effects.setParams(formatNumber(after), formatNotice(after))],
 });
 
-async function describeAction(one: ProtocolAction, changed: Changed): Promise<ActionText> {
+async function describeAction(
+  one: ProtocolAction, changed: Changed, contract?: ContractChange,
+): Promise<ActionText> {
   switch (one.action) {
     case "register_wallet": return describeAdmission(one.token, one.roles, changed);
     case "set_roles": return describeRoleChange(one.wallet, one.give, one.take, changed);
@@ -149,17 +155,27 @@ async function describeAction(one: ProtocolAction, changed: Changed): Promise<Ac
     case "retire_function": return {title: t.members.titles.retireFunction(one.name), lines: [],
       effects: [t.members.effects.retireFunction]};
     case "set_params": return describeParameters(one.changes, one.after);
+    case "contract.register": case "contract.retire": return describeContract(one, contract);
+    case "organisation.create": case "organisation.grant": case "organisation.suspend":
+    case "organisation.resume": case "organisation.appoint": return describeOrganisation(one);
   }
   throw new Error(t.members.unknownAction);
 }
 
 /** Throws if it cannot describe one of the actions.  The page then offers no approval. */
-export async function describeActions(actions: Action[]) {
+export async function describeActions(actions: Action[], contracts: ContractChange[] = []) {
   const changed: Changed = new Map();
   const texts: ActionText[] = [];
-  for (const action of actions) texts.push(await describeAction(action as ProtocolAction, changed));
+  for (const [index, action] of actions.entries()) {
+    const contract = contracts.find((one) => one.action === index);
+    texts.push(await describeAction(action as ProtocolAction, changed, contract));
+  }
   return texts;
 }
+
+/** Returns the index of the action that names a change.  Taking roles prepares a suspension. */
+export const findLeading = (actions: Action[]) =>
+  Math.max(0, actions.findIndex(({action}) => action === "organisation.suspend"));
 
 export const titleChange = (first: ActionText, count: number) =>
   count > 1 ? t.members.andMore(first.title, count - 1) : first.title;

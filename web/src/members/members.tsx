@@ -2,52 +2,75 @@
 // #members, and the links that people send to an admin: #members/join/KEY and #members/key/TOKEN.
 import {unwrapToken} from "jotchain";
 import {useState} from "preact/hooks";
+import {StaffSheet} from "../organisations/staff_sheets";
 import {downloadCsv} from "../records/export";
-import {type Member, hasRole, me} from "../state/network";
+import {
+  type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations,
+} from "../state/network";
 import type {PageProps} from "../state/router";
 import {t} from "../texts";
 import {fold} from "../texts/format";
 import {Avatar, Button, Empty, Heading, Icon, Note} from "../ui/basics";
 import {ExportButton, Pager} from "../ui/record_table";
 import {showDialog} from "../ui/sheet";
-import {RecordBadge, listAdmins} from "../ui/values";
-import {TerminalNote, mayAdminister, nameMember, showInvitation, sortedMembers} from "./common";
+import {Affiliation, RecordBadge, listAdmins} from "../ui/values";
+import {
+  TerminalNote, mayAdminister, mayManage, nameMember, showInvitation, showStaffInvitation,
+  sortedMembers,
+} from "./common";
 import {JoinRequests, KeyRequest, linkToProposal} from "./requests";
-import {describeDuties, describeReading, describeRoles} from "./roles";
+import {describeDuties, describeReading, describeRoles, isReading} from "./roles";
 import {MemberSheet, RestoreSheet} from "./sheets";
 
 const PAGE_ROWS = 25;
 
-function MemberRow({member}: {member: Member}) {
-  const {id, roles, revoked} = member;
+/** Admins change only the network roles of staff. */
+const mayChange = ({organisation, revoked}: Member) =>
+  mayManage(organisation) || (mayAdminister() && !(organisation && revoked));
+
+function describeStanding({id, roles, revoked, organisation}: Member) {
+  if (findOrganisation(organisation)?.suspended) return t.organisations.suspended;
+  if (revoked) return t.members.revoked;
+  if (!isManager(organisation, id)) return describeDuties(roles);
+  return t.organisations.manager + (roles.every(isReading) ? "" : `, ${describeDuties(roles)}`);
+}
+
+function MemberRow({member, showsOrganisation}: {member: Member; showsOrganisation: boolean}) {
+  const {id, roles, revoked, organisation} = member;
   const name = nameMember(id);
   const label = revoked ? t.members.restore : t.members.change;
-  const open = () =>
-    showDialog(revoked ? <RestoreSheet member={member}/> : <MemberSheet member={member}/>);
+  const Dialog = revoked ? RestoreSheet : organisation ? StaffSheet : MemberSheet;
+  const open = () => showDialog(<Dialog member={member}/>);
   return <tr class={revoked ? "absent" : undefined}>
     <th scope="row"><span class="row">
       <span class="wide"><Avatar name={name}/></span><b title={id}>{name}</b>
+      {showsOrganisation && <Affiliation id={organisation}/>}
       {id === me.value?.id && <span class="pill">{t.members.you}</span>}
       {linkToProposal(id) ?? <RecordBadge collection="wallets" id={id}/>}
     </span></th>
-    <td>{revoked ? t.members.revoked : describeDuties(roles)}</td>
+    <td>{describeStanding(member)}</td>
     <td class="wide">{!revoked && describeReading(roles)}</td>
     <td>
-      {mayAdminister() && <Button label={`${label}: ${name}`} onClick={open}>{label}</Button>}
+      {mayChange(member) && <Button label={`${label}: ${name}`} onClick={open}>{label}</Button>}
     </td>
   </tr>;
 }
 
 const exportMembers = (members: Member[]) => downloadCsv("members.csv", [
-  ["id", "name", "roles", "revoked"],
-  ...members.map(({id, name, roles, revoked}) => [id, name, roles.join(" "), String(!!revoked)]),
-]);
+  ["id", "name", "roles", "revoked", "organisation"],
+  ...members.map(({id, name, roles, revoked, organisation = ""}) =>
+    [id, name, roles.join(" "), String(!!revoked), organisation]),
+].map((row) => organisations.value.size > 0 ? row : row.slice(0, -1)));
 
-function MemberTable() {
+/** With `organisation`, it lists only its staff. */
+export function MemberTable({organisation}: {organisation?: string}) {
   const [{search, offset}, setView] = useState({search: "", offset: 0});
   const searchFor = (search: string) => setView({search, offset: 0});
-  const found = sortedMembers.value.filter(({id, name, roles}) => id === search ||
-    fold(`${name} ${describeRoles(roles)}`).includes(fold(search.trim())));
+  const wanted = fold(search.trim());
+  const found = sortedMembers.value
+    .filter((member) => !organisation || member.organisation === organisation)
+    .filter(({id, name, roles, organisation: own = ""}) => id === search ||
+      fold(`${name} ${describeRoles(roles)} ${nameOrganisation(own)}`).includes(wanted));
   return <>
     <div class="tools"><div class="search">
       <Icon name="search"/>
@@ -60,7 +83,7 @@ function MemberTable() {
         <td/>
       </tr></thead>
       <tbody>{found.slice(offset, offset + PAGE_ROWS).map((member) =>
-        <MemberRow key={member.id} member={member}/>)}
+        <MemberRow key={member.id} member={member} showsOrganisation={!organisation}/>)}
       </tbody>
     </table>
     {found.length ? <Pager offset={offset} total={found.length} size={PAGE_ROWS}
@@ -72,18 +95,26 @@ function MemberTable() {
 
 function Requests({args: [kind, pasted = ""]}: PageProps) {
   const value = unwrapToken(pasted);
-  if (hasRole("admin"))
+  if (hasRole("admin") || (kind !== "key" && isManager(me.value?.organisation)))
     return kind === "key" ? <KeyRequest token={value}/> : <JoinRequests keyId={value}/>;
   if (!kind) return null;
   const signIn = !me.value && <Button href="#sign-in">{t.common.signIn}</Button>;
-  return <Note kind="lock" title={t.members.onlyAdmins(listAdmins())} buttons={signIn}/>;
+  const title = kind !== "key" && organisations.value.size > 0 ? t.organisations.forOthers
+    : t.members.onlyAdmins(listAdmins());
+  return <Note kind="lock" title={title} buttons={signIn}/>;
+}
+
+/** The colleagues of a manager are the staff of the organisation. */
+function InviteButton() {
+  const own = me.value?.organisation;
+  const invite = own && isManager(own) ? () => showStaffInvitation(own)
+    : hasRole("admin") && showInvitation;
+  if (!invite) return null;
+  return <Button class="main" icon="plus" onClick={invite}>{t.members.invite}</Button>;
 }
 
 export const MembersPage = ({args}: PageProps) => <>
-  <Heading title={t.navigation.members}>
-    {hasRole("admin") &&
-      <Button class="main" icon="plus" onClick={showInvitation}>{t.members.invite}</Button>}
-  </Heading>
+  <Heading title={t.navigation.members}><InviteButton/></Heading>
   <TerminalNote/>
   <Requests args={args}/>
   <MemberTable/>

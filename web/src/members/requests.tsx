@@ -4,8 +4,10 @@ import {listJoinRequests, readJoinRequest, readToken} from "jotchain";
 import type {JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
+import {AppointSheet, CreateSheet} from "../organisations/admin_sheets";
+import {AdmitStaffSheet} from "../organisations/staff_sheets";
 import {findChange} from "../state/changes";
-import {attention, members, network} from "../state/network";
+import {attention, isForMe, members, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
@@ -13,27 +15,27 @@ import {t} from "../texts";
 import {Button, Loaded, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
 import {RecordBadge} from "../ui/values";
-import {mayAdminister, nameMember} from "./common";
+import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
 import {showInvisible} from "./names";
-import {AdmitSheet, NewKeySheet} from "./sheets";
+import {AdmitSheet, NewKeySheet, type RequestProps, nameApplicant} from "./sheets";
 
 /** Anyone can send requests, and they must not fill the page. */
 const SHOWN_AT_FIRST = 3;
 
-/** Returns a link to the open change that names this wallet or token, if there is one. */
+/** Returns a link to an open change that names this wallet, token or organisation. */
 export function linkToProposal(subject: string) {
   const change = attention.value.changes.find(({actions}) =>
-    actions.some(({wallet, token}) => wallet === subject || token === subject));
+    actions.some((one) => [one.wallet, one.token, one.organisation].includes(subject)));
   return change &&
     <a class="pill" data-kind="warn" href={linkTo("approvals", change.id)}>{t.members.proposed}</a>;
 }
 
 type NoteProps = {title: string; request: JoinRequest; children: Children};
 
-function RequestNote({title, request: {code, token, wallet}, children}: NoteProps) {
+function RequestNote({title, request: {code, token, wallet, organisation}, children}: NoteProps) {
   const buttons = findChange("wallets", wallet)?.state.value === "waiting"
     ? <RecordBadge collection="wallets" id={wallet}/>
-    : linkToProposal(token) ?? (mayAdminister() && children);
+    : linkToProposal(token) ?? ((mayAdminister() || mayManage(organisation)) && children);
   return <Note kind="warn" title={title} buttons={buttons}>
     {t.members.compare} <code class="join-code">{code}</code>
   </Note>;
@@ -50,21 +52,36 @@ function DeclineSheet({requests}: {requests: JoinRequest[]}) {
 
 const showDecline = (requests: JoinRequest[]) => showDialog(<DeclineSheet requests={requests}/>);
 
-const JoinNote = ({request}: {request: JoinRequest}) =>
-  <RequestNote title={t.members.asksToJoin(showInvisible(request.name))} request={request}>
-    <Button class="main" onClick={() => showDialog(<AdmitSheet request={request}/>)}>
+/** Returns the title of a request, and the dialog in which the user accepts it. */
+function classify(request: JoinRequest) {
+  const {organisation: id, post} = request;
+  const name = nameApplicant(request);
+  if (!id) return [t.members.asksToJoin(name), AdmitSheet] as const;
+  const sheets = {staff: AdmitStaffSheet, first_manager: CreateSheet, manager: AppointSheet};
+  const organisation = post === "first_manager" ? showInvisible(id) : showOrganisation(id);
+  return [t.organisations.asks[post!](name, organisation), sheets[post!]] as const;
+}
+
+function JoinNote({request}: RequestProps) {
+  const [title, Accept] = classify(request);
+  return <RequestNote title={title} request={request}>
+    <Button class="main" onClick={() => showDialog(<Accept request={request}/>)}>
       {t.members.sameCode}
     </Button>
     <Button onClick={() => showDecline([request])}>{t.members.decline}</Button>
   </RequestNote>;
+}
 
-/** With `keyId`, it shows only the request of this key. */
-export function JoinRequests({keyId}: {keyId?: string}) {
+/** Shows the requests that the user can answer, or only those of this key or organisation. */
+export function JoinRequests({keyId, organisation}: {keyId?: string; organisation?: string}) {
+  const isShown = (one: JoinRequest) => isForMe(one) && (!keyId || one.wallet === keyId) &&
+    (!organisation || one.organisation === organisation);
   const [limit, setLimit] = useState(SHOWN_AT_FIRST);
-  const query = useQuery([":attention", "wallets"], async () =>
-    (await listJoinRequests(client)).filter(({wallet}) => !keyId || wallet === keyId));
-  return <Loaded query={query}>{(requests) => <>
-    {keyId && !requests.length && <Note kind="lock" title={t.members.requestEnded}/>}
+  const query = useQuery([":attention", "wallets"], () => listJoinRequests(client));
+  return <Loaded query={{...query, data: query.data?.filter(isShown)}}>{(requests) => <>
+    {keyId && !requests.length && <Note kind="lock" title={
+      query.data!.some(({wallet}) => wallet === keyId) ? t.organisations.forOthers
+        : t.members.requestEnded}/>}
     {requests.slice(0, limit).map((request) => <JoinNote key={request.code} request={request}/>)}
     {requests.length > limit && <Note kind="lock" title={t.members.requests(requests.length)}
       buttons={<>
@@ -80,7 +97,8 @@ async function readKeyRequest(token: string) {
   const {sub, aud} = request ? readToken(token, "wallet+jwt").payload : {sub: "", aud: ""};
   if (!request || aud !== network.value.id || !members.value.has(sub))
     throw new Error(t.members.damagedLink);
-  return {request, owner: await client.member(sub)};
+  const owner = await client.member(sub);
+  return {request, owner: {...owner, listedRoles: owner.roles}};
 }
 
 export function KeyRequest({token}: {token: string}) {

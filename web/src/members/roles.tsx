@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Roles in words, and the fields that choose them.
-import {privateSchema} from "jotchain";
-import type {Schema} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {functions, isInternal, members} from "../state/network";
+import {listArguments} from "../forms/schema";
+import {NETWORK_ROLES, functions, isInternal, members, organisations} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {neededApprovals} from "./common";
 
 const READS = "reads_";
-const IMPORTANT = ["admin", "miner", "witness"];
+const IMPORTANT = NETWORK_ROLES;
 const LABELLED = [...IMPORTANT, "registrar", "teacher", "publisher", "reads_students", "reads_grades",
   "reads_certificates"];
 
@@ -32,32 +31,19 @@ export const describeReading = (roles: string[]) =>
 export const describeRoles = (roles: string[]) => roles
   .map((role) => isReading(role) ? t.members.reads(labelRole(role)) : labelRole(role)).join(", ");
 
-function isPrivate(schema: Schema) {
-  try {
-    return !!privateSchema(schema);
-  } catch {
-    return false;  // Nothing can be sealed for an argument with a damaged description.
-  }
-}
-
-/** Returns all arguments of a function, also those inside objects and lists. */
-export function listArguments(schema: Schema, path = ""): {path: string; isPrivate: boolean}[] {
-  if (isPrivate(schema)) return [{path, isPrivate: true}];
-  if (schema.items) return listArguments(schema.items, path);
-  if (!schema.properties) return [{path, isPrivate: false}];
-  return Object.entries(schema.properties)
-    .flatMap(([name, part]) => listArguments(part, path ? `${path}.${name}` : name));
-}
+export const listRoles = (roles: string[]) => describeRoles(roles) || t.members.none;
+export const explainRoles = (roles: string[]) => [...new Set(roles.filter(isPowerful)
+  .map((role) => t.members.roleEffects[isReading(role) ? "reads" : role]))];
 
 /** The roles that somebody has or that a function names. */
-const listUsedRoles = () => [...new Set(
-  [...members.value.values(), ...functions.value].flatMap(({roles}) => roles))].sort();
+export const listUsedRoles = () => [...new Set([...members.value.values(), ...functions.value,
+  ...organisations.value.values()].flatMap(({roles}) => roles))].sort();
 
 const listPrivateWriters = () =>
   functions.value.filter(({params}) => listArguments(params).some((one) => one.isPrivate));
 
 /** Includes the collections of a new contract, which have no reader yet. */
-function listReadingRoles() {
+export function listReadingRoles() {
   const used = listUsedRoles().filter(isReading);
   const unused = listPrivateWriters()
     .map(({collections}) => collections.map((name) => READS + name))
@@ -73,7 +59,7 @@ function explainRole(role: string) {
 
 type GroupProps = {title: string; hint?: string | false; roles: string[]; chosen: string[]};
 
-function RoleGroup({title, hint, roles, chosen}: GroupProps) {
+export function RoleGroup({title, hint, roles, chosen}: GroupProps) {
   const [shown] = useState(roles);  // A box that disappeared would count as a role to take.
   return <fieldset class="roles" hidden={!shown.length}>
     <legend>{title}</legend>
@@ -86,29 +72,38 @@ function RoleGroup({title, hint, roles, chosen}: GroupProps) {
 }
 
 /** Points out choices that are allowed, but are often a mistake. */
-function RoleAdvice({ticked}: {ticked: string[]}) {
+function RoleAdvice({ticked, reading}: {ticked: string[]; reading: string[]}) {
   if (ticked.length === 0) return <Note kind="warn" title={t.members.noRole}/>;
   const used = listPrivateWriters().filter(({roles}) => roles.some((role) => ticked.includes(role)))
     .flatMap(({collections}) => collections.map((name) => READS + name));
-  const lacking = listReadingRoles().filter((one) => used.includes(one) && !ticked.includes(one));
+  const lacking = reading.filter((one) => used.includes(one) && !ticked.includes(one));
   if (lacking.length === 0) return null;
   return <Note kind="warn" title={t.members.cannotRead}>
     {t.members.tickReading(describeReading(lacking))}
   </Note>;
 }
 
-export function RoleFields({chosen}: {chosen: string[]}) {
+type FieldsProps = {
+  chosen: string[];
+  /** For staff: the only roles that the user may change. */
+  offered?: string[];
+};
+
+export function RoleFields({chosen, offered}: FieldsProps) {
   const [ticked, setTicked] = useState(chosen);
   const approval = neededApprovals.value > 1 && t.members.othersApprove(neededApprovals.value - 1);
-  const everyday = listUsedRoles().filter((role) => !isPowerful(role));
+  const everyday = (offered ?? listUsedRoles()).filter((role) => !isPowerful(role));
+  const reading = offered?.filter(isReading) ?? listReadingRoles();
   const update = ({target}: Event) =>
     setTicked(readChosenRoles((target as HTMLInputElement).form!));
   return <div onChange={update}>
     <RoleGroup title={t.members.everyday} roles={everyday} chosen={chosen}/>
-    <RoleGroup title={t.members.mayRead} roles={listReadingRoles()} chosen={chosen}
-      hint={approval && `${approval} ${t.members.takeAlone}`}/>
-    <div role="status"><RoleAdvice ticked={ticked}/></div>
-    <RoleGroup title={t.members.important} roles={IMPORTANT} chosen={chosen} hint={approval}/>
+    <RoleGroup title={t.members.mayRead} roles={reading} chosen={chosen}
+      hint={!offered && approval && `${approval} ${t.members.takeAlone}`}/>
+    <div role="status">{everyday.length + reading.length > 0 &&
+      <RoleAdvice ticked={ticked} reading={reading}/>}</div>
+    <RoleGroup title={t.members.important} roles={offered?.filter(isImportant) ?? IMPORTANT}
+      chosen={chosen} hint={approval}/>
   </div>;
 }
 

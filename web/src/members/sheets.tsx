@@ -2,9 +2,10 @@
 // The dialogs in which an admin changes a member.
 import {registerWallet, restoreWallet, revokeWallet, setKey, setRoles} from "jotchain";
 import type {Action, JoinRequest} from "jotchain/types";
+import type {ComponentChildren as Children} from "preact";
 import {save} from "../state/changes";
-import type {Member} from "../state/network";
-import {navigate} from "../state/router";
+import {type Member, organisations, welcome} from "../state/network";
+import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
@@ -14,41 +15,56 @@ import {
   RoleFields, describeDuties, describeReading, isImportant, isPowerful, readChosenRoles,
 } from "./roles";
 
-type MemberProps = {member: Member};
+export type MemberProps = {member: Member};
+export type RequestProps = {request: JoinRequest};
 
-const saveForWallet = (key: string, actions: Action | Action[], title: string) =>
+export const saveForWallet = (key: string, actions: Action | Action[], title: string) =>
   save(actions, {title, link: "#members", records: [{collection: "wallets", key}]});
+
+/** Removes a request that is answered from the address. */
+export const leaveRequest = () => route.value[0] === "members" && navigate("#members");
 
 const MemberFacts = ({member: {id, roles}}: MemberProps) => <Facts rows={[
   [t.members.roles, describeDuties(roles)], [t.members.mayRead, describeReading(roles)],
   [t.labels.id, <code>{id}</code>]]}/>;
 
-type ConfirmProps = MemberProps & {
-  title: string; text: string; label: string; needsApproval: boolean; actions: Action[];
-  isDangerous?: boolean;
+type DecisionProps = {
+  title: string; text: string; label: string; needsApproval?: boolean; isDangerous?: boolean;
+  onSubmit: (form: HTMLFormElement, title: string) => Promise<unknown>; children?: Children;
 };
 
-function ConfirmSheet({member, text, label, needsApproval, actions, ...sheet}: ConfirmProps) {
+/** Says what a change does, and whether it takes effect at once. */
+export function DecisionSheet({text, label, needsApproval, children, ...sheet}: DecisionProps) {
   const others = needsApproval ? neededApprovals.value - 1 : 0;
-  async function submit() {
-    await saveForWallet(member.id, actions, sheet.title);
-    navigate("#members");
+  async function submit(form: HTMLFormElement) {
+    await sheet.onSubmit(form, sheet.title);
+    leaveRequest();
   }
   return <Sheet {...sheet} action={others ? t.members.propose : label} onSubmit={submit}>
-    <MemberFacts member={member}/>
+    {children}
     <p class="after">{text}</p>
     <p>{others ? t.members.othersApprove(others) : t.members.atOnce}</p>
   </Sheet>;
 }
 
-const RevokeSheet = ({member}: MemberProps) => <ConfirmSheet member={member} isDangerous
+type ConfirmProps = MemberProps & Omit<DecisionProps, "onSubmit"> & {actions: Action[]};
+
+const ConfirmSheet = ({member, actions, ...sheet}: ConfirmProps) =>
+  <DecisionSheet {...sheet} onSubmit={(_, title) => saveForWallet(member.id, actions, title)}>
+    <MemberFacts member={member}/>
+  </DecisionSheet>;
+
+export const RevokeSheet = ({member}: MemberProps) => <ConfirmSheet member={member} isDangerous
   title={t.members.titles.revoke(nameMember(member.id))} text={t.members.effects.revoke}
   label={t.members.revoke} needsApproval={member.roles.some(isImportant)}
-  actions={[revokeWallet(member.id)]}/>;
+  actions={[member.organisation ? {action: "staff.revoke", wallet: member.id}
+    : revokeWallet(member.id)]}/>;
 
-export const RestoreSheet = ({member}: MemberProps) => <ConfirmSheet member={member} needsApproval
+export const RestoreSheet = ({member}: MemberProps) => <ConfirmSheet member={member}
   title={t.members.titles.restore(nameMember(member.id))} text={t.members.effects.restore}
-  label={t.members.restore} actions={[restoreWallet(member.id)]}/>;
+  label={t.members.restore} needsApproval={!member.organisation}
+  actions={[member.organisation ? {action: "staff.restore", wallet: member.id}
+    : restoreWallet(member.id)]}/>;
 
 /** A revoked wallet is reinstated in the same transaction, so its old key is never valid again. */
 export const NewKeySheet = ({member, token}: MemberProps & {token: string}) => <ConfirmSheet
@@ -60,16 +76,20 @@ export const NewKeySheet = ({member, token}: MemberProps & {token: string}) => <
 const LostKeySheet = ({member}: MemberProps) =>
   <Sheet title={t.members.titles.setKey(nameMember(member.id))}>
     <Note kind="warn" title={t.members.revokeFirst}/>
-    <SharedLink link="#welcome/lost">{t.members.lostAdvice}</SharedLink>
+    <SharedLink link={linkTo("welcome", "lost", ...welcome.value!.closed ? [member.id] : [])}>
+      {t.members.lostAdvice}
+    </SharedLink>
   </Sheet>;
 
 /** What one admin may do alone does not wait for the approval of the rest. */
 async function saveRoles({id, roles}: Member, wanted: string[]) {
   const title = t.members.titles.setRoles(nameMember(id));
   const hasOthers = neededApprovals.value > 1;
+  const needsApproval = (role: string) =>
+    isPowerful(role) || [...organisations.value.values()].some((one) => one.roles.includes(role));
   for (const isProposed of [true, false]) {
     const give = wanted.filter((role) =>
-      !roles.includes(role) && (hasOthers && isPowerful(role)) === isProposed);
+      !roles.includes(role) && (hasOthers && needsApproval(role)) === isProposed);
     const take = roles.filter((role) =>
       !wanted.includes(role) && (hasOthers && isImportant(role)) === isProposed);
     if (give.length + take.length > 0) await saveForWallet(id, setRoles(id, {give, take}), title);
@@ -90,15 +110,25 @@ export const MemberSheet = ({member}: MemberProps) =>
     </div>
   </Sheet>;
 
-export function AdmitSheet({request: {name, code, token, wallet}}: {request: JoinRequest}) {
+/** An existing wallet keeps its name, whatever its request says. */
+export const nameApplicant = ({name, registered}: JoinRequest) =>
+  registered ? nameMember(registered.id) : showInvisible(name);
+
+export const ApplicantFacts = ({request: {name, code, wallet, registered}}: RequestProps) => <>
+  {registered ? <Note kind="warn" title={t.organisations.isRegistered}/>
+    : <NameWarning name={name} wallet={wallet}/>}
+  <p class="big field"><code>{code}</code></p>
+</>;
+
+export function AdmitSheet({request}: RequestProps) {
+  const {name, token, wallet} = request;
   const title = t.members.titles.admit(showInvisible(name));
   async function submit(form: HTMLFormElement) {
     await saveForWallet(wallet, registerWallet(token, readChosenRoles(form)), title);
-    navigate("#members");
+    leaveRequest();
   }
   return <Sheet title={title} action={t.members.admit} onSubmit={submit}>
-    <NameWarning name={name} wallet={wallet}/>
-    <p class="big field"><code>{code}</code></p>
+    <ApplicantFacts request={request}/>
     <RoleFields chosen={[]}/>
   </Sheet>;
 }

@@ -10,7 +10,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Facts, Heading, Loaded, Note} from "../ui/basics";
-import {Badge, Value} from "../ui/values";
+import {Affiliation, Badge, Value} from "../ui/values";
 import {BlockChain, linkToBlock} from "./block_list";
 import {checkEntries, checkId, checkWork, decode, loadSigner} from "./checks";
 import type {Block, Entry} from "./documents";
@@ -21,7 +21,10 @@ const ENTRIES_PER_CLICK = 100;
 /** After a wallet has replaced its key, the id of the key is not that of the wallet. */
 function Signer({kid}: {kid: string}) {
   const signer = useQuery([], async () => members.value.get(kid) ?? await loadSigner(kid));
-  return <bdi title={kid}>{signer.data?.name ?? `${kid.slice(0, 12)}…`}</bdi>;
+  return <>
+    <bdi title={kid}>{signer.data?.name ?? `${kid.slice(0, 12)}…`}</bdi>
+    <Affiliation id={signer.data?.organisation}/>
+  </>;
 }
 
 /** Says why a transaction failed, and at which line of the contract. */

@@ -37,7 +37,7 @@ export function decode(token: string): Decoded | undefined {
 const signedPart = (token: string) => token.slice(0, token.lastIndexOf("."));
 
 const SIGNERS_MAX = 1000;
-const signers = new Map<string, Promise<{name: string; jwk: PublicKey}>>();
+const signers = new Map<string, Promise<{name: string; jwk: PublicKey; organisation?: string}>>();
 
 /** Loads the wallet that has a key.  Many tokens have the same signer, so it is loaded once. */
 export function loadSigner(kid: string) {

@@ -22,7 +22,7 @@ export type PrivateStatus = {
 };
 type Leader = {wallet: string; name?: string};
 export type NodeStatus = {
-  protocol_version: number; leader?: Leader & {late: boolean};
+  wallet: string; protocol_version: number; leader?: Leader & {late: boolean};
   failed_leaders: (Leader & {failures: number; equivocated: boolean; distrusted: boolean})[];
   height: number; head: string; head_age: number; state_root: string; pending: number;
   connected_nodes: number; member?: string; mining: boolean; may_mine: boolean; difficulty: number;
@@ -30,4 +30,5 @@ export type NodeStatus = {
   finality: {final: {height: number}; in_progress: boolean; votes: number; voters: number};
   last_refusal?: {what: string; message: string; rule: string; name: string};
   peers: Peer[]; torrents: Torrent[]; private?: PrivateStatus;
+  organisation_copies?: "second_node" | "backup" | "once";
 };

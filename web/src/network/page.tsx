@@ -47,7 +47,7 @@ function Overview() {
     <Peers peers={node.peers}/>
     <BlockList/>
     <ThisNode node={node}/>
-    {node.private && <PrivateValues held={node.private}/>}
+    {node.private && <PrivateValues held={node.private} copies={node.organisation_copies}/>}
     <Torrents torrents={node.torrents}/>
   </>;
 }

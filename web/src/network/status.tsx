@@ -4,6 +4,7 @@ import type {ComponentChildren as Children} from "preact";
 import {offlineSince} from "../state/events";
 import {network} from "../state/network";
 import {t} from "../texts";
+import "../texts/en_organisations";
 import {formatNumber, formatTime} from "../texts/format";
 import {Facts, Note} from "../ui/basics";
 import type {NodeStatus, Peer, PrivateStatus, Torrent} from "./documents";
@@ -95,7 +96,9 @@ export function Torrents({torrents}: {torrents: Torrent[]}) {
   </TableSection>;
 }
 
-export function PrivateValues({held}: {held: PrivateStatus}) {
+type ValuesProps = {held: PrivateStatus; copies: NodeStatus["organisation_copies"]};
+
+export function PrivateValues({held, copies}: ValuesProps) {
   const texts = t.network.private;
   const upTo = (height?: number) => height ? texts.upTo(height) : texts.nothing;
   return <section>
@@ -105,6 +108,8 @@ export function PrivateValues({held}: {held: PrivateStatus}) {
       [texts.stored, `${formatNumber(held.values)} ${held.is_current ? "" : texts.catchingUp}`],
       [texts.missing, formatNumber(held.missing)],
       [texts.onlyHere, formatNumber(held.only_here)],
+      ...copies ? [[t.organisations.copies, t.organisations.copyStates[copies]] as [string, string]]
+        : [],
       [texts.cleared, formatNumber(held.cleared)],
       [texts.forOthers, formatNumber(held.held_for_others)],
       [texts.deleted, upTo(held.deleted_up_to)],

@@ -12,7 +12,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatDay, formatNumber, formatTime} from "../texts/format";
 import {Avatar, Button, Loaded} from "../ui/basics";
-import {HeightBadge} from "../ui/values";
+import {Affiliation, HeightBadge} from "../ui/values";
 import {DifferencesInWords, findDifferences, isContent} from "./differences";
 
 const PAGE_SIZE = 20;
@@ -55,7 +55,7 @@ function Entry({version, older, privateNames}: EntryProps) {
     <Avatar name={author}/>
     <div>
       {version.from_snapshot ? <p>{t.records.fromSnapshot}</p>
-        : <p><b><bdi>{author}</bdi></b> {words}</p>}
+        : <p><b><bdi>{author}</bdi></b><Affiliation id={version.organisation}/> {words}</p>}
       <p class="under">
         {formatTime(iat)}{" · "}
         <a href={linkTo("network", "block", height)}>{t.records.block(formatNumber(height))}</a>

@@ -5,25 +5,32 @@ import {isObject} from "jotchain/encoding";
 import type {Collection} from "jotchain/types";
 import {CallSheet} from "../forms/call";
 import {CorrectSheet} from "../forms/correct";
-import {compareNames, findCollection, titleOf} from "../forms/schema";
-import {collections, mayCall, mayRead, me} from "../state/network";
+import {findCollection, memberOf, titleOf} from "../forms/schema";
+import {collections, mayCall, mayRead, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions, readRecord} from "../state/records";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import {labelOf} from "../texts/format";
+import "../texts/en_organisations";
+import {labelOf, showDirections} from "../texts/format";
 import {Button, Facts, Heading, Loaded, NotFound, Note} from "../ui/basics";
 import {type Column, RecordTable} from "../ui/record_table";
 import {showDialog} from "../ui/sheet";
-import {HiddenNote, RecordBadge, Value} from "../ui/values";
+import {Affiliation, HiddenNote, RecordBadge, Value} from "../ui/values";
 import {corrects, findKeyArgument, functionsUsing, isCorrection} from "./actions";
+import {type Description, useDescription, useOwnerFunctions} from "./description";
 import {membersOf} from "./differences";
 import {History, usePrivateMembers} from "./history";
 import {MissingRecord} from "./missing_record";
 import type {SeenRecord} from "./overwrites";
 
 const COLUMNS_MAX = 5;
+
+function ownerOf(value: unknown) {
+  const owner = memberOf(value, "owner");
+  return typeof owner === "string" ? owner : undefined;
+}
 
 /** A private value never becomes a link, because browsers keep addresses. */
 function Member({name, value, stored}: {name: string; value: unknown; stored: unknown}) {
@@ -35,9 +42,11 @@ function Member({name, value, stored}: {name: string; value: unknown; stored: un
   return <Value value={value}/>;
 }
 
-function makeColumns(collection: string, members: Collection["members"]): Column<unknown>[] {
+function makeColumns(
+  collection: string, members: Collection["members"], {compare, isOwned}: Description,
+): Column<unknown>[] {
   const shown = members.filter(({name}) => name !== "id")
-    .sort((a, b) => compareNames(a.name, b.name)).slice(0, COLUMNS_MAX);
+    .sort((a, b) => compare(a.name, b.name)).slice(0, COLUMNS_MAX);
   return [
     {title: labelOf("id"), sort: "", cell: ({key, height}) => <>
       <a href={linkToRecord(collection, key)}><Value value={key}/></a>{" "}
@@ -47,42 +56,50 @@ function makeColumns(collection: string, members: Collection["members"]): Column
       title: labelOf(name), class: index > 1 ? "wide" : undefined,
       sort: isPrivate && !mayRead(collection) ? undefined : name,
       cell: ({value}) => <div class="excerpt">
-        <Value value={membersOf(value).get(name)} isPrivate={isPrivate}/>
+        {isOwned && name === "owner" ? <Affiliation id={ownerOf(value)}/>
+          : <Value value={membersOf(value).get(name)} isPrivate={isPrivate}/>}
       </div>,
     })),
   ];
 }
 
-function CollectionPage({collection}: {collection: string}) {
+type CollectionProps = {collection: string; description: Description};
+
+function CollectionPage({collection, description}: CollectionProps) {
   const query = useQuery([collection], () => client.collections());
   const found = query.data?.find(({name}) => name === collection);
   if (query.data && !found && !collections.value.includes(collection)) return <NotFound/>;
   const offered = functionsUsing(collection)
     .filter((one) => mayCall(one.name) && !findKeyArgument(one, collection) && !isCorrection(one));
   return <>
-    <Heading title={labelOf(collection)}>
+    <Heading title={labelOf(collection)} under={description.text}>
       {offered.map(({name}) => <Button class={offered.length === 1 ? "main" : undefined}
         onClick={() => showDialog(<CallSheet name={name}/>)}>{labelOf(name)}</Button>)}
     </Heading>
     {found?.members.some((member) => member.private) && <HiddenNote collection={collection}/>}
     <Loaded query={query}>{() => <RecordTable collection={collection}
-      columns={makeColumns(collection, found?.members ?? [])}/>}
+      columns={makeColumns(collection, found?.members ?? [], description)}/>}
     </Loaded>
   </>;
 }
 
-const RecordButtons = ({record: {collection, key, value}}: {record: SeenRecord}) => <>
-  {functionsUsing(collection).filter(({name}) => mayCall(name)).map((called) => {
+type ButtonsProps = {record: SeenRecord; stored: unknown; isForeign: boolean};
+
+function RecordButtons({record: {collection, key, value}, stored, isForeign}: ButtonsProps) {
+  const refused = useOwnerFunctions({collection, key, stored}, isForeign).data;
+  const isOffered = (name: string) =>
+    mayCall(name) && (!isForeign || refused?.includes(name) === false);
+  return <>{functionsUsing(collection).filter(({name}) => isOffered(name)).map((called) => {
     const {name} = called;
     const argument = findKeyArgument(called, collection);
     const sheet = corrects(called, collection, value)
       ? <CorrectSheet name={name} collection={collection} id={key} value={value}/>
       : argument && <CallSheet name={name} values={{[argument]: key}} fixed={[argument]}/>;
     return sheet && <Button onClick={() => showDialog(sheet)}>{labelOf(name)}</Button>;
-  })}
-</>;
+  })}</>;
+}
 
-function RecordPage({collection, id}: {collection: string; id: string}) {
+function RecordPage({collection, id, description}: CollectionProps & {id: string}) {
   const query = useQuery([collection], async () => {
     const [shown, stored] = await Promise.all(
       [listVersions(collection, id, {limit: 1}), readRecord(collection, id, {private: false})]);
@@ -92,19 +109,25 @@ function RecordPage({collection, id}: {collection: string; id: string}) {
   return <Loaded query={query}>{(newest) => {
     if (!newest) return <MissingRecord collection={collection} id={id}/>;
     const {value, height, stored} = newest;
-    const members = [...membersOf(value)].sort(([a], [b]) => compareNames(a, b));
+    const members = [...membersOf(value)].sort(([a], [b]) => description.compare(a, b));
+    const owner = description.isOwned ? ownerOf(stored) : undefined;
+    const isForeign = !!owner && owner !== me.value?.organisation;
     return <>
       <Heading title={titleOf(value) ?? id}
         back={[linkTo("records", collection), labelOf(collection)]}
         under={<RecordBadge collection={collection} id={id} height={height}/>}>
         {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
-        {value !== undefined && <RecordButtons record={{collection, key: id, value}}/>}
+        {value !== undefined &&
+          <RecordButtons record={{collection, key: id, value}} {...{stored, isForeign}}/>}
       </Heading>
+      {isForeign &&
+        <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))}/>}
       {privateNames.length > 0 && <HiddenNote collection={collection}/>}
       <div class="split">
         {value === undefined ? <Note kind="lock" title={t.records.isDeleted}/>
           : <Facts rows={members.map(([name, member]) => [labelOf(name),
             privateNames.includes(name) ? <Value value={member} isPrivate/>
+              : owner && name === "owner" ? <Affiliation id={owner}/>
               : <Member name={name} value={member} stored={membersOf(stored).get(name)}/>])}/>}
         <aside><History collection={collection} id={id}/></aside>
       </div>
@@ -113,7 +136,10 @@ function RecordPage({collection, id}: {collection: string; id: string}) {
 }
 
 export function RecordsPage({args: [collection, ...key]}: PageProps) {
+  const query = useDescription(collection);
   if (!collection) return <NotFound/>;
-  return key.length ? <RecordPage collection={collection} id={key.join("/")}/>
-    : <CollectionPage collection={collection}/>;
+  return <Loaded query={query}>{(description) => key.length
+    ? <RecordPage collection={collection} id={key.join("/")} description={description}/>
+    : <CollectionPage collection={collection} description={description}/>}
+  </Loaded>;
 }

@@ -2,13 +2,13 @@
 import {useErrorBoundary, useLayoutEffect, useRef} from "preact/hooks";
 import {openSearch} from "../home/search";
 import {describeError} from "../state/errors";
-import {network} from "../state/network";
+import {isLoaded, welcome} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, route} from "../state/router";
 import {walletId} from "../state/session";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
-import {Button, Loaded, Note, NotFound} from "../ui/basics";
+import {Button, Loaded, Loading, Note, NotFound} from "../ui/basics";
 import {openDialog} from "../ui/sheet";
 import {Toast, Warnings} from "./changes";
 import {Brand, PhoneTabs, Sidebar, isMenuOpen} from "./navigation";
@@ -23,14 +23,16 @@ function Content({name, args}: {name: string; args: string[]}) {
 }
 
 function Layout() {
-  const [name, ...args] = route.value;
+  // A visitor of a closed network signs in, and then sees the page of the address.
+  const isShown = isLoaded.value || PAGES.get(route.value[0])?.isBare;
+  const [name, ...args] = isShown ? route.value : ["sign-in"];
   const address = linkTo(...route.value);
   const main = useRef<HTMLElement>(null);
   const focusContent = () => main.current!.focus({preventScroll: true});
   useLayoutEffect(() => {
     // Browsers keep titles, so the title does not name a person.
     const label = Object.entries(t.navigation).find(([page]) => page === name)?.[1];
-    document.title = `${label ?? labelOf(name)} · ${network.value.name}`;
+    document.title = `${label ?? labelOf(name)} · ${welcome.value!.name}`;
     isMenuOpen.value = false;
     scrollTo(0, 0);
     focusContent();
@@ -55,4 +57,5 @@ function Layout() {
   </div>;
 }
 
-export const App = () => <Layout key={`${walletId.value} ${language.value}`}/>;
+export const App = () => walletId.value && !isLoaded.value ? <main><Warnings/><Loading/></main>
+  : <Layout key={`${walletId.value} ${language.value}`}/>;

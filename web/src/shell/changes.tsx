@@ -79,7 +79,7 @@ const COPY_DELAY_MS = 5000;
 function AloneWarning() {
   const [isClosed, setClosed] = useState(false);
   const [hasLasted, setLasted] = useState(false);
-  const count = status.value.private?.only_here ?? 0;
+  const count = status.value?.private?.only_here ?? 0;
   useEffect(() => {
     if (count === 0) setClosed(false);
     setLasted(false);

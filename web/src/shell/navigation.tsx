@@ -2,7 +2,9 @@
 import {signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
 import {type ChangeState, changes} from "../state/changes";
-import {attention, hasRole, me, network} from "../state/network";
+import {
+  attention, hasRole, isForMe, listUnconfirmed, me, network, organisations, welcome,
+} from "../state/network";
 import {linkTo, route} from "../state/router";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
@@ -31,7 +33,7 @@ const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number)
 
 /** The page of `jotchain setup` has no network yet. */
 export const Brand = () => <a class="brand" href="#home">
-  <i class="mark" aria-hidden="true"/>{network.value?.name ?? "jotchain"}
+  <i class="mark" aria-hidden="true"/>{welcome.value?.name ?? "jotchain"}
 </a>;
 
 function Account() {
@@ -56,6 +58,9 @@ function Account() {
 
 export function Sidebar() {
   const {changes: proposed, join_requests: requests} = attention.value;
+  const unconfirmed = listUnconfirmed(me.value?.organisation);
+  const hasOrganisations =
+    organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>
@@ -64,7 +69,8 @@ export function Sidebar() {
     <Group title={t.navigation.work} links={[pageLink("import", "import"),
       pageLink("functions", "function"), pageLink("guide", "course")]}/>
     <Group title={t.navigation.network} links={[
-      pageLink("members", "members", hasRole("admin") ? requests.length : 0),
+      pageLink("members", "members", requests.filter(isForMe).length),
+      ...hasOrganisations ? [pageLink("organisations", "building", unconfirmed.length)] : [],
       pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
       pageLink("network", "network")]}/>
     <div class="me">

@@ -29,6 +29,7 @@ export const PAGES = new Map<string, Page>([
   ["welcome", {load: async () => (await import("../account/welcome")).WelcomePage, isBare: true}],
   ["settings", {load: async () => (await import("../account/settings")).SettingsPage}],
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
+  ["organisations", {load: async () => (await import("../organisations/page")).OrganisationsPage}],
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
   ["certificates", {load: async () =>
     (await import("../university/certificates/page")).CertificatesPage}],

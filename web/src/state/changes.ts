@@ -42,7 +42,7 @@ const waits = new TaskQueue();
  * at a time, because a browser has few connections.
  */
 export const awaitTransaction = (id: string, wait: "block" | "saved"): Promise<Transaction> =>
-  waits.run(() => client.transport.request(`/v1/transactions/${id}`, {query: {wait, timeout: 2}}));
+  waits.run(() => client.requestShared(`/v1/transactions/${id}`, {query: {wait, timeout: 2}}));
 
 /** Waits until a condition of signals is true. */
 export async function waitUntil(condition: () => unknown) {
@@ -53,7 +53,7 @@ export async function waitUntil(condition: () => unknown) {
 
 /** Tells a slow request from a silent node, long before the request itself gives up. */
 function probeNode() {
-  client.transport.request("/v1/status", {timeoutSeconds: PROBE_TIMEOUT_SECONDS, retrySeconds: 0})
+  client.requestShared("/v1/status", {timeoutSeconds: PROBE_TIMEOUT_SECONDS, retrySeconds: 0})
     .catch((error) => error instanceof NetworkError && markOffline());
 }
 
@@ -128,7 +128,7 @@ export class Change {
       const query = {height: this.transaction?.height};
       // The first state that the user sees is final, unless finality is late.
       const found = await (isShown && !this.transaction ? awaitTransaction(id, "saved")
-        : client.transport.request(`/v1/transactions/${id}`, {query}));
+        : client.requestShared(`/v1/transactions/${id}`, {query}));
       if (isShown) this.#update(found);
     } catch (error) {
       // An old block may have the transaction, so a refusal of its token would prove nothing.

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import {ApiError, FunctionChangedError, NetworkError, SignedOutError} from "jotchain/errors";
+import {
+  ApiError, FunctionChangedError, NetworkError, SignedOutError, WrongOrganisationError,
+} from "jotchain/errors";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 
@@ -16,6 +18,7 @@ export function describeError(error: unknown): string {
   if (isMissingScript(error)) return t.errors.missingScript;
   if (error instanceof SignedOutError) return t.errors.signedOut;
   if (error instanceof FunctionChangedError) return t.forms.replaced;
+  if (error instanceof WrongOrganisationError) return t.staff.otherNode;
   if (error instanceof ApiError) {
     if (error.status === 429) return t.errors.busy;
     const known = Object.entries(t.errors).find(([code]) => code === error.code);

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // What all pages need to know about the network.  These signals follow the events of the node.
-import {type Signal, computed, effect, signal} from "@preact/signals";
+import {batch, computed, effect, signal, untracked} from "@preact/signals";
 import {NetworkError} from "jotchain/errors";
-import type {Attention, LedgerFunction} from "jotchain/types";
+import type {Attention, JoinRequest, LedgerFunction, Organisation, Welcome} from "jotchain/types";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import {client, walletId} from "./session";
 
-export type Member = {id: string; name: string; roles: string[]; revoked?: number};
+export type Member = {
+  id: string; name: string;
+  /** For staff, only those that have an effect.  `listedRoles` has all that its record lists. */
+  roles: string[]; listedRoles: string[];
+  /** Staff also count as revoked while their organisation is suspended. */
+  revoked?: number;
+  organisation?: string; appointments?: number[];
+};
 type Network = {
   id: string; name: string; magnet: string; params: Record<string, number>;
   contract_notices: string[]; protocol_version: number;
 };
 type Status = {
-  advice: string[]; connected_nodes: number;
+  advice: string[]; connected_nodes: number; wallet: string; organisation?: string;
   head: string; height: number; finality: {final: {height: number}}; leader?: object;
   private?: {
     is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;
@@ -20,13 +27,21 @@ type Status = {
   };
 };
 
-// No page is shown before `loadNetwork` has set these.
+export const NETWORK_ROLES = ["admin", "miner", "witness"];
+const NO_ATTENTION: Attention =
+  {height: 0, waiting: [], refused: [], changes: [], join_requests: []};
+
+export const welcome = signal<Welcome | undefined>(undefined);
+/** The network is closed, and nobody is signed in.  The node then answers almost nothing. */
+export const isOutside = computed(() => !!welcome.value?.closed && !walletId.value);
+/** Whether the signals below are set.  Until then, only the pages without navigation are shown. */
+export const isLoaded = signal(false);
 export const network = signal<Network>(undefined!);
 export const status = signal<Status>(undefined!);
 export const functions = signal<LedgerFunction[]>([]);
 export const members = signal(new Map<string, Member>());
-export const attention = signal<Attention>(
-  {height: 0, waiting: [], refused: [], changes: [], join_requests: []});
+export const organisations = signal(new Map<string, Organisation>());
+export const attention = signal(NO_ATTENTION);
 
 export const finalHeight = computed(() => status.value.finality.final.height);
 export const me = computed(() => members.value.get(walletId.value ?? ""));
@@ -38,6 +53,17 @@ export const collections = computed(() =>
 
 export const nameOf = (wallet: string) => members.value.get(wallet)?.name ?? wallet;
 export const hasRole = (role: string) => me.value?.roles.includes(role) ?? false;
+export const findOrganisation = (id?: string) => organisations.value.get(id ?? "");
+export const nameOrganisation = (id: string) => findOrganisation(id)?.name ?? id;
+export const isManager = (organisation?: string, wallet = walletId.value ?? "") =>
+  findOrganisation(organisation)?.managers.includes(wallet) ?? false;
+/** Managers answer the requests to join their staff, and admins all others. */
+export const isForMe = ({organisation, post}: JoinRequest) =>
+  post === "staff" ? isManager(organisation) : hasRole("admin");
+/** A revoked manager needs no confirmation, unless other wallets rest on the appointment. */
+export const listUnconfirmed = (id?: string) => findOrganisation(id)?.appointments
+  .filter(({confirmed, number}) => !confirmed && [...members.value.values()].some((one) =>
+    one.organisation === id && !one.revoked && one.appointments?.includes(number))) ?? [];
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
 /** Programs call these functions as a part of other work. */
 export const isInternal = (name: string) =>
@@ -48,10 +74,22 @@ export function mayCall(name: string) {
   return !!roles && (roles.length === 0 || roles.some(hasRole));
 }
 
+/** Whether this node accepts all appointments on which the user's rights rest. */
+export const isConfirmedHere = () => listUnconfirmed(me.value?.organisation).every((one) =>
+  !me.value!.appointments?.includes(one.number) || one.nodes.includes(status.value.wallet));
+
+/** Without a grant, the role opens only the values of the node's organisation, to its staff. */
+function opensValues(role: string) {
+  const both = [me.value?.organisation, status.value.organisation];
+  return hasRole(role) && ((both[0] === both[1] && isConfirmedHere()) ||
+    both.every((id) => !id || findOrganisation(id)?.roles.includes(role)));
+}
+
 /** A text, so that it changes only with its content. */
 export const readableCollections = computed(() => {
-  const values = status.value.private;
-  return values?.is_current ? values.reads.filter((name) => hasRole(`reads_${name}`)).join() : "";
+  const values = status.value?.private;
+  return values?.is_current
+    ? values.reads.filter((name) => opensValues(`reads_${name}`)).join() : "";
 });
 /** Whether both the user and the node may read the private values of a collection. */
 export const mayRead = (collection: string) =>
@@ -60,20 +98,17 @@ export const mayRead = (collection: string) =>
 const RETRY_MS = 3000;
 const DELETION_MS = 15_000;
 
-/** The promise is fulfilled with the first value. */
-function follow<T>(target: Signal<T>, topics: Topic[], load: () => Promise<T>) {
-  return new Promise<void>((resolve) => keepRunning(topics, async () => {
-    try {
-      target.value = await load();
-      resolve();
-    } catch (error) {
-      if (error instanceof NetworkError) markOffline();
-    }
-  }));
+/** The promise is fulfilled after the first success. */
+function follow(topics: Topic[], until: AbortSignal | undefined, load: () => Promise<unknown>) {
+  return new Promise<unknown>((resolve) => {
+    const stop = keepRunning(topics, () => load()
+      .then(resolve, (error) => error instanceof NetworkError && markOffline()));
+    until?.addEventListener("abort", stop);
+  });
 }
 
 async function loadStatus() {
-  const loaded: Status = await client.transport.request("/v1/status");
+  const loaded: Status = await client.requestShared("/v1/status");
   const wasOffline = offlineSince.peek();
   offlineSince.value = undefined;
   const [before, now] = [status.peek()?.private, loaded.private];
@@ -82,15 +117,59 @@ async function loadStatus() {
     (["missing", "cleared", "values"] as const).some((count) => now[count] < before[count]);
   if (wasOffline || hasFallen) notify();
   if (before?.only_here !== now?.only_here) notify([":transaction"]);
-  return loaded;
+  status.value = loaded;
+}
+
+/** Applies the rules of docs/SPEC.md, "Organisations", to the record of a wallet. */
+function readMember(id: string, record: Member): Member {
+  const own = findOrganisation(record.organisation);
+  const roles = record.roles.filter((role) =>
+    !own || [...NETWORK_ROLES, ...own.roles].includes(role) || role.startsWith("reads_"));
+  return {...record, id, roles, listedRoles: record.roles,
+    revoked: record.revoked ?? own?.suspended};
 }
 
 async function loadMembers() {
-  const records: Record<string, Member> = await client.request("/v1/state/wallets");
-  return new Map(Object.entries(records).map(([id, record]) => [id, {...record, id}]));
+  const [records, all]: [Record<string, Member>, Organisation[]] =
+    await Promise.all([client.request("/v1/state/wallets"), client.organisations()]);
+  batch(() => {
+    organisations.value = new Map(all.map((one) => [one.id, one]));
+    members.value = new Map(Object.entries(records).map(([id, one]) => [id, readMember(id, one)]));
+  });
 }
 
-export function loadNetwork() {
+/** Loads everything that the pages need, and keeps it current until the result is called. */
+function followNetwork() {
+  const controller = new AbortController();
+  const {signal} = controller;
+  follow([":attention", ":transaction", "wallets", "changes"], signal,
+    async () => attention.value = await client.attention());
+  Promise.all([
+    follow(["params", "functions"], signal,
+      async () => network.value = await client.request("/v1/network")),
+    follow([":status", ":block", ":final"], signal, loadStatus),
+    follow(["functions"], signal, async () => functions.value = await client.functions()),
+    follow(["wallets", "roles"], signal, loadMembers),
+  ]).then(() => isLoaded.value = !signal.aborted);
+  return () => {
+    controller.abort();
+    // The next visitor of a closed network must not find the names of its members.
+    isLoaded.value = false;
+    members.value = new Map();
+    organisations.value = new Map();
+    attention.value = NO_ATTENTION;
+  };
+}
+
+/** Outside a closed network, only this request shows that the node answers again. */
+async function loadWelcome() {
+  if (welcome.peek() && !isOutside.peek()) return;
+  welcome.value = await client.welcome();
+  offlineSince.value = undefined;
+}
+
+/** Returns when the node has said whether its network is closed. */
+export async function loadNetwork() {
   // No event says that private values have arrived, or were copied or deleted, or have lost a copy.
   setInterval(() => {
     const values = status.value?.private;
@@ -100,12 +179,7 @@ export function loadNetwork() {
   setInterval(() => {
     if (walletId.value && status.value?.private && !document.hidden) notify([":status"]);
   }, DELETION_MS);
-  follow(attention, [":attention", ":transaction", "wallets", "changes"], () => client.attention());
   effect(() => void (walletId.value && queueMicrotask(notify)));
-  return Promise.all([
-    follow(network, ["params", "functions"], () => client.request("/v1/network")),
-    follow(status, [":status", ":block", ":final"], loadStatus),
-    follow(functions, ["functions"], () => client.functions()),
-    follow(members, ["wallets"], loadMembers),
-  ]);
+  await follow([":status"], undefined, loadWelcome);
+  effect(() => isOutside.value ? undefined : untracked(followNetwork));
 }

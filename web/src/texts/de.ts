@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Texts} from ".";
+import organisationTexts from "./de_organisations";
 
 const texts: Texts = {
+  ...organisationTexts,
   locale: "de",
   labels: {
     id: "ID", name: "Name", born: "Geburtsdatum", department: "Fachbereich", capacity: "Plätze",
@@ -58,6 +60,7 @@ const texts: Texts = {
     import: "Import",
     functions: "Funktionen",
     members: "Mitglieder",
+    organisations: "Organisationen",
     approvals: "Freigaben",
     network: "Netzwerk",
     guide: "Anleitung",

@@ -23,5 +23,6 @@ export const showDirections = (text: string) =>
 const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 /** The label for the name of a function, collection or member: "Room bookings". */
 export const labelOf = (name: string) =>
-  Object.hasOwn(t.labels, name) ? t.labels[name] : capitalise(name.replaceAll("_", " "));
+  Object.hasOwn(t.labels, name) ? t.labels[name]
+    : capitalise(name.replaceAll("_", " ").replace(/^(staff|organisation|contract)\./, "$1: "));
 export const asSentence = (text: string) => capitalise(text).replace(/[^.!?]$/, "$&.");

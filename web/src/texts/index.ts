@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// To add a language, translate en.ts and en_pages.ts into one file, and add a row to
-// `LANGUAGES`.
+// To add a language, translate en.ts and the files en_*.ts, and add a row to `LANGUAGES`.
 import {signal} from "@preact/signals";
 import english from "./en";
+import type {MemberTexts} from "./en_members";
+import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 
-export type Texts = typeof english & PageTexts;
+export type Texts = typeof english & MemberTexts & OrganisationTexts & PageTexts;
 const en = english as Texts;
 
 export const LANGUAGES = [

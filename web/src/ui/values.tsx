@@ -3,7 +3,10 @@
 import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {type ChangeState, findChange} from "../state/changes";
-import {admins, finalHeight, hasRole, mayRead, me, members, status} from "../state/network";
+import {
+  admins, finalHeight, findOrganisation, hasRole, isConfirmedHere, mayRead, me, members, nameOf,
+  nameOrganisation, status,
+} from "../state/network";
 import {useQuery} from "../state/query";
 import {missingValues} from "../state/records";
 import {client} from "../state/session";
@@ -24,9 +27,15 @@ export function RecordBadge(props: {collection: string; id: string; height?: num
   return state === "final" ? <HeightBadge height={props.height}/> : <Badge state={state}/>;
 }
 
+/** Follows the name of a member.  A name cannot imitate its shape. */
+export const Affiliation = ({id}: {id?: string}) => !id ? null
+  : <> <bdi class="pill affiliation" title={id}>{showDirections(nameOrganisation(id))}</bdi></>;
+
 function describeSealed(digest: string) {
   const item = me.value && missingValues.get(digest);
   if (!item) return t.private.hidden;
+  if (item.missing === "not_for_you")
+    return t.staff.notForYou(formatList((item.organisations ?? []).map(nameOrganisation)));
   return item.missing === "deleted" ? t.private.deleted : t.private.notDelivered(item.by ?? "");
 }
 
@@ -47,15 +56,26 @@ export function Value({value, isPrivate}: {value: unknown; isPrivate?: boolean})
 
 export const listAdmins = () => formatList(admins.value.map(({name}) => name), "disjunction");
 
+/** Staff get their roles from their managers, and not from the admins. */
+export function askManager() {
+  const own = findOrganisation(me.value?.organisation);
+  return own && t.staff.askManager(formatList(own.managers.map(nameOf), "disjunction"));
+}
+
+function explainHidden(collection: string) {
+  const own = me.value!.organisation;
+  if (!hasRole(`reads_${collection}`)) return askManager() ?? t.private.askAdmin(listAdmins());
+  if (own && own !== status.value.organisation) return t.staff.otherNode;
+  return isConfirmedHere() ? t.private.nodeLacks : t.staff.needsConfirmation;
+}
+
 /** Says why the user does not see the private values of a collection, if that is so. */
 export function HiddenNote({collection}: {collection: string}) {
   if (mayRead(collection)) return null;
   const title = t.private.hiddenTitle(labelOf(collection));
   const signIn = <Button href="#sign-in">{t.common.signIn}</Button>;
   if (!me.value) return <Note kind="lock" title={title} buttons={signIn}/>;
-  return <Note kind="lock" title={title}>
-    {hasRole(`reads_${collection}`) ? t.private.nodeLacks : t.private.askAdmin(listAdmins())}
-  </Note>;
+  return <Note kind="lock" title={title}>{explainHidden(collection)}</Note>;
 }
 
 /** Explains an empty result, if the search had to leave out private values. */

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says who will read the private values of a call (docs/SPEC.md, "Values of organisations").
+import type {Signal} from "@preact/signals";
+import {isRestricted} from "jotchain/schema";
+import type {LedgerFunction} from "jotchain/types";
+import {me, nameOrganisation, organisations, status} from "../state/network";
+import {useQuery} from "../state/query";
+import {readRecords} from "../state/records";
+import {client} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_organisations";
+import {formatList, labelOf, showDirections} from "../texts/format";
+import {Note} from "../ui/basics";
+import {listArguments} from "./schema";
+
+type CallProps = {called: LedgerFunction};
+
+const FURTHER_READERS_MAX = 8;
+const COMPARED_VERSIONS_MAX = 20;
+
+const showName = (id: string) => showDirections(nameOrganisation(id));
+const listPaths = ({params}: LedgerFunction, isPrivate: boolean) =>
+  listArguments(params).filter((one) => one.isPrivate === isPrivate).map(({path}) => path);
+
+/** Returns why the private values must not go to this node, or "". */
+export function findObstacle({params}: LedgerFunction, further: string[] = []): string {
+  const own = me.value?.organisation;
+  if (!isRestricted(params)) return "";
+  if (!own) return t.readers.notStaff;
+  return [own, ...further].includes(status.value.organisation ?? "") ? ""
+    : `${t.readers.otherNode} ${t.readers.otherNodeAdvice(showName(own))}`;
+}
+
+/** Returns the earlier versions, the newest first.  Their numbers can have gaps. */
+async function readEarlierVersions({name, version}: LedgerFunction, signal: AbortSignal) {
+  if (version === 1) return [];
+  const {versions} = await client.history<{version: number}>("functions", name,
+    {limit: COMPARED_VERSIONS_MAX, signal});
+  const keys = versions.flatMap(({value}) =>
+    value && value.version < version ? `${name}@${value.version}` : []);
+  const rows = await readRecords<LedgerFunction>("functions", keys, {signal});
+  return keys.flatMap((key) => rows.get(key)?.value ?? []);
+}
+
+function describeWidening(earlier: LedgerFunction, now: LedgerFunction) {
+  const published = listPaths(earlier, true).filter((path) => listPaths(now, false).includes(path));
+  const labels = published.map((path) => labelOf(path.split(".").at(-1)!));
+  if (labels.length > 0) return t.readers.nowPublic(earlier.version, formatList(labels));
+  return isRestricted(earlier.params) && !isRestricted(now.params) &&
+    t.readers.noLongerOwn(earlier.version);
+}
+
+/** A majority of the admins can register a version under which new values have more readers. */
+function ChangeNote({called}: CallProps) {
+  const {data = []} = useQuery([], (signal) => readEarlierVersions(called, signal),
+    [called.name, called.version]);
+  const text = data.map((earlier) => describeWidening(earlier, called)).find(Boolean);
+  return text ? <Note kind="warn" title={t.readers.changed}>{text}</Note> : null;
+}
+
+function ReaderNote({called, further}: CallProps & {further: string[]}) {
+  const obstacle = findObstacle(called, further);
+  const own = me.value?.organisation;
+  if (obstacle) return <Note kind="warn" title={obstacle}/>;
+  if (!own || listPaths(called, true).length === 0) return null;
+  return <Note kind="lock" title={isRestricted(called.params)
+    ? t.readers.only(formatList([own, ...further].map(showName))) : t.readers.common}/>;
+}
+
+function FurtherReaders({chosen}: {chosen: Signal<string[]>}) {
+  const others = [...organisations.value.values()].filter(({id, suspended}) =>
+    id !== me.value?.organisation && (!suspended || chosen.value.includes(id)));
+  const isFull = chosen.value.length >= FURTHER_READERS_MAX;
+  const toggle = (id: string) => chosen.value = chosen.value.includes(id)
+    ? chosen.value.filter((other) => other !== id) : [...chosen.value, id];
+  return <fieldset class="roles" hidden={!others.length}>
+    <legend>{t.readers.title}</legend>
+    <p class="hint">{t.readers.also} {isFull && t.readers.limit(FURTHER_READERS_MAX)}</p>
+    {others.map(({id}) => <label class="tickbox" key={id}>
+      <input type="checkbox" checked={chosen.value.includes(id)}
+        disabled={isFull && !chosen.value.includes(id)} onChange={() => toggle(id)}/>
+      <span><bdi>{showName(id)}</bdi> <small>{id}</small></span>
+    </label>)}
+  </fieldset>;
+}
+
+/** Without `chosen`, the user cannot add organisations. */
+export const ReaderFields = ({called, chosen}: CallProps & {chosen?: Signal<string[]>}) => <>
+  {chosen && me.value?.organisation && isRestricted(called.params) &&
+    <FurtherReaders chosen={chosen}/>}
+  <div role="status">
+    <ChangeNote called={called}/>
+    <ReaderNote called={called} further={chosen?.value ?? []}/>
+  </div>
+</>;

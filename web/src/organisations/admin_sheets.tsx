@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// The dialogs in which an admin invites, admits and changes an organisation.
+import {setRoles} from "jotchain";
+import type {Organisation} from "jotchain/types";
+import {useState} from "preact/hooks";
+import {readName} from "../account/new_wallet";
+import {linkToInvitation} from "../account/session";
+import {Field} from "../forms/field";
+import {SharedLink, isOrganisationId, showOrganisation} from "../members/common";
+import {
+  RoleGroup, isImportant, isPowerful, listReadingRoles, listUsedRoles, readChosenRoles,
+} from "../members/roles";
+import {
+  ApplicantFacts, DecisionSheet, type RequestProps, nameApplicant, saveForWallet,
+} from "../members/sheets";
+import {findOrganisation} from "../state/network";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Loaded, Note} from "../ui/basics";
+import {Sheet} from "../ui/sheet";
+import {
+  compareRoles, describeNetworkStaff, listNetworkStaff, saveForOrganisation, useReadingRoles,
+} from "./common";
+
+export type OrganisationProps = {organisation: Organisation};
+
+export function InviteSheet() {
+  const [id, setId] = useState("");
+  const fault = findOrganisation(id) ? t.organisations.takenId
+    : id && !isOrganisationId(id) ? t.organisations.wrongId : "";
+  return <Sheet title={t.organisations.invite} onSubmit={() => false}>
+    <Field label={t.organisations.id} hint={t.organisations.idHint} error={fault}>{(control) =>
+      <input {...control} value={id} autocomplete="off" autocapitalize="off" spellcheck={false}
+        onInput={(event) => setId(event.currentTarget.value)}/>}
+    </Field>
+    {id && !fault && <SharedLink link={linkToInvitation({organisation: id, post: "first_manager"})}>
+      {t.organisations.invitation}
+    </SharedLink>}
+  </Sheet>;
+}
+
+function GrantFields({chosen}: {chosen: string[]}) {
+  const everyday = listUsedRoles().filter((role) => !isPowerful(role));
+  const query = useReadingRoles((collection) => collection.private !== "readers");
+  return <Loaded query={query}>{(needless) => <>
+    <RoleGroup title={t.organisations.grants} hint={t.organisations.grantsHint} roles={everyday}
+      chosen={chosen}/>
+    <RoleGroup title={t.organisations.commonValues} hint={t.organisations.commonHint}
+      roles={listReadingRoles().filter((role) => !needless.includes(role) || chosen.includes(role))}
+      chosen={chosen}/>
+  </>}</Loaded>;
+}
+
+export function CreateSheet({request}: RequestProps) {
+  const {token, wallet, organisation: id = ""} = request;
+  function submit(form: HTMLFormElement) {
+    const name = readName(new FormData(form), t.organisations.wrongName);
+    const roles = readChosenRoles(form).toSorted();
+    return saveForWallet(wallet, {action: "organisation.create", id, name, roles, token},
+      t.organisations.titles.create(name));
+  }
+  return <DecisionSheet title={t.organisations.titles.create(id)} label={t.members.admit}
+    text={t.organisations.effects.create} needsApproval onSubmit={submit}>
+    <p>{t.organisations.manager}: <b>{nameApplicant(request)}</b></p>
+    <ApplicantFacts request={request}/>
+    <Field label={t.organisations.name} hint={t.account.nameHint}>{(control) =>
+      <input {...control} name="name" required autocomplete="off" defaultValue={labelOf(id)}/>}
+    </Field>
+    <GrantFields chosen={[]}/>
+  </DecisionSheet>;
+}
+
+export function GrantSheet({organisation: {id, roles}}: OrganisationProps) {
+  async function submit(form: HTMLFormElement, title: string) {
+    const {give, take} = compareRoles(form, roles);
+    const action = {action: "organisation.grant", organisation: id, give, take};
+    if (give.length + take.length > 0) await saveForOrganisation(id, action, title);
+  }
+  return <DecisionSheet title={t.organisations.titles.grant(showOrganisation(id))} needsApproval
+    text={t.organisations.effects.grant} label={t.common.save} onSubmit={submit}>
+    <GrantFields chosen={roles}/>
+  </DecisionSheet>;
+}
+
+export function SuspendSheet({organisation: {id}}: OrganisationProps) {
+  const staff = listNetworkStaff(id);
+  const actions = [...staff.map((one) => setRoles(one.id, {take: one.roles.filter(isImportant)})),
+    {action: "organisation.suspend", organisation: id}];
+  return <DecisionSheet title={t.organisations.titles.suspend(showOrganisation(id))} needsApproval
+    text={t.organisations.effects.suspend} label={t.organisations.suspend} isDangerous
+    onSubmit={(_, title) => saveForOrganisation(id, actions, title)}>
+    {staff.length > 0 && <Note kind="warn" title={describeNetworkStaff(staff)}>
+      {t.organisations.losesNetworkRoles}
+    </Note>}
+  </DecisionSheet>;
+}
+
+export const ResumeSheet = ({organisation: {id}}: OrganisationProps) =>
+  <DecisionSheet title={t.organisations.titles.resume(showOrganisation(id))} needsApproval
+    text={t.organisations.effects.resume} label={t.organisations.resume} onSubmit={(_, title) =>
+      saveForOrganisation(id, {action: "organisation.resume", organisation: id}, title)}/>;
+
+export const InviteManagerSheet = ({organisation: {id}}: OrganisationProps) =>
+  <Sheet title={t.organisations.appoint}>
+    <Note kind="warn" title={t.organisations.effects.appoint}/>
+    <SharedLink link={linkToInvitation({organisation: id, post: "manager"})}>
+      {t.organisations.appointAdvice}
+    </SharedLink>
+  </Sheet>;
+
+export function AppointSheet({request}: RequestProps) {
+  const {token, wallet, organisation = ""} = request;
+  return <DecisionSheet label={t.organisations.appoint} needsApproval isDangerous
+    title={t.organisations.titles.appoint(nameApplicant(request), showOrganisation(organisation))}
+    text={t.organisations.effects.appoint} onSubmit={(_, title) =>
+      saveForWallet(wallet, {action: "organisation.appoint", organisation, token}, title)}>
+    <ApplicantFacts request={request}/>
+  </DecisionSheet>;
+}

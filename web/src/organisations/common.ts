@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the dialogs of admins and of managers have in common.
+import type {Action, CollectionDescription} from "jotchain/types";
+import {nameMember} from "../members/common";
+import {isImportant} from "../members/roles";
+import {save} from "../state/changes";
+import {type Member, members} from "../state/network";
+import {type Query, useQuery} from "../state/query";
+import {linkTo} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {formatList} from "../texts/format";
+
+type RoleChange = {give: string[]; take: string[]};
+
+export const recordKey = (id: string): string => `organisation.${id}`;
+
+export const saveForOrganisation = (id: string, actions: Action | Action[], title: string) =>
+  save(actions, {title, link: linkTo("organisations", id),
+    records: [{collection: "roles", key: recordKey(id)}]});
+
+/** Returns the roles that the user has ticked and unticked.  A role without a box stays. */
+export function compareRoles(form: HTMLFormElement, now: string[]): RoleChange {
+  const boxes = [...form.querySelectorAll<HTMLInputElement>("[name=role]")];
+  const list = (isTicked: boolean) => boxes
+    .filter(({checked, value}) => checked === isTicked && now.includes(value) !== isTicked)
+    .map(({value}) => value).toSorted();
+  return {give: list(true), take: list(false)};
+}
+
+/** While it has such staff, an organisation can neither leave nor be suspended. */
+export const listNetworkStaff = (id: string): Member[] => [...members.value.values()]
+  .filter(({organisation, roles}) => organisation === id && roles.some(isImportant));
+
+export const describeNetworkStaff = (staff: Member[]): string =>
+  t.organisations.holdsNetworkRoles(formatList(staff.map(({id}) => nameMember(id))));
+
+/** Returns the role `reads_COLLECTION` of each described collection that passes the test. */
+export function useReadingRoles(test: (one: CollectionDescription) => boolean): Query<string[]> {
+  return useQuery([], async () => (await client.contracts())
+    .flatMap(({collections}) => Object.entries(collections))
+    .filter(([, description]) => test(description)).map(([name]) => `reads_${name}`));
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says in words what the actions of admins for contracts and organisations do.  The rules of
+// members/describe_actions.ts apply.
+import {readJoinRequest, readToken} from "jotchain";
+import type {ContractChange} from "jotchain/types";
+import {findOwner} from "../account/sign_in";
+import {nameMember, showOrganisation} from "../members/common";
+import type {ActionText} from "../members/describe_actions";
+import {showInvisible} from "../members/names";
+import {describeRoles, explainRoles, listRoles} from "../members/roles";
+import {findOrganisation} from "../state/network";
+import {client} from "../state/session";
+import {t} from "../texts";
+
+export type ContractAction =
+  | {action: "contract.register"; token: string}
+  | {action: "contract.retire"; name: string};
+export type OrganisationAction =
+  | {action: "organisation.create"; id: string; name: string; roles: string[]; token: string}
+  | {action: "organisation.grant"; organisation: string; give: string[]; take: string[]}
+  | {action: "organisation.suspend" | "organisation.resume"; organisation: string}
+  | {action: "organisation.appoint"; organisation: string; token: string};
+
+/** The node has an account of the difference only while the change is open. */
+export async function describeContract(
+  one: ContractAction, account?: ContractChange,
+): Promise<ActionText> {
+  const {sentences, verified, source_key: key} = account ?? {};
+  if (one.action === "contract.retire") return {title: t.contracts.retire(one.name), lines: [],
+    sentences, effects: [t.contracts.retireEffect]};
+  const {name, version, collections} = readToken(one.token, "contract+jwt").payload;
+  const upload = key ? await client.record<{source: string}>("epochs", key) : undefined;
+  return {
+    title: t.contracts.register(name, version), sentences, isVerified: verified,
+    lines: [{what: t.members.functionParts.collections,
+      after: Object.keys(collections).join(", ") || t.members.none}],
+    effects: [t.contracts.registerEffect],
+    details: upload && [[t.members.source, upload.source]],
+  };
+}
+
+/** An existing wallet keeps its name, whatever its token says. */
+async function describeManager(token: string) {
+  const {code, wallet, name} = await readJoinRequest(token);
+  const member = await findOwner(wallet);
+  const shown = member ? nameMember(member.id) : showInvisible(name);
+  return {shown, identity: {wallet: member?.id ?? wallet, chosenName: member ? undefined : name},
+    lines: [{what: t.organisations.manager, after: shown}, {what: t.members.code, after: code}]};
+}
+
+function describeGrant(id: string, give: string[], take: string[]) {
+  const now = findOrganisation(id)?.roles ?? [];
+  const after = [...new Set([...now, ...give])].filter((role) => !take.includes(role));
+  const given = give.filter((role) => after.includes(role));
+  const lines = [{what: t.members.gets, after: describeRoles(given)},
+    {what: t.members.loses, after: describeRoles(take)}].filter((line) => line.after);
+  return {
+    lines: [...lines, {what: t.members.allRoles, now: listRoles(now), after: listRoles(after)}],
+    effects: [...take.length > 0 ? [t.organisations.effects.grant] : [], ...explainRoles(given)],
+  };
+}
+
+export async function describeOrganisation(one: OrganisationAction): Promise<ActionText> {
+  const {titles, effects} = t.organisations;
+  const id = one.action === "organisation.create" ? one.id : one.organisation;
+  const idLine = {what: t.organisations.id, after: id};
+  const name = showOrganisation(id);
+  switch (one.action) {
+    case "organisation.create": {
+      const {identity, lines} = await describeManager(one.token);
+      return {title: titles.create(showInvisible(one.name)), ...identity,
+        lines: [idLine, {what: t.organisations.grants, after: listRoles(one.roles)}, ...lines],
+        effects: [t.members.effects.compare, effects.create, ...explainRoles(one.roles)]};
+    }
+    case "organisation.appoint": {
+      const {shown, identity, lines} = await describeManager(one.token);
+      return {title: titles.appoint(shown, name), ...identity, lines: [idLine, ...lines],
+        effects: [t.members.effects.compare, effects.appoint]};
+    }
+    case "organisation.grant": {
+      const text = describeGrant(id, one.give, one.take);
+      return {title: titles.grant(name), ...text, lines: [idLine, ...text.lines]};
+    }
+    case "organisation.suspend":
+      return {title: titles.suspend(name), lines: [idLine], effects: [effects.suspend]};
+    case "organisation.resume":
+      return {title: titles.resume(name), lines: [idLine], effects: [effects.resume]};
+  }
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// #organisations lists the organisations, and #organisations/ID shows one with its staff.
+import type {Appointment, Organisation} from "jotchain/types";
+import type {ComponentType} from "preact";
+import {
+  TerminalNote, mayAdminister, mayManage, nameMember, showOrganisation, showStaffInvitation,
+} from "../members/common";
+import {MemberTable} from "../members/members";
+import {JoinRequests, linkToProposal} from "../members/requests";
+import {listRoles} from "../members/roles";
+import {
+  findOrganisation, hasRole, isManager, listUnconfirmed, me, network, organisations,
+} from "../state/network";
+import {type PageProps, linkTo} from "../state/router";
+import {t} from "../texts";
+import {formatList, formatNumber} from "../texts/format";
+import {Button, Copyable, Empty, Facts, Heading, NotFound, Note} from "../ui/basics";
+import {Table} from "../ui/record_table";
+import {showDialog} from "../ui/sheet";
+import {RecordBadge} from "../ui/values";
+import {
+  GrantSheet, InviteManagerSheet, InviteSheet, type OrganisationProps, ResumeSheet, SuspendSheet,
+} from "./admin_sheets";
+import {recordKey} from "./common";
+import {ConfirmSheet, LeaveSheet} from "./staff_sheets";
+
+const listNames = (wallets: string[]) => formatList(wallets.map((id) => nameMember(id)));
+
+const Standing = ({organisation: {id, suspended}}: OrganisationProps) => <>
+  {suspended && <span class="pill" data-kind="bad">{t.organisations.suspended}</span>}{" "}
+  {listUnconfirmed(id).length > 0 &&
+    <span class="pill" data-kind="warn">{t.organisations.hasUnconfirmed}</span>}{" "}
+  {linkToProposal(id) ?? <RecordBadge collection="roles" id={recordKey(id)}/>}
+</>;
+
+function Overview() {
+  const rows = [...organisations.value].map(([key, value]) => ({key, value, height: 0}));
+  const isPossible = network.value.protocol_version > 1;
+  return <>
+    <Heading title={t.navigation.organisations} under={t.organisations.about}>
+      {hasRole("admin") && isPossible &&
+        <Button class="main" icon="plus" onClick={() => showDialog(<InviteSheet/>)}>
+          {t.organisations.invite}
+        </Button>}
+    </Heading>
+    <TerminalNote/>
+    {hasRole("admin") && <JoinRequests/>}
+    {rows.length === 0 ? <Empty icon="building" title={t.organisations.none}>
+      {!isPossible && t.organisations.needsVersion}
+    </Empty> : <Table<Organisation> rows={rows} columns={[
+      {title: t.members.name, cell: ({key, value}) => <>
+        <a href={linkTo("organisations", key)}><bdi>{showOrganisation(key)}</bdi></a>{" "}
+        <Standing organisation={value}/>
+      </>},
+      {title: t.organisations.managers, cell: ({value}) => listNames(value.managers)},
+      {title: t.organisations.grants, class: "wide", cell: ({value}) => listRoles(value.roles)},
+      {title: t.organisations.staff, class: "wide",
+        cell: ({value}) => formatNumber(value.staff_count)},
+    ]}/>}
+  </>;
+}
+
+/** The confirmation of a manager who rests on an open appointment would have no effect. */
+function Unconfirmed({organisation, appointment}: OrganisationProps & {appointment: Appointment}) {
+  const {id} = organisation;
+  const mayConfirm = mayManage(id) &&
+    !listUnconfirmed(id).some(({number}) => me.value!.appointments?.includes(number));
+  const confirm = () => showDialog(<ConfirmSheet {...{organisation, appointment}}/>);
+  return <>
+    <Note kind="warn" title={t.organisations.appointed(nameMember(appointment.manager))}
+      buttons={mayConfirm && <Button onClick={confirm}>{t.organisations.confirm}…</Button>}>
+      {t.organisations.unconfirmed}{" "}
+      {appointment.nodes.length > 0 && t.organisations.confirmedBy(listNames(appointment.nodes))}
+    </Note>
+    {!mayConfirm && me.value?.organisation === id && <section>
+      <p>{t.organisations.byOperator}</p>
+      <Copyable text={`jotchain organisation confirm ${appointment.number}`}/>
+    </section>}
+  </>;
+}
+
+function Buttons({organisation}: OrganisationProps) {
+  const {id, suspended} = organisation;
+  const offer = (label: string, Dialog: ComponentType<OrganisationProps>, kind?: "danger") =>
+    <Button class={kind} onClick={() => showDialog(<Dialog organisation={organisation}/>)}>
+      {label}…
+    </Button>;
+  return <>
+    {mayAdminister() && offer(t.organisations.changeGrants, GrantSheet)}
+    {mayAdminister() && (suspended ? offer(t.organisations.resume, ResumeSheet) : <>
+      {!isManager(id) && offer(t.organisations.appoint, InviteManagerSheet)}
+      {offer(t.organisations.suspend, SuspendSheet, "danger")}
+    </>)}
+    {mayManage(id) && offer(t.organisations.leave, LeaveSheet, "danger")}
+    {isManager(id) && <Button class="main" icon="plus" onClick={() => showStaffInvitation(id)}>
+      {t.members.invite}
+    </Button>}
+  </>;
+}
+
+function OrganisationPage({organisation}: OrganisationProps) {
+  const {id, managers, roles, suspended} = organisation;
+  return <>
+    <Heading title={showOrganisation(id)} back={["#organisations", t.navigation.organisations]}
+      under={linkToProposal(id) ?? <RecordBadge collection="roles" id={recordKey(id)}/>}>
+      <Buttons organisation={organisation}/>
+    </Heading>
+    <TerminalNote/>
+    {suspended && <Note kind="lock" title={t.organisations.isSuspended}>
+      {t.organisations.effects.suspend}
+    </Note>}
+    {listUnconfirmed(id).map((one) =>
+      <Unconfirmed key={one.number} organisation={organisation} appointment={one}/>)}
+    {!suspended && (hasRole("admin") || isManager(id)) && <JoinRequests organisation={id}/>}
+    <section>
+      <Facts rows={[[t.organisations.id, <code>{id}</code>],
+        [t.organisations.managers, listNames(managers)],
+        [t.organisations.grants, listRoles(roles)]]}/>
+    </section>
+    <section><h2>{t.organisations.staff}</h2><MemberTable organisation={id}/></section>
+  </>;
+}
+
+export function OrganisationsPage({args: [id]}: PageProps) {
+  if (!id) return <Overview/>;
+  const organisation = findOrganisation(id);
+  return organisation ? <OrganisationPage organisation={organisation}/> : <NotFound/>;
+}

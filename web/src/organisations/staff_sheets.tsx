@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// The dialogs in which a manager admits and changes the staff.
+import {setRoles} from "jotchain";
+import type {Action, Appointment} from "jotchain/types";
+import {mayAdminister, mayManage, nameMember, showOrganisation} from "../members/common";
+import {RoleFields, isImportant, readChosenRoles} from "../members/roles";
+import {
+  ApplicantFacts, DecisionSheet, type MemberProps, type RequestProps, RevokeSheet, leaveRequest,
+  nameApplicant, saveForWallet,
+} from "../members/sheets";
+import {type Member, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
+import {t} from "../texts";
+import {Button, Facts, Loaded, Note} from "../ui/basics";
+import {Sheet, showDialog} from "../ui/sheet";
+import type {OrganisationProps} from "./admin_sheets";
+import {
+  compareRoles, describeNetworkStaff, listNetworkStaff, saveForOrganisation, useReadingRoles,
+} from "./common";
+
+type FieldsProps = {organisation?: string; chosen: string[]; hasNetworkRoles?: boolean};
+
+/** A manager can also take a role that is no longer granted. */
+function StaffRoleFields({organisation, chosen, hasNetworkRoles}: FieldsProps) {
+  const granted = findOrganisation(organisation)?.roles ?? [];
+  // These roles open only the organisation's own values, and so need no grant.
+  const query = useReadingRoles((one) => !!one.owned && one.private === "owner");
+  return <Loaded query={query}>{(own) => {
+    const ofManager = [...granted, ...own, ...chosen].filter((role) => !isImportant(role));
+    const offered = [...mayManage(organisation) ? new Set(ofManager.toSorted()) : [],
+      ...hasNetworkRoles ? NETWORK_ROLES : []];
+    return <RoleFields chosen={chosen} offered={offered}/>;
+  }}</Loaded>;
+}
+
+export function AdmitStaffSheet({request}: RequestProps) {
+  const {token, wallet, organisation, registered} = request;
+  const title = t.members.titles.admit(nameApplicant(request));
+  const granted = findOrganisation(organisation)?.roles ?? [];
+  async function submit(form: HTMLFormElement) {
+    const roles = readChosenRoles(form).toSorted();
+    await saveForWallet(wallet, {action: "staff.add", token, roles}, title);
+    leaveRequest();
+  }
+  return <Sheet title={title} action={t.members.admit} onSubmit={submit}>
+    <ApplicantFacts request={request}/>
+    <StaffRoleFields organisation={organisation}
+      chosen={registered?.roles.filter((role) => granted.includes(role)) ?? []}/>
+  </Sheet>;
+}
+
+/** The actions of a manager cannot be part of a change, so the network roles are saved apart. */
+async function saveStaff({id, organisation, listedRoles}: Member, form: HTMLFormElement) {
+  const title = t.members.titles.setRoles(nameMember(id));
+  const {give, take} = compareRoles(form, listedRoles);
+  const select = (ofNetwork: boolean) => ({
+    give: give.filter((role) => isImportant(role) === ofNetwork),
+    take: take.filter((role) => isImportant(role) === ofNetwork),
+  });
+  const changesRoles = (ofNetwork: boolean) => Object.values(select(ofNetwork)).flat().length > 0;
+  const manager = new FormData(form).has("manager");
+  const actions: Action[] = [];
+  if (changesRoles(false)) actions.push({action: "staff.set_roles", wallet: id, ...select(false)});
+  if (mayManage(organisation) && manager !== isManager(organisation, id))
+    actions.push({action: "staff.set_manager", wallet: id, manager});
+  if (actions.length > 0) await saveForWallet(id, actions, title);
+  if (changesRoles(true)) await saveForWallet(id, setRoles(id, select(true)), title);
+}
+
+const ManagerField = ({member: {id, organisation}}: MemberProps) => <fieldset class="roles">
+  <legend>{t.organisations.one}</legend>
+  <label class="tickbox">
+    <input type="checkbox" name="manager" defaultChecked={isManager(organisation, id)}/>
+    <span>{t.organisations.manager} <small>{t.organisations.managerHint}</small></span>
+  </label>
+</fieldset>;
+
+/** Says why the button cannot work yet. */
+const BlockedSheet = ({title, staff}: {title: string; staff: Member[]}) => <Sheet title={title}>
+  <Note kind="warn" title={describeNetworkStaff(staff)}>{t.organisations.adminsFirst}</Note>
+</Sheet>;
+
+const showRevoke = (member: Member) => showDialog(member.roles.some(isImportant)
+  ? <BlockedSheet title={t.members.titles.revoke(nameMember(member.id))} staff={[member]}/>
+  : <RevokeSheet member={member}/>);
+
+export const StaffSheet = ({member}: MemberProps) =>
+  <Sheet title={nameMember(member.id)} action={t.common.save}
+    onSubmit={(form) => saveStaff(member, form)}>
+    <StaffRoleFields organisation={member.organisation} chosen={member.listedRoles}
+      hasNetworkRoles={mayAdminister()}/>
+    {mayManage(member.organisation) ? <>
+      <ManagerField member={member}/>
+      <div class="buttons">
+        <Button class="danger" onClick={() => showRevoke(member)}>{t.members.revoke}…</Button>
+      </div>
+      <p class="under after">{t.organisations.lostKey}</p>
+    </> : <p class="under">{t.organisations.ownRoles(showOrganisation(member.organisation!))}</p>}
+  </Sheet>;
+
+export function LeaveSheet({organisation: {id}}: OrganisationProps) {
+  const title = t.organisations.titles.leave(showOrganisation(id));
+  const staff = listNetworkStaff(id);
+  if (staff.length > 0) return <BlockedSheet title={title} staff={staff}/>;
+  return <DecisionSheet title={title} text={t.organisations.effects.leave} isDangerous
+    label={t.organisations.leave}
+    onSubmit={() => saveForOrganisation(id, {action: "organisation.leave"}, title)}/>;
+}
+
+type ConfirmProps = OrganisationProps & {appointment: Appointment};
+
+export const ConfirmSheet = ({organisation: {id}, appointment: {manager, number}}: ConfirmProps) =>
+  <DecisionSheet title={t.organisations.titles.confirm(nameMember(manager))} isDangerous
+    text={t.organisations.confirmAdvice} label={t.organisations.confirm} onSubmit={(_, title) =>
+      saveForOrganisation(id, {action: "organisation.confirm", appointment: number}, title)}>
+    <Facts rows={[[t.members.name, nameMember(manager)], [t.labels.id, <code>{manager}</code>]]}/>
+  </DecisionSheet>;

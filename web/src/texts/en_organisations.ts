@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+// English texts about closed networks, organisations and contracts.  This module adds them to those
+// of en.ts.
+import en from "./en";
+
+const texts = {
+  closed: {
+    onlyMembers: "Only members can read this network. Sign in, or ask to join.",
+    askToJoin: "Ask to join",
+    notAdmitted: "This wallet is not admitted, or was revoked. If it is new, ask to join.",
+    anAdmin: "an admin",
+    askForLink: "Ask an admin for the link with which you replace your key.",
+    noNews: "This page cannot tell whether a request was declined. If it takes long, ask.",
+    forgotten: "The page has locked your wallet. To see whether you were let in, sign in.",
+    wrongClock: "This computer’s clock differs from that of the node. Set it right.",
+    question: "Who may read the records?",
+    closed: "Only members (recommended)",
+    closedHint: "A closed network. Others get only encrypted files.",
+    open: "Anyone with the link",
+    openHint: "An open network. Only private values are hidden.",
+    permanent: "You cannot change this later.",
+  },
+
+  organisations: {
+    one: "Organisation",
+    about: "Each organisation manages its own staff, with the roles that the admins grant it.",
+    none: "There are no organisations yet",
+    needsVersion: "Organisations need version 2 of the protocol.",
+    managers: "Managers",
+    manager: "Manager",
+    staff: "Staff",
+    grants: "Granted roles",
+    suspended: "Suspended",
+    isSuspended: "This organisation is suspended, or has left.",
+
+    invite: "Invite an organisation",
+    id: "Short ID",
+    idHint: "Small letters, digits and _, for example north_lab. It is public and permanent.",
+    wrongId: "Begin with a small letter, and use at most 64 small letters, digits and _.",
+    takenId: "An organisation has this ID already.",
+    invitation: "Send this link to its first manager. You then let the organisation in.",
+    staffInvitation: "Send this link, or let them scan the code. A manager then lets them in.",
+    invited: {
+      staff: (name: string) => `You are invited to the staff of the organisation “${name}”.`,
+      first_manager: (id: string) =>
+        `You are invited as the first manager of the new organisation “${id}”.`,
+      manager: (name: string) => `The admins want to appoint you as a manager of “${name}”.`,
+    },
+    damagedLink: "This invitation is damaged. Ask for a new one.",
+    adopt: (name: string) => `Join ${name}`,
+    adoptAdvice: "Your wallet then belongs to this organisation permanently. Its managers decide " +
+      "about your roles, and can revoke the wallet.",
+    isStaff: (name: string) => `Your wallet belongs to ${name}`,
+    inviter: "the person who invited you",
+    maySendLink: "That person finds your request under Members, or with this link.",
+    revoked: (day: string) => `Since ${day}, your wallet is revoked or your organisation is ` +
+      "suspended. Ask a manager of your organisation.",
+    lostKey: "The key of a member of staff cannot be replaced. A manager revokes the wallet, and " +
+      "lets a new one in. The records stay with the organisation.",
+
+    asks: {
+      staff: (name: string, organisation: string) => `“${name}” asks to join ${organisation}.`,
+      first_manager: (name: string, id: string) =>
+        `“${name}” asks to join as the first manager of the new organisation “${id}”.`,
+      manager: (name: string, organisation: string) =>
+        `“${name}” asks to be appointed as a manager of ${organisation}.`,
+    },
+    forOthers: "Managers answer the requests to join their staff, and admins all others.",
+    isRegistered: "This wallet is a member already. It joins the organisation permanently, and " +
+      "keeps its roles as admin, miner or witness.",
+    name: "Name of the organisation",
+    wrongName: "The name of the organisation needs 1 to 64 characters.",
+    grantsHint: "Its managers can give these roles to their staff.",
+    commonValues: "May read the private values that all organisations share",
+    commonHint: "An organisation needs no grant to read its own values.",
+    changeGrants: "Change granted roles",
+    suspend: "Suspend",
+    resume: "Resume",
+    leave: "Leave the network",
+    appoint: "Appoint a manager",
+    appointAdvice: "Send this link to the new manager. The request then appears on this page.",
+    managerHint: "Lets staff in, gives roles and revokes wallets",
+    ownRoles: (name: string) => `The managers of ${name} give all other roles, and revoke wallets.`,
+    holdsNetworkRoles: (names: string) => `These are admins, miners or witnesses: ${names}.`,
+    losesNetworkRoles: "They lose these roles in the same change.",
+    adminsFirst: "The admins must take these roles first.",
+    needsFile: "For the work of a manager, sign in with a wallet file, or use the command line.",
+
+    copies: "Copies of the organisation’s own values",
+    copyStates: {
+      second_node: "Another node that may read them has them too.",
+      backup: "Other nodes have them encrypted. To get them back, you need a backup of this node.",
+      once: "Some exist only on this node.",
+    },
+
+    appointed: (name: string) => `The admins have appointed ${name} as a manager.`,
+    unconfirmed: "This is not confirmed. Until it is, the organisation’s nodes give its private " +
+      "values neither to this manager nor to anyone whom this manager lets in.",
+    hasUnconfirmed: "Unconfirmed manager",
+    confirmedBy: (names: string) => `It is confirmed only for these nodes: ${names}.`,
+    byOperator: "If no other manager has a key, the operator of a node runs this command:",
+    confirm: "Confirm",
+    confirmAdvice: "This manager can then read all private values of the organisation. Confirm " +
+      "only a person whom you know. Otherwise revoke the wallet.",
+
+    titles: {
+      create: (name: string) => `Let the organisation “${name}” in`,
+      grant: (name: string) => `Change the roles that ${name} may give`,
+      suspend: (name: string) => `Suspend ${name}`,
+      resume: (name: string) => `Resume ${name}`,
+      appoint: (person: string, name: string) => `Appoint “${person}” as a manager of ${name}`,
+      confirm: (person: string) => `Confirm ${person} as a manager`,
+      leave: (name: string) => `Take ${name} out of the network`,
+    },
+    effects: {
+      create: "The organisation lets its staff in and gives them its roles, without an admin.",
+      grant: "A role that the organisation loses no longer counts for its staff.",
+      suspend: "Its staff can no longer sign in or save anything. Its records stay.",
+      resume: "Its staff can sign in and use their roles again.",
+      appoint: "Do this only if all its managers have lost their keys. The new manager gets its " +
+        "private values only after the organisation has confirmed the appointment.",
+      leave: "All your staff, and you, can no longer sign in or save anything. " +
+        "Your records stay. Only the admins can undo this.",
+    },
+  },
+
+  contracts: {
+    register: (name: string, version: number) =>
+      `Register the contract ${name}, version ${version}`,
+    retire: (name: string) => `Retire the contract ${name}`,
+    registerEffect: "All its functions change at once. They can change and delete every record " +
+      "in its collections.",
+    retireEffect: "Nobody can use its functions any more. Its records stay.",
+    verified: "The source code matches.",
+    verifiedAdvice: "This node has compiled it, and got the proposed functions.",
+    warnings: {
+      contract_unverified: "This node has not confirmed that the source code matches.",
+      contract_incomplete: "A part of the contract is missing.",
+      contract_takeover: "This affects functions outside the contract.",
+      contract_readers: "More people will read private values.",
+      appointment: "This appoints a manager from outside the organisation.",
+    },
+  },
+
+  readers: {
+    title: "Who can read the private values",
+    only: (names: string) => `Only ${names} can read the private values that you enter here.`,
+    also: "Also let these organisations read them. You cannot take that back.",
+    limit: (count: number) => `You can choose at most ${count}.`,
+    common: "The private values are not limited to your organisation. Every member with the " +
+      "right to read this collection can read them.",
+    notStaff: "Only the staff of an organisation can use this.",
+    otherNode: "This node would see private values that are not for its organisation.",
+    otherNodeAdvice: (name: string) => `Sign in on a node of ${name}.`,
+    changed: "The readers have changed.",
+    noLongerOwn: (version: number) =>
+      `In version ${version} of this function, the private values were only for your organisation.`,
+    nowPublic: (version: number, fields: string) =>
+      `These fields were private in version ${version} of this function, and are now public: ` +
+      `${fields}.`,
+    belongsTo: (name: string) => `This record belongs to ${name}.`,
+  },
+};
+Object.assign(en, texts);
+
+export type OrganisationTexts = typeof texts;
