@@ -70,7 +70,8 @@ for kind, where, text in parts:  # where: "", or " second" (node), " dev", or " 
     wait_for_same_head(nodes, 60)
 everything = "".join(outputs)
 for words in ("2 passed, 0 failed", "1000 random calls", "lend_book version 1: ", "instructions", "Lent book", "A=ARGS",
-              "book = {", "nothing was sent", "lend_book version 2", "in block "):
+              "book = {", "nothing was sent", "The program of the action lend_book changes.",
+              "library version 2, registered", "in block "):
     assert words in everything, f"{words} is not in\n{everything}"
 versions = re.findall(r"UTC, block \d+: (\w+) by .* with (\w+)\n", everything)
 assert versions == [("changed", "lend_book"), ("created", "add_book")] and "\n  reader: " in everything, everything
