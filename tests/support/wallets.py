@@ -3,7 +3,7 @@ import contextlib
 import io
 import json
 
-from harness import FOLDER, TESTS, check_answer, fetch, wait_for
+from harness import FOLDER, TESTS, Node, check_answer, fetch, wait_for
 import jotchain
 from compose import Signer
 from jotchain.disclosures import join_sd_jwt
@@ -49,7 +49,10 @@ class Key(jotchain.Wallet):
 class Wallet(Key):
     def sign(self, node, *actions):
         """Returns the transaction and the disclosures."""
-        return client_of(node).sign_transaction(self, *actions)
+        client = client_of(node)
+        if is_closed(node):
+            client.sign_in(self)
+        return client.sign_transaction(self, *actions)
 
     def submit(self, node, *actions):
         """Waits for the block, and returns the first answer of the node."""
@@ -59,6 +62,11 @@ class Wallet(Key):
         return answer
 
 
+def is_closed(node):
+    return isinstance(node, Node) and node.is_closed()
+
+
 def post(node, token, disclosures=()):
     body = join_sd_jwt(token, disclosures).encode()
-    return json.loads(fetch(node.api + "/v1/tokens", body, {"Content-Type": "application/sd-jwt"})[1])
+    login = {"Authorization": f"Bearer {node.api_key()}"} if is_closed(node) else {}
+    return json.loads(fetch(node.api + "/v1/tokens", body, {"Content-Type": "application/sd-jwt", **login})[1])
