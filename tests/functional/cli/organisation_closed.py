@@ -19,7 +19,8 @@ for post in "first_manager", "manager", "organisation":
     known, unknown = (call(admin, "/v1/join-requests", body=bob.wallet_token(aud=admin.network, sub=f"{post}.{name}"))
                       for name in ("alpha", "beta"))
     assert known[0] == unknown[0] == 202 and known[1].keys() == unknown[1].keys()
-assert [call(admin, path)[0] for path in ("/v1/organisations/alpha", "/v1/organisations/beta", "/v1/contracts")] == [401] * 3
+for path in "/v1/organisations/alpha", "/v1/organisations/beta", "/v1/contracts":
+    assert call(admin, path)[0] == 401
 
 ann.cli("admit", known[1]["code"], "--manager", "--node", admin.api)
 assert '"bob"  -  manager' in ann.cli("organisation", "show", "alpha", "--node", admin.api)

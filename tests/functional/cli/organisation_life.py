@@ -130,6 +130,10 @@ assert "There is no field @readers" in cli(ben, *ADD, "@readers=[]", node=ben, c
 for command in ADD, (*IMPORT, "--yes"):
     assert "only for alpha (Alpha Labs), beta (Beta)." in cli(ben, *command, "--readers", "beta", node=ben)
 wait_for("the shared values", lambda: all(name in admin.cli("state", "samples") for name in ("Mill", "Dairy")))
+wait_for("the copies of beta", lambda: admin.status().get("organisation_copies") == "second_node")
+RUN = "contract", "run", source, "add_sample", json.dumps({"sample": {"id": "S1", "customer": "X"}}), "--role", "clerk"
+assert '"owner":"alpha"' in admin.cli(*RUN, "--of", "alpha")
+assert "belongs to another organisation" in admin.cli(*RUN, "--of", "beta", code=1)
 
 # A version that makes the member public needs the consent of the writer.
 source.write_text(source.read_text().replace("version 1", "version 2").replace("private(owner) ", ""))

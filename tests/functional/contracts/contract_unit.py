@@ -29,7 +29,8 @@ def approve():
 
 
 source = write_counters(1)
-assert "The action count_18 is new. It is for every wallet, and uses counts." in node.cli("contract", "register", source)
+proposed = node.cli("contract", "register", source)
+assert "The action count_18 is new. It is for every wallet, and uses counts." in proposed, proposed
 assert "proposed already" in node.cli("contract", "register", source) and versions() == {}
 assert only_change()["contracts"][0]["verified"] and "contract_" not in str(only_change()["warnings"])
 assert source.read_text().strip() in node.cli("changes", "--source")
