@@ -1,14 +1,16 @@
 """Two organisations use a closed network with the web application, from their invitation until one of them leaves."""
 from browser.devtools import Browser
-from browser.office import ANNA, INES, IVO, OFFICES, WEN, Page, Person
+from browser.office import ANNA, INES, IVO, OFFICES, PASSPHRASE, WEN, Page, Person
 from harness import FOLDER, Node, wait_for
 from laboratories import CONTRACT, instrument, register_contract, start_laboratories, wait_for_reader
 
 ALPHA = "<b>Alpha</b> Labs"
 OFFICE, DAVE = OFFICES[0], Person("dave", "Dave Roth", "")
 OFFICE.name = "Alpha's node"
+ERIN = Person("erin", "Erin Adler", "registrar")
 
-beta_node, anna = start_laboratories(*OFFICE.registration("miner"), *IVO.registration("registrar"))
+beta_node, anna = start_laboratories(*OFFICE.registration("miner"), *IVO.registration("registrar"),
+                                     *ERIN.registration(ERIN.roles))
 anna.submit_and_follow(instrument("B1", "Voss"), until="block")
 anna.submit_and_follow({"action": "set_roles", "wallet": IVO.id, "give": ["admin"], "take": []})
 alpha_node = Node(OFFICE.home.name).start("--member", "--api-rate", 0, link=beta_node.magnet, mine=False)
@@ -21,6 +23,7 @@ def find_change():
 
 def approve(name, *texts):
     """Ivo has proposed a change.  Its page must have the texts, and Anna approves it."""
+    admin.wait("the end of the dialog", "!document.querySelector('dialog')")
     change = find_change()
     admin.go(f"#approvals/{change}")
     for text in texts:
@@ -31,7 +34,7 @@ def approve(name, *texts):
 
 
 def take_link(page):
-    page.see("/#welcome/join/", "dialog")
+    page.see("/#welcome/", "dialog")
     link = page.text("dialog .copy code").removeprefix(beta_node.api + "/")
     page.click("Close")
     return link
@@ -259,6 +262,22 @@ manager.click("Leave the network")
 manager.see("Only the admins can undo this.")
 manager.click("Leave the network")
 expect_sign_in(manager)
+
+# A visitor cannot choose among the members, so the admin's link names the wallet whose key is lost.
+admin.go("#members")
+admin.click(f"Change: {ERIN.name}")
+admin.click("Replace a lost key")
+expect_sign_in(guest)
+guest.go(take_link(admin))
+for label, value in ("Your name", "Erin"), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
+    guest.fill(label, value)
+guest.download("Make it and save the file")
+guest.see("Tell this code to an admin")
+admin.go(guest.text(".copy code").removeprefix(beta_node.api + "/"))
+admin.click("It is the same")
+admin.click("Propose it")
+approve("approve_key", f"Replace the key of {ERIN.name}", guest.text(".big code"))
+guest.see(ERIN.name, ".me")
 
 admin.go("#settings")
 admin.click("Deutsch")
