@@ -16,6 +16,7 @@ using base::Json;
 namespace {
 
 constexpr const char* kUndelivered = "not delivered by ";
+constexpr const char* kRestricted = "only for ";
 
 Json make_marker(const std::string& reason) { return Json::object({{"...", reason}}); }
 
@@ -23,7 +24,8 @@ std::string explain_missing_value(const Json& item) {
     const auto reason = text_of(item, "missing");
     if (reason == "not_delivered") return kUndelivered + text_of(item, "by");
     if (reason != "not_for_you") return reason;
-    return "only for " + join(texts_of(item, "organisations"));
+    return item.find("organisations") ? kRestricted + join(texts_of(item, "organisations"))
+                                      : "private";
 }
 
 }  // namespace
@@ -92,6 +94,12 @@ Json PrivateValues::reveal(const Json& value) const {
 bool PrivateValues::has_undelivered() const {
     return std::ranges::any_of(
         missing_, [](const auto& item) { return item.second.starts_with(kUndelivered); });
+}
+
+bool PrivateValues::has_withheld() const {
+    return std::ranges::any_of(missing_, [](const auto& item) {
+        return item.second == "private" || item.second.starts_with(kRestricted);
+    });
 }
 
 }  // namespace client

@@ -47,6 +47,8 @@ class PrivateValues {
     /// Replaces each digest by its value, or as `mark_digests` does.
     [[nodiscard]] base::Json reveal(const base::Json& value) const;
     [[nodiscard]] bool has_undelivered() const;
+    /// Returns true if a value is not for the organisation of the caller.
+    [[nodiscard]] bool has_withheld() const;
 
   private:
     std::map<std::string, contract::Disclosure> disclosures_;  // by digest

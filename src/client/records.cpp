@@ -180,6 +180,9 @@ RecordReader::Page RecordReader::request(const std::string& private_path,
     }
     Page page{get_signed_in(common_, private_path, wallet_)};
     page.values = PrivateValues::from_answer(page.answer);
+    if (page.values.has_withheld() && note_.empty())
+        note_ = "Some private values are not shown. They belong to other organisations, or need a "
+                "role that the admins have not granted to yours.";
     if (page.values.has_undelivered()) note_ = kUndeliveredValuesNote;
     return page;
 }

@@ -313,12 +313,15 @@ void Exchange::on(PeerId from, const wire::GetPrivate& message, const Situation&
     wire::GetPrivate rest{{}, message.reader, Route::forwarded};
     for (const auto& id : message.ids) {
         const auto* value = situation.find_used(id);
-        if (!is_current_ || !value || !asker || !may_give(*asker, *value, situation)) continue;
+        if (!is_current_ || !value || !asker || !may_read(*asker, *value)) continue;
         std::vector<PrivateItem> items;
+        // Its depositor has chosen who opens a deposit, so it needs no confirmation of this node.
         if (const auto* stored = values_.find(id); !stored) {
             items = deposits_.find(id, message.reader);
             // A deposit can be false.  If this node may read the value, it asks for it itself.
             if (!missing_.contains(id)) rest.ids.push_back(id);
+        } else if (!may_give(*asker, *value, situation)) {
+            continue;
         } else if (is_direct) {
             items.push_back({id, value->transaction, {}, stored->disclosure});
         } else if (auto item = encrypt(id, *reader)) {

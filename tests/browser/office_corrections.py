@@ -10,7 +10,7 @@ from browser.papers import submit_final, wait_for_issued
 
 FIRST, SECOND = ("MATH", "2026/17"), ("MATH/2026", "17")
 MANY = [f"C{number}" for number in range(20)]  # more than one transaction moves
-RISK = "no second copy. Names or grades are lost if this node’s disk fails."
+RISK = "no second copy. Private values are lost if this node’s disk fails."
 
 node = start_old_network(Node(ANNA.home.name))
 ANNA.submit(node, *add_pairs(FIRST, SECOND), call("enrol_student", FIRST),

@@ -3,9 +3,9 @@ import hashlib
 import json
 import time
 
+from harness import ENV, TESTS, Node, cache_passphrase_keys, fetch, wait_for
 import jotchain
 from disclosures import digest_of, seal_value
-from harness import ENV, TESTS, Node, cache_passphrase_keys, fetch, wait_for
 from hostile import IDENTITY, HostilePeer
 from signin import Wallet, call
 

@@ -75,6 +75,23 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
     return true;
 }
 
+void submit_revocation(const CommonOptions& common, jose::Signer& signer, Json action,
+                       const std::function<bool(const Json&)>& is_revoked) {
+    const auto url = node_url(common);
+    const auto status = get(url, "/v1/status");
+    const auto is_affected = [&](const std::string& key) {
+        const auto wallet = find(url, "/v1/wallets/" + key);
+        return wallet && is_revoked(*wallet);
+    };
+    const bool is_cut_off =
+        status.find("closed") && flag_of(status, "closed") &&
+        (is_affected(base::text(signer.key().id())) || is_affected(text_of(status, "wallet")));
+    submit_actions(common, signer, {std::move(action)}, {.no_wait = is_cut_off});
+    if (is_cut_off)
+        print_error("note: A closed network tells a former member nothing more, not even this "
+                    "result. Keep the node running until another member has confirmed it.");
+}
+
 bool report_change(const std::string& url, const std::string& id, const std::string& done,
                    bool json, const Json::Array& shown) {
     const OpenChanges changes{url};

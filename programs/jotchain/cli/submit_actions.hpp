@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,12 @@ bool submit_actions(const client::CommonOptions& common, jose::Signer& signer,
 /// Does the same with the wallet that the options name.
 bool submit_actions(const client::CommonOptions& common, std::vector<base::Json> actions,
                     const WaitOptions& options = {}, const std::string& idempotency_key = {});
+
+/// Submits an action that revokes the wallets for which `is_revoked` returns true; it gets the
+/// node's description of a wallet.  A closed network does not tell them the result, so the command
+/// does not wait if the signer or the node is among them.
+void submit_revocation(const client::CommonOptions& common, jose::Signer& signer, base::Json action,
+                       const std::function<bool(const base::Json&)>& is_revoked);
 
 /// Tells the user whether the change was applied by now, or who must still approve it.  With
 /// `json`, prints {"applied", "id"}, and also "approvals" and "needed" if it is open.  `done` says

@@ -56,7 +56,7 @@ base::RuleResult<void> check_join_token(const std::string& token, const ledger::
         return ledger::register_wallet(ledger::register_wallet_action(token, {}), context,
                                        discarded, cache);
     if (ledger::rules_at(context.before, context.height).version < 2)
-        return base::Refusal{base::Fault::registration_wallet,
+        return base::Refusal{base::Fault::no_such_organisation,
                              "organisations need protocol version 2"};
     ledger::Organisation organisation{applicant->organisation, {}};
     const auto enlisted =

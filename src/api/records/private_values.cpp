@@ -186,7 +186,7 @@ Json PrivateReader::describe(const ledger::ValueId* id) const {
     else if (!value->removed && is_allowed)
         item = Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
                              {"missing", "not_delivered"}});
-    else if (!value->removed && !value->organisations.empty())
+    else if (!is_allowed && (!value->organisations.empty() || !reads_common()))
         item.set("missing", "not_for_you");
     if (const auto& readers = value->organisations; !readers.empty())
         item.set("organisations", Json::Array(readers.begin(), readers.end()));

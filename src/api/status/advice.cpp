@@ -108,14 +108,22 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
     return text;
 }
 
-/// The peers of a closed network state the height 0 to a node that they do not admit.
+/// The peers of a closed network state the height 0 to a node that they do not admit.  Nodes that
+/// were cut off together still admit each other, so connected witnesses decide.
 std::string admission_advice(const engine::View& view, const NodeInfo& info) {
-    if (!chain::is_closed(*view.genesis) || view.members.empty() || view.is_only_miner ||
-        view.best_peer_height.value > 0 ||
+    if (!chain::is_closed(*view.genesis) || view.members.empty()) return {};
+    const auto witnesses = ledger::wallets_with_role(view.tip->state, "witness");
+    std::optional<base::Height> of_witnesses;
+    for (const auto& [peer, member] : view.members)
+        if (std::ranges::binary_search(witnesses, member.wallet))
+            of_witnesses = std::max(of_witnesses.value_or(base::Height{}), member.height);
+    if (view.is_only_miner || view.best_peer_height > view.tip->height() ||
+        of_witnesses.value_or(view.best_peer_height).value > 0 ||
         view.now.seconds - info.started.seconds < kConnectSeconds)
         return {};
     return "No connected member of this closed network sends blocks to this node. Its wallet may "
-           "have been revoked or have a new key, or its clock may be wrong. Ask an admin.";
+           "have been revoked or have a new key, its organisation may be suspended, or its clock "
+           "may be wrong. Ask an admin.";
 }
 
 std::string sync_advice(const engine::View& view, const NodeInfo& info) {

@@ -33,7 +33,8 @@ bool has_version_2(const std::string& url) {
 void require_version_2(const std::string& url, const std::string& what) {
     if (!has_version_2(url))
         throw RefusedError{what + " needs protocol version 2. The admins switch to it with "
-                                  "`jotchain network params --protocol-version 2`."};
+                                  "`jotchain network params --protocol-version 2`. It applies 64 "
+                                  "blocks after their approval."};
 }
 
 Json request_organisation(const std::string& url, const std::string& id) {
@@ -108,9 +109,18 @@ std::string sign_staff_token(jose::Signer& signer, const std::string& name,
     return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
 }
 
-Json create_organisation_action(const std::string& id, const std::string& name,
-                                const std::vector<std::string>& roles, const std::string& token) {
+Json create_organisation_action(const std::string& url, const std::string& id,
+                                const std::string& name, const std::vector<std::string>& roles,
+                                const std::string& token) {
     check_name(name);
+    if (std::ranges::any_of(roles, ledger::is_network_role))
+        throw UsageError{"An organisation cannot give admin, miner or witness. Leave them out, and "
+                         "then give them to a wallet with `jotchain roles`."};
+    const auto existing = get(url, "/v1/organisations");
+    for (const Json& other : list_of(existing, "organisations"))
+        if (text_of(other, "name") == name && text_of(other, "id") != id)
+            throw UsageError{"The organisation " + text_of(other, "id") +
+                             " has this name already. Choose another one. It cannot be changed."};
     return Json::object({{"action", "organisation.create"},
                          {"id", id},
                          {"name", name},

@@ -48,8 +48,10 @@ std::string sign_staff_token(jose::Signer& signer, const std::string& name,
                              const base::NetworkId& network, const std::string& organisation,
                              ledger::Post post);
 
-/// Returns `organisation.create`.  The signer of the token becomes the first manager.
-base::Json create_organisation_action(const std::string& id, const std::string& name,
+/// Returns `organisation.create`.  The signer of the token becomes the first manager.  Throws
+/// UsageError if another organisation has this name.
+base::Json create_organisation_action(const std::string& url, const std::string& id,
+                                      const std::string& name,
                                       const std::vector<std::string>& roles,
                                       const std::string& token);
 

@@ -60,8 +60,9 @@ void refuse_new_readers(const std::string& url, const std::string& name, const J
         if (opened.empty()) continue;
         throw RefusedError{fmt::format(
             "The readers have changed. In version {} of {}, only your organisation and those that "
-            "you named could read {}. Now others can. `jotchain actions {}` shows the fields. If "
-            "you agree, run `jotchain submit` or `jotchain import` with --accept-new-readers.",
+            "you named could read {}. Now others can, and a public value can never be erased. "
+            "`jotchain actions {}` shows which fields are private. If you agree, run `jotchain "
+            "submit` or `jotchain import` with --accept-new-readers.",
             number_of(earlier, "version"), name, fmt::join(opened, ", "), name)};
     }
 }

@@ -76,7 +76,7 @@ bool is_empty_block_due(const chain::ValidBlock& tip, base::Time now) {
     // Otherwise, new parameters would take hours to apply in a network without transactions.
     const auto plan = ledger::read_plan(tip.state);
     if (!plan || plan->from.value > tip.height().value + ledger::kNoticeBlocks) return false;
-    return plan->from > tip.height().next() || (plan->not_before && *plan->not_before <= now);
+    return plan->from > tip.height().next() || !plan->not_before || *plan->not_before <= now;
 }
 
 /// A checkpoint becomes final only if its votes are in the chain before the next checkpoint.

@@ -186,7 +186,7 @@ base::RuleResult<void> confirm_appointment(const Json& arguments, const TxContex
     auto& [staff, organisation] = *sender;
     const auto* number = arguments.find("appointment")->integer();
     if (number == nullptr || *number < 1 || *number > std::ssize(organisation.appointments))
-        return Refusal{Fault::bad_arguments, "/appointment"};
+        return Refusal{Fault::bad_arguments, "/appointment: there is none with this number"};
     auto& appointment = organisation.appointments.at(static_cast<std::size_t>(*number - 1));
     if (appointment.is_confirmed) return Refusal{Fault::approved_before, "it is confirmed"};
     if (staff.is_manager && staff.unconfirmed.empty())

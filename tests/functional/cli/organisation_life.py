@@ -129,6 +129,8 @@ assert "Did you mean beta?" in cli(ben, *ADD, "--readers", "betta", node=ben, co
 assert "There is no field @readers" in cli(ben, *ADD, "@readers=[]", node=ben, code=1)
 for command in ADD, (*IMPORT, "--yes"):
     assert "only for alpha (Alpha Labs), beta (Beta)." in cli(ben, *command, "--readers", "beta", node=ben)
+assert "Unchanged rows keep their readers" in cli(ben, *IMPORT, "--readers", "beta", node=ben)
+assert "has this name already" in cli(admin, "organisation", "create", "gamma", "--name", "Beta", code=2)
 wait_for("the shared values", lambda: all(name in admin.cli("state", "samples") for name in ("Mill", "Dairy")))
 wait_for("the copies of beta", lambda: admin.status().get("organisation_copies") == "second_node")
 RUN = "contract", "run", source, "add_sample", json.dumps({"sample": {"id": "S1", "customer": "X"}}), "--role", "clerk"
@@ -149,6 +151,8 @@ assert "/#welcome/join/alpha/manager\n" in cli(admin, "organisation", "invite", 
 cli(admin, "organisation", "appoint", "alpha", request_post(carol, "manager.alpha"))
 wait_for("the warning", lambda: "organisation confirm 1" in str(ben.status()["advice"]))
 assert "Only a node that runs with this wallet" in cli(ben, "organisation", "confirm", 1, node=ben)
+assert "confirmed already" in cli(ben, "organisation", "confirm", 1, node=ben, code=1)
+assert "no such appointment" in cli(ben, "organisation", "confirm", 7, node=ben, code=2)
 assert "organisation confirm" not in str(ben.status()["advice"]) and not staff()["carol"]["confirmed"]
 assert "All nodes" in cli(ann, "organisation", "confirm", 1) and staff()["carol"]["confirmed"]
 

@@ -3,8 +3,8 @@ the loss of its only node."""
 # Threat: competitor-values, majority-against-organisation
 import shutil
 
-from harness import FOLDER, wait_for
 from competitors import give, put_action, start_laboratories, wait_for_each_other
+from harness import FOLDER, wait_for
 from signin import Wallet
 
 alpha, beta, gamma = laboratories = start_laboratories("laboratories")
@@ -52,12 +52,38 @@ assert found(beta, appointed, "q=zeiss") == 403 and beta.ask_as_peer(appointed, 
 beta.apply(beta.wallet, {"action": "organisation.confirm", "appointment": 1})
 assert customer(beta, appointed, "B1") == "Zeiss" and len(beta.ask_as_peer(appointed, [secret])) == 1
 
+# The wallet of beta's node comes to rest on an appointment that nobody has confirmed.
+second = Wallet("erin")
+alpha.apply(alpha.wallet, {"action": "organisation.appoint", "organisation": "beta",
+                           "token": alpha.consent(second, "manager.beta")})
+for is_manager in False, True:
+    alpha.apply(second, {"action": "staff.set_manager", "wallet": beta.wallet.key_id, "manager": is_manager})
+assert alpha.get(f"/v1/wallets/{beta.wallet.key_id}")["confirmed"] is False
+wait_for_each_other(laboratories)
+
+# A competitor is not told that a replaced value is deleted.
+for name in "Leica", "Rollei":
+    alpha.put("A1", "1", name)
+wait_for_each_other(laboratories)
+history = gamma.cli("history", "instruments", "A1")
+assert "only for alpha" in history and "deleted" not in history, history
+
 # The backup is older than the values, but its key opens the deposits on the nodes of the competitors.
 wait_for("the deposits", lambda: beta.status()["private"]["only_here"] == 0)
-assert alpha.status()["private"]["values"] == 0
+assert alpha.status()["private"]["values"] == 2  # its own
 beta.kill()
 shutil.rmtree(beta.home)
 beta.cli("restore", FOLDER / "backup", "--old-node-is-gone")
 beta.start("--member", *(word for one in (alpha, gamma) for word in ("--peer", f"127.0.0.1:{one.port}")), mine=False)
-wait_for("the values", lambda: (private := beta.status()["private"])["values"] == 2 and private["is_current"])
-assert customer(beta, beta.clerk, "B1") == "Zeiss"
+wait_for("the deposit", lambda: (private := beta.status()["private"])["values"] == 1 and private["is_current"])
+assert [customer(beta, beta.clerk, key) for key in ("B1", "B2")] == ["Zeiss", "not_delivered"]
+alpha.apply(appointed, {"action": "organisation.confirm", "appointment": 2})
+wait_for("the value that gamma reads", lambda: beta.status()["private"]["values"] == 2)
+
+# Who leaves a closed network gets no answer, and the node says what may have happened.
+alpha.cli("roles", "beta", "--take", "miner,witness")
+wait_for("the list of witnesses", lambda: "in the list of witnesses" not in next(
+    line for line in beta.cli("wallet", "list").splitlines() if beta.wallet.key_id in line))
+assert beta.cli("organisation", "leave", "beta").startswith("accepted")
+wait_for("the departure", lambda: "suspended" in alpha.get("/v1/organisations/beta"))
+wait_for("the advice", lambda: "may be suspended" in str(beta.status()["advice"]))

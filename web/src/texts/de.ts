@@ -103,7 +103,7 @@ const texts: Texts = {
     unsent: "Einige Änderungen sind nicht gesendet. Melden Sie sich dazu wieder an.",
     alone: (count) =>
       `${count} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
-    aloneAdvice: "Fällt die Festplatte dieses Knotens aus, gehen Namen oder Noten verloren. " +
+    aloneAdvice: "Fällt die Festplatte dieses Knotens aus, gehen private Werte verloren. " +
       "Sagen Sie es der Person, die ihn betreibt.",
   },
 

@@ -87,7 +87,7 @@ const texts = {
     unsent: "Some changes were not sent. Sign in again with the same wallet to send them.",
     alone: (count: number) =>
       `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
-    aloneAdvice: "Names or grades are lost if this node’s disk fails. Tell the person who runs it.",
+    aloneAdvice: "Private values are lost if this node’s disk fails. Tell the person who runs it.",
   },
 
   private: {

@@ -34,8 +34,8 @@ export const Affiliation = ({id}: {id?: string}) => !id ? null
 function describeSealed(digest: string) {
   const item = me.value && missingValues.get(digest);
   if (!item) return t.private.hidden;
-  if (item.missing === "not_for_you")
-    return t.staff.notForYou(formatList((item.organisations ?? []).map(nameOrganisation)));
+  if (item.missing === "not_for_you") return !item.organisations ? t.private.hidden
+    : t.staff.notForYou(formatList(item.organisations.map(nameOrganisation)));
   return item.missing === "deleted" ? t.private.deleted : t.private.notDelivered(item.by ?? "");
 }
 

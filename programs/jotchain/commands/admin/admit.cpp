@@ -135,6 +135,9 @@ void admit(const AdmitOptions& options) {
     if (!id.empty()) require_version_2(url, "An organisation");
     if (!options.new_role) check_roles(url, split_lists(options.roles));
     const auto post = request.applicant.post;
+    if (!id.empty() && post != ledger::Post::first_manager && !find(url, "/v1/organisations/" + id))
+        throw UsageError{"There is no organisation " + id +
+                         ". To found it, the person asks again with --as first_manager."};
     if (post != ledger::Post::first_manager && !options.name.empty())
         throw UsageError{
             "--name is only for a request that creates an organisation. Leave it out."};
@@ -149,9 +152,9 @@ void admit(const AdmitOptions& options) {
     if (options.name.empty())
         throw UsageError{"This request creates the organisation " + id +
                          ". Pass its full name with --name."};
-    submit_actions(
-        options.common,
-        {create_organisation_action(id, options.name, split_lists(options.roles), request.token)});
+    submit_actions(options.common,
+                   {create_organisation_action(url, id, options.name, split_lists(options.roles),
+                                               request.token)});
 }
 
 }  // namespace

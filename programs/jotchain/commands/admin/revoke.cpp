@@ -36,8 +36,9 @@ void revoke(const RevokeOptions& options) {
             " If its key was stolen, add --force, and run `jotchain finality recover` afterwards."};
     const auto signer = open_wallet(options.common);
     const auto* action = is_own_staff(url, *signer, id) ? "staff.revoke" : "revoke_wallet";
-    submit_actions(options.common, *signer,
-                   {base::Json::object({{"action", action}, {"wallet", id}})});
+    submit_revocation(options.common, *signer,
+                      base::Json::object({{"action", action}, {"wallet", id}}),
+                      [&](const base::Json& wallet) { return text_of(wallet, "id") == id; });
 }
 
 }  // namespace

@@ -19,8 +19,12 @@ struct ContractRetireOptions {
 
 void submit_retirement(const ContractRetireOptions& options) {
     const auto& name = options.name;
-    if (!find(node_url(options.common), "/v1/state/epochs/contract." + api::percent_encode(name)))
+    const auto record =
+        find(node_url(options.common), "/v1/state/epochs/contract." + api::percent_encode(name));
+    if (!record)
         throw UsageError{"There is no contract " + name + ". `jotchain contract list` shows all."};
+    if (record->find("retired"))
+        throw RefusedError{"The contract " + name + " is retired already."};
     submit_actions(options.common, {Json::object({{"action", "contract.retire"}, {"name", name}})});
 }
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+
 #include "client/client.hpp"
+#include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/organisations/organisation.hpp"
@@ -24,16 +27,26 @@ void submit_confirmation(const OrganisationConfirmOptions& options) {
     const auto url = node_url(common);
     const auto signer = open_wallet(common);
     const auto number = options.number.value();
+    const auto wallet = request_own_wallet(url, *signer);
+    const auto id = organisation_of(wallet);
+    if (id.empty()) throw RefusedError{"Only the staff of an organisation can do this."};
+    const auto request_appointment = [&] {
+        const auto all = list_of(request_organisation(url, id), "appointments");
+        if (number > std::ssize(all))
+            throw UsageError{"There is no such appointment. `jotchain organisation show " + id +
+                             "` lists them."};
+        return all.at(static_cast<std::size_t>(number - 1));
+    };
+    const auto before = request_appointment();
+    if (flag_of(before, "confirmed") ||
+        std::ranges::count(texts_of(before, "nodes"), text_of(wallet, "id")) > 0)
+        throw RefusedError{"The appointment is confirmed already."};
     submit_actions(common, *signer,
                    {Json::object({{"action", "organisation.confirm"}, {"appointment", number}})});
-    if (common.json) return;
-    const auto organisation =
-        request_organisation(url, organisation_of(request_own_wallet(url, *signer)));
-    for (const Json& appointment : list_of(organisation, "appointments"))
-        if (number_of(appointment, "number") == number)
-            print(flag_of(appointment, "confirmed")
-                      ? "All nodes accept this manager now."
-                      : "Only a node that runs with this wallet accepts this manager now.");
+    if (!common.json)
+        print(flag_of(request_appointment(), "confirmed")
+                  ? "All nodes accept this manager now."
+                  : "Only a node that runs with this wallet accepts this manager now.");
 }
 
 }  // namespace

@@ -28,7 +28,8 @@ void submit_departure(const OrganisationLeaveOptions& options) {
             kLeavingWitnessNote};
     const auto signer = open_wallet(options.common);
     require_manager(url, *signer, options.id);
-    submit_actions(options.common, *signer, {Json::object({{"action", "organisation.leave"}})});
+    submit_revocation(options.common, *signer, Json::object({{"action", "organisation.leave"}}),
+                      [&](const Json& wallet) { return organisation_of(wallet) == options.id; });
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/client.hpp"
+#include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
@@ -29,7 +30,8 @@ void add_organisation_resume(CommandLine& line) {
     command.add_text("id", options.id, "id of the organisation").required();
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] {
-        request_organisation(node_url(options.common), options.id);
+        if (!request_organisation(node_url(options.common), options.id).find("suspended"))
+            throw RefusedError{options.id + " is not suspended."};
         submit_actions(options.common, {Json::object({{"action", "organisation.resume"},
                                                       {"organisation", options.id}})});
     });

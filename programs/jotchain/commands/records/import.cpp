@@ -94,7 +94,11 @@ class ImportCommand {
             choose_readers(node_url(options_.common), *signer, options_.readers.choice(), call);
         job_.check(*signer, make_progress("Checked"));
         if (!options_.common.json) report_.print_preview();
-        for (const auto& sentence : readers) print_error("note: " + sentence);
+        if (count_changes() > 0)
+            for (const auto& sentence : readers) print_error("note: " + sentence);
+        if (!options_.settings.readers.empty() && report_.count(tables::RowStatus::unchanged) > 0)
+            print_error("warning: Unchanged rows keep their readers. To share one, save it again "
+                        "with `jotchain submit --readers`.");
         if (!options_.dry_run) save(*signer);
         if (options_.common.json) print_json(report_.to_json());
         if (report_.count(tables::RowStatus::faulty) > 0) throw ExitCode{1};
