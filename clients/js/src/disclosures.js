@@ -77,5 +77,8 @@ export async function revealAnswer(answer) {
       "The node has sent a private value that does not match its digest. Use another node.");
     values.set(digest, openDisclosure(item.disclosure));
   }));
-  return reveal({...answer, private: Object.fromEntries(missing)}, values);
+  const restricted = Object.entries(answer.private).filter(([, item]) => item.organisations);
+  const readers = restricted.length > 0 &&
+    {readers: Object.fromEntries(restricted.map(([digest, item]) => [digest, item.organisations]))};
+  return reveal({...answer, ...readers, private: Object.fromEntries(missing)}, values);
 }

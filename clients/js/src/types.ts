@@ -134,6 +134,8 @@ export interface PrivateItem {
 }
 export interface Page {
   height: number; final: number; next?: string;
+  /** By digest, the organisations that a private value is for. */
+  readers?: Record<string, string[]>;
   /** Says for the digest of each value that is still sealed why it is missing. */
   private?: Record<string, PrivateItem>;
 }

@@ -59,7 +59,7 @@ def reveal(document, values):
 
 def reveal_answer(answer):
     """Takes each value from its disclosure, because the digest does not cover the node's copy of it.  `private` keeps
-    the reasons for the values that are missing."""
+    the reasons for the values that are missing.  `readers` has the organisations of restricted values."""
     if "private" not in answer:
         return answer
     values, missing = {}, {}
@@ -70,4 +70,5 @@ def reveal_answer(answer):
                    "The node has sent a private value that does not match its digest. Use another node.")
         else:
             missing[digest] = item
-    return reveal(answer | {"private": missing}, values)
+    readers = {digest: item["organisations"] for digest, item in answer["private"].items() if "organisations" in item}
+    return reveal(answer | {"private": missing} | ({"readers": readers} if readers else {}), values)

@@ -9,6 +9,7 @@
 #include "api/records/old_blocks.hpp"
 #include "api/status/history_status.hpp"
 #include "contract/disclosure.hpp"
+#include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
 
@@ -108,6 +109,12 @@ std::optional<Response> PrivateReader::refuse() const {
     const auto has_role = [&](const std::optional<ledger::Wallet>& wallet) {
         return wallet && (may_read(*wallet, collection_) || may_read_own(*wallet, collection_));
     };
+    if (const auto owner = ledger::find_collection_owner(view_.tip->state, collection_);
+        owner && owner->has_owned_records && node_ && !node_->staff && !has_role(node_))
+        return problem(403, "Forbidden",
+                       "The records of " + collection_ +
+                           " belong to organisations, and this node belongs to none. Use a node of "
+                           "the organisation whose private values you want to read.");
     if (!has_role(node_)) return forbid("The wallet of this node", node_);
     if (!has_role(caller_)) return forbid("Your wallet", caller_);
     if (caller_->organisation() != node_->organisation())

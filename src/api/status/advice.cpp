@@ -108,19 +108,8 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
     return text;
 }
 
-/// The peers of a closed network state the height 0 to a node that they do not admit.  Nodes that
-/// were cut off together still admit each other, so connected witnesses decide.
 std::string admission_advice(const engine::View& view, const NodeInfo& info) {
-    if (!chain::is_closed(*view.genesis) || view.members.empty()) return {};
-    const auto witnesses = ledger::wallets_with_role(view.tip->state, "witness");
-    std::optional<base::Height> of_witnesses;
-    for (const auto& [peer, member] : view.members)
-        if (std::ranges::binary_search(witnesses, member.wallet))
-            of_witnesses = std::max(of_witnesses.value_or(base::Height{}), member.height);
-    if (view.is_only_miner || view.best_peer_height > view.tip->height() ||
-        of_witnesses.value_or(view.best_peer_height).value > 0 ||
-        view.now.seconds - info.started.seconds < kConnectSeconds)
-        return {};
+    if (!is_cut_off(view, info)) return {};
     return "No connected member of this closed network sends blocks to this node. Its wallet may "
            "have been revoked or have a new key, its organisation may be suspended, or its clock "
            "may be wrong. Ask an admin.";
@@ -264,6 +253,21 @@ std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const No
     const auto key = base::id_from_text<base::KeyId>(info.wallet);
     const auto own = key ? ledger::find_wallet_by_key(view.tip->state, *key) : std::nullopt;
     return own && !own->revoked ? own : std::nullopt;
+}
+
+// The peers of a closed network state the height 0 to a node that they do not admit.  Nodes that
+// were cut off together still admit each other, so connected witnesses decide.
+bool is_cut_off(const engine::View& view, const NodeInfo& info) {
+    if (!chain::is_closed(*view.genesis) || view.members.empty() || view.is_only_miner ||
+        view.best_peer_height > view.tip->height() ||
+        view.now.seconds - info.started.seconds < kConnectSeconds)
+        return false;
+    const auto witnesses = ledger::wallets_with_role(view.tip->state, "witness");
+    std::optional<base::Height> of_witnesses;
+    for (const auto& [peer, member] : view.members)
+        if (std::ranges::binary_search(witnesses, member.wallet))
+            of_witnesses = std::max(of_witnesses.value_or(base::Height{}), member.height);
+    return of_witnesses.value_or(view.best_peer_height).value == 0;
 }
 
 std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) {

@@ -14,6 +14,9 @@ namespace api {
 /// says what is wrong and how to solve it.
 std::vector<std::string> advice(const engine::View& view, const NodeInfo& info);
 
+/// Returns true if the members of a closed network seem to refuse this node.
+bool is_cut_off(const engine::View& view, const NodeInfo& info);
+
 /// How many more witnesses must vote for the newest checkpoint.
 std::int64_t missing_votes(const engine::View& view);
 

@@ -186,6 +186,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"wallet", info.wallet}});
     add_leaders(document, view);
     add_organisation(document, view, info);
+    if (is_cut_off(view, info)) document.set("cut_off", true);
     if (!info.tls.fingerprint.empty())
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},
                                           {"fingerprint", info.tls.fingerprint},

@@ -63,7 +63,7 @@ const describeInvitation = ({organisation, post}: Invitation) => t.organisations
 
 function introduce(isLost: boolean) {
   if (isLost) return t.account.lostIntro;
-  if (!applicant.value) return t.account.makeIntro;
+  if (!applicant.value) return `${t.account.makeIntro} ${t.closed.hasAsked}`;
   return isOutside.value ? t.closed.notAdmitted : t.account.notAdmitted;
 }
 

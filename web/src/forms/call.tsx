@@ -23,8 +23,9 @@ export class Call {
   /** The organisations that may read the private values, besides that of the user. */
   readonly readers = signal<string[]>([]);
 
-  constructor(readonly called: LedgerFunction, values?: unknown) {
+  constructor(readonly called: LedgerFunction, values?: unknown, readers: string[] = []) {
     this.draft = new Draft(called.params, values);
+    this.readers.value = readers;
     const id = this.draft.find(["id"]);
     if (id?.kind === "string" && !createsRecord(called)) id.collection = findSubject(called);
   }

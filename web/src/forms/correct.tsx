@@ -119,10 +119,12 @@ type CorrectSheetProps = {
   title?: string;
 };
 
-export function CorrectSheet({name, collection, id, value, title}: CorrectSheetProps) {
+export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
+  const {name, collection, id, value, title, readers = []} = props;
   const [call] = useState(() => {
     const called = findFunction(name)!;
-    return new Call(called, toArguments(called, id, value, findWaitingEdits(collection, id)));
+    const values = toArguments(called, id, value, findWaitingEdits(collection, id));
+    return new Call(called, values, readers);
   });
   const {called, draft} = call;
   function findEdits(): Edits {

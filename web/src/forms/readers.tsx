@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says who will read the private values of a call (docs/SPEC.md, "Values of organisations").
 import type {Signal} from "@preact/signals";
+import {findDigests} from "jotchain/disclosures";
 import {isRestricted} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
 import {me, nameOrganisation, organisations, status} from "../state/network";
 import {useQuery} from "../state/query";
-import {readRecords} from "../state/records";
+import {readRecords, valueReaders} from "../state/records";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_organisations";
@@ -82,6 +83,22 @@ function FurtherReaders({chosen}: {chosen: Signal<string[]>}) {
       <span><bdi>{showName(id)}</bdi> <small>{id}</small></span>
     </label>)}
   </fieldset>;
+}
+
+/** Returns the organisations of each restricted value in a record that the page has read. */
+const listStoredReaders = (stored: unknown): string[][] => findDigests(stored)
+  .map((digest) => valueReaders.get(digest)).filter((ids) => !!ids);
+
+/** Returns the other organisations that can read all these values, so a correction keeps them. */
+export function listFurtherReaders(stored: unknown): string[] {
+  const [first = [], ...others] = listStoredReaders(stored);
+  return first.filter((id) => id !== me.value?.organisation &&
+    others.every((ids) => ids.includes(id)));
+}
+
+export function StoredReaders({stored}: {stored: unknown}) {
+  const names = [...new Set(listStoredReaders(stored).flat())].map(showName);
+  return names.length > 0 ? <Note kind="lock" title={t.readers.stored(formatList(names))}/> : null;
 }
 
 /** Without `chosen`, the user cannot add organisations. */

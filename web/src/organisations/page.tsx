@@ -9,7 +9,7 @@ import {MemberTable} from "../members/members";
 import {JoinRequests, linkToProposal} from "../members/requests";
 import {listRoles} from "../members/roles";
 import {
-  findOrganisation, hasRole, isManager, listUnconfirmed, me, network, organisations,
+  findOrganisation, hasRole, isManager, listUnconfirmed, me, network, organisations, status,
 } from "../state/network";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
@@ -111,6 +111,11 @@ function OrganisationPage({organisation}: OrganisationProps) {
     </Note>}
     {listUnconfirmed(id).map((one) =>
       <Unconfirmed key={one.number} organisation={organisation} appointment={one}/>)}
+    {isManager(id) && status.value.organisation !== id && <section>
+      <Note kind="lock" title={t.organisations.needsNode}>{t.organisations.needsNodeAdvice}</Note>
+      <Copyable
+        text={`jotchain wallet token --send --organisation ${id} --node ${location.origin}`}/>
+    </section>}
     {!suspended && (hasRole("admin") || isManager(id)) && <JoinRequests organisation={id}/>}
     <section>
       <Facts rows={[[t.organisations.id, <code>{id}</code>],

@@ -9,7 +9,7 @@ import {client} from "../state/session";
 import {corrects, findKeyArgument, functionsUsing, makeCallFor} from "./actions";
 
 export type Description = {
-  text: string; isOwned: boolean;
+  text: string; isOwned: boolean; isForOwners: boolean;
   /** Sorts the names of members as the source of the contract does. */
   compare: (a: string, b: string) => number;
 };
@@ -18,10 +18,12 @@ export type Description = {
 const NOT_THE_OWNER = "this record belongs to another organisation";
 
 /** No rule checks the texts of a description, so they can have any type. */
-function readDescription({description, members, owned}: CollectionDescription = {}): Description {
+function readDescription(collection: CollectionDescription = {}): Description {
+  const {description, members, owned} = collection;
   const order = Array.isArray(members) ? members : [];
   const rank = (name: string) => order.includes(name) ? order.indexOf(name) : order.length;
   return {text: typeof description === "string" ? description : "", isOwned: !!owned,
+    isForOwners: collection.private === "owner",
     compare: (a, b) => rank(a) - rank(b) || compareNames(a, b)};
 }
 

@@ -5,6 +5,7 @@ import {isObject} from "jotchain/encoding";
 import type {Collection} from "jotchain/types";
 import {CallSheet} from "../forms/call";
 import {CorrectSheet} from "../forms/correct";
+import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {findCollection, memberOf, titleOf} from "../forms/schema";
 import {collections, mayCall, mayRead, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
@@ -76,7 +77,8 @@ function CollectionPage({collection, description}: CollectionProps) {
       {offered.map(({name}) => <Button class={offered.length === 1 ? "main" : undefined}
         onClick={() => showDialog(<CallSheet name={name}/>)}>{labelOf(name)}</Button>)}
     </Heading>
-    {found?.members.some((member) => member.private) && <HiddenNote collection={collection}/>}
+    {found?.members.some((member) => member.private) &&
+      <HiddenNote collection={collection} isForOwners={description.isForOwners}/>}
     <Loaded query={query}>{() => <RecordTable collection={collection}
       columns={makeColumns(collection, found?.members ?? [], description)}/>}
     </Loaded>
@@ -93,7 +95,8 @@ function RecordButtons({record: {collection, key, value}, stored, isForeign}: Bu
     const {name} = called;
     const argument = findKeyArgument(called, collection);
     const sheet = corrects(called, collection, value)
-      ? <CorrectSheet name={name} collection={collection} id={key} value={value}/>
+      ? <CorrectSheet name={name} collection={collection} id={key} value={value}
+        readers={listFurtherReaders(stored)}/>
       : argument && <CallSheet name={name} values={{[argument]: key}} fixed={[argument]}/>;
     return sheet && <Button onClick={() => showDialog(sheet)}>{labelOf(name)}</Button>;
   })}</>;
@@ -122,7 +125,9 @@ function RecordPage({collection, id, description}: CollectionProps & {id: string
       </Heading>
       {isForeign &&
         <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))}/>}
-      {privateNames.length > 0 && <HiddenNote collection={collection}/>}
+      {privateNames.length > 0 &&
+        <HiddenNote collection={collection} isForOwners={description.isForOwners}/>}
+      <StoredReaders stored={stored}/>
       <div class="split">
         {value === undefined ? <Note kind="lock" title={t.records.isDeleted}/>
           : <Facts rows={members.map(([name, member]) => [labelOf(name),

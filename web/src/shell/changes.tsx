@@ -104,5 +104,6 @@ export const Warnings = () => <div role="status">
       {me.value && t.changes.offlineAdvice}
     </Note>}
   {!me.value && hasUnsentChanges.value && <Note kind="warn" title={t.changes.unsent}/>}
+  {status.value?.cut_off && <Note kind="warn" title={t.staff.cutOff}/>}
   <AloneWarning/>
 </div>;

@@ -20,6 +20,7 @@ type Network = {
 };
 type Status = {
   advice: string[]; connected_nodes: number; wallet: string; organisation?: string;
+  cut_off?: boolean;
   head: string; height: number; finality: {final: {height: number}}; leader?: object;
   private?: {
     is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;

@@ -10,8 +10,11 @@ import {client} from "./session";
 
 /** Says by digest why the node has not revealed a value to a reader. */
 export const missingValues = new Map<string, PrivateItem>();
+/** Says by digest which organisations a value is for. */
+export const valueReaders = new Map<string, string[]>();
 
 function noteMissing<T extends Page>(page: T) {
+  for (const [digest, ids] of Object.entries(page.readers ?? {})) valueReaders.set(digest, ids);
   for (const [digest, item] of Object.entries(page.private ?? {})) missingValues.set(digest, item);
   return page;
 }

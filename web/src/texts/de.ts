@@ -1147,9 +1147,11 @@ const texts: Texts = {
     answers: [
       ["Der Knoten antwortet nicht.", "Lassen Sie den Tab offen. Er sendet Ihre Änderung später."],
       ["Jemand hat dasselbe geändert.", "Sie sehen beide Änderungen und wählen, welche gilt."],
-      ["Namen oder Schaltflächen fehlen.", "Melden Sie sich an, oder bitten Sie um eine Rolle."],
+      ["Namen oder Schaltflächen fehlen.",
+        "Melden Sie sich an, am Knoten Ihrer Organisation, oder bitten Sie um eine Rolle."],
       ["Wallet oder Passphrase ist verloren.",
-        "Sagen Sie es sofort einem Admin. Admins können Ihren Schlüssel ersetzen."],
+        "Sagen Sie es sofort einem Admin, der Ihren Schlüssel ersetzen kann. In einer " +
+        "Organisation nimmt Ihre Leitung stattdessen ein neues Wallet auf."],
     ],
   },
 };

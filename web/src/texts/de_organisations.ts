@@ -6,7 +6,10 @@ import type {OrganisationTexts} from "./en_organisations";
 const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   staff: {
     notForYou: (organisations) => `nur für ${organisations}`,
-    otherNode: "Dieser Knoten gehört einer anderen Organisation. Melden Sie sich an Ihrem an.",
+    otherNode: "Dieser Knoten gehört nicht Ihrer Organisation. Melden Sie sich an Ihrem an.",
+    onlyStaff: "Nur das Personal der Organisationen, für die sie bestimmt sind, kann sie lesen.",
+    cutOff: "Das Netzwerk weist diesen Knoten ab. Sie sehen alte Einträge, und Änderungen werden " +
+      "nicht gespeichert. Fragen Sie einen Admin, ob Ihre Organisation gesperrt ist.",
     askManager: (managers) => `Die Leitung Ihrer Organisation kann es erlauben: ${managers}.`,
     unconfirmed: "Die Admins haben für Ihre Organisation eine Leitung eingesetzt",
     needsConfirmation:
@@ -34,8 +37,10 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     onlyMembers:
       "Nur Mitglieder können dieses Netzwerk lesen. Melden Sie sich an, oder treten Sie bei.",
     askToJoin: "Um Aufnahme bitten",
-    notAdmitted: "Dieses Wallet ist nicht aufgenommen oder wurde gesperrt. Wenn es neu ist, " +
-      "bitten Sie um Aufnahme.",
+    notAdmitted: "Dieses Wallet ist nicht aufgenommen, oder es oder seine Organisation ist " +
+      "gesperrt. Wenn es neu ist, bitten Sie um Aufnahme. Sonst fragen Sie Ihre Leitung oder " +
+      "einen Admin.",
+    hasAsked: "Wenn Sie schon ein Wallet erstellt haben, melden Sie sich damit an.",
     anAdmin: "einem Admin",
     askForLink: "Bitten Sie einen Admin um den Link, mit dem Sie Ihren Schlüssel ersetzen.",
     noNews: "Diese Seite erfährt nicht, ob eine Anfrage abgelehnt wurde. Fragen Sie nach, " +
@@ -52,6 +57,10 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
 
   organisations: {
     one: "Organisation",
+    needsNode: "Private Werte brauchen einen Knoten Ihrer Organisation. Dieser ist keiner.",
+    needsNodeAdvice: "Führen Sie auf seinem Rechner „jotchain wallet new“ und diesen Befehl aus. " +
+      "Nehmen Sie das Wallet auf, und wählen Sie, was es lesen darf. Starten Sie dann " +
+      "„jotchain join“ mit --member.",
     about: "Jede Organisation verwaltet ihr Personal selbst, mit den Rollen, die ihr die Admins " +
       "gewährt haben.",
     none: "Es gibt noch keine Organisationen",
@@ -194,6 +203,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     nowPublic: (version, fields) =>
       `Diese Felder waren in Version ${version} dieser Funktion privat und sind nun öffentlich: ` +
       `${fields}.`,
+    stored: (names) => `Die privaten Werte dieses Eintrags sind nur für ${names} bestimmt.`,
     belongsTo: (name) => `Dieser Eintrag gehört ${name}.`,
   },
 };

@@ -467,7 +467,10 @@ const texts = {
 
   staff: {
     notForYou: (organisations: string) => `only for ${organisations}`,
-    otherNode: "This node belongs to another organisation. Sign in on a node of yours.",
+    otherNode: "This node does not belong to your organisation. Sign in on a node of yours.",
+    onlyStaff: "Only the staff of the organisations that they are for can read them.",
+    cutOff: "The network refuses this node. You see old records, and changes are not saved. " +
+      "Ask an admin whether your organisation is suspended.",
     askManager: (managers: string) => `A manager of your organisation can allow it: ${managers}.`,
     unconfirmed: "The admins have appointed a manager for your organisation",
     needsConfirmation: "Another manager or the operator of the node must confirm the appointment.",

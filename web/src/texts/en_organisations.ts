@@ -7,7 +7,9 @@ const texts = {
   closed: {
     onlyMembers: "Only members can read this network. Sign in, or ask to join.",
     askToJoin: "Ask to join",
-    notAdmitted: "This wallet is not admitted, or was revoked. If it is new, ask to join.",
+    notAdmitted: "This wallet is not admitted, or was revoked, or its organisation is suspended. " +
+      "If it is new, ask to join. If it has worked before, talk to your manager or an admin.",
+    hasAsked: "If you have made a wallet already, sign in with it instead.",
     anAdmin: "an admin",
     askForLink: "Ask an admin for the link with which you replace your key.",
     noNews: "This page cannot tell whether a request was declined. If it takes long, ask.",
@@ -23,6 +25,9 @@ const texts = {
 
   organisations: {
     one: "Organisation",
+    needsNode: "Private values need a node of your organisation, and this is not one.",
+    needsNodeAdvice: "To set one up, run “jotchain wallet new” and this command on its machine. " +
+      "Let that wallet in, and tick what it may read. Then run “jotchain join” with --member.",
     about: "Each organisation manages its own staff, with the roles that the admins grant it.",
     none: "There are no organisations yet",
     needsVersion: "Organisations need version 2 of the protocol.",
@@ -158,6 +163,7 @@ const texts = {
     nowPublic: (version: number, fields: string) =>
       `These fields were private in version ${version} of this function, and are now public: ` +
       `${fields}.`,
+    stored: (names: string) => `The private values of this record are only for ${names}.`,
     belongsTo: (name: string) => `This record belongs to ${name}.`,
   },
 };

@@ -249,8 +249,10 @@ const texts = {
     answers: [
       ["The node does not answer.", "Keep this tab open. What you save is sent later."],
       ["A colleague changed it too.", "You see both changes, and choose which one to keep."],
-      ["Names or buttons are missing.", "Sign in. If that does not help, ask an admin for a role."],
-      ["Your wallet or passphrase is lost.", "Tell an admin at once. Admins can replace your key."],
+      ["Names or buttons are missing.", "Sign in, on the node of your organisation if you have " +
+        "one. If that does not help, ask your manager or an admin for a role."],
+      ["Your wallet or passphrase is lost.", "Tell an admin at once, who can replace your key. " +
+        "In an organisation, your manager lets in a new wallet instead."],
     ],
   },
   network: {

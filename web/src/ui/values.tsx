@@ -62,20 +62,24 @@ export function askManager() {
   return own && t.staff.askManager(formatList(own.managers.map(nameOf), "disjunction"));
 }
 
-function explainHidden(collection: string) {
+type HiddenProps = {collection: string; isForOwners?: boolean};
+
+function explainHidden({collection, isForOwners}: HiddenProps) {
   const own = me.value!.organisation;
+  if (isForOwners && !own) return t.staff.onlyStaff;
+  if (isForOwners && own !== status.value.organisation) return t.staff.otherNode;
   if (!hasRole(`reads_${collection}`)) return askManager() ?? t.private.askAdmin(listAdmins());
   if (own && own !== status.value.organisation) return t.staff.otherNode;
   return isConfirmedHere() ? t.private.nodeLacks : t.staff.needsConfirmation;
 }
 
 /** Says why the user does not see the private values of a collection, if that is so. */
-export function HiddenNote({collection}: {collection: string}) {
+export function HiddenNote({collection, isForOwners}: HiddenProps) {
   if (mayRead(collection)) return null;
   const title = t.private.hiddenTitle(labelOf(collection));
   const signIn = <Button href="#sign-in">{t.common.signIn}</Button>;
   if (!me.value) return <Note kind="lock" title={title} buttons={signIn}/>;
-  return <Note kind="lock" title={title}>{explainHidden(collection)}</Note>;
+  return <Note kind="lock" title={title}>{explainHidden({collection, isForOwners})}</Note>;
 }
 
 /** Explains an empty result, if the search had to leave out private values. */
