@@ -54,6 +54,7 @@ assert not client.transport.bodies
 assert client.dry_run(instrument("A1", "Kern", ["beta"]))["status"] == "applied"
 client.submit_and_follow(instrument("A1", "Kern", ["beta"]))
 assert founder.record("instruments", "A1", private=True)["customer"] == "Kern"
+assert ["alpha", "beta"] in founder.list("instruments", private=True)["readers"].values()
 own = founder.submit_and_follow(instrument("B1", "Voss"))
 assert read_token(own["token"], "transaction+jwt")[1]["actions"][0]["@readers"] == []
 
