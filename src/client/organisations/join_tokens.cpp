@@ -33,9 +33,9 @@ std::string unwrap_code(const std::string& argument) {
 }  // namespace
 
 // A code comes first, so that a file with the name of a code cannot take its place.
-JoinToken find_join_token(const std::string& url, const std::string& request) {
+JoinToken find_join_token(const CommonOptions& common, const std::string& request) {
     if (const auto code = api::parse_join_code(unwrap_code(request)))
-        return fetch_join_token(url, *code);
+        return fetch_join_token(node_url(common), *code);
     if (!names_input(request))
         throw UsageError{request + " is neither a file nor a code of 16 characters. "
                                    "`jotchain admit` lists the requests to join."};
@@ -44,9 +44,9 @@ JoinToken find_join_token(const std::string& url, const std::string& request) {
     return {token, api::read_applicant(token).value_or(api::Applicant{})};
 }
 
-JoinToken find_staff_token(const std::string& url, const std::string& request,
+JoinToken find_staff_token(const CommonOptions& common, const std::string& request,
                            const std::string& organisation, ledger::Post post) {
-    auto found = find_join_token(url, request);
+    auto found = find_join_token(common, request);
     if (found.applicant.organisation != organisation || found.applicant.post != post)
         throw UsageError{"This wallet has not agreed to be " + describe_post(organisation, post) +
                          ". Its owner does that with `" +

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "api/access/join_code.hpp"
+#include "client/common_options.hpp"
 
 namespace client {
 
@@ -15,9 +16,9 @@ struct JoinToken {
 
 /// `request` is the code of a request to join on the node, or a file with a wallet token.  Throws
 /// UsageError.
-JoinToken find_join_token(const std::string& url, const std::string& request);
+JoinToken find_join_token(const CommonOptions& common, const std::string& request);
 /// Does the same, and refuses a token that was not made for this post.
-JoinToken find_staff_token(const std::string& url, const std::string& request,
+JoinToken find_staff_token(const CommonOptions& common, const std::string& request,
                            const std::string& organisation, ledger::Post post);
 
 }  // namespace client

@@ -126,8 +126,8 @@ void admit(const AdmitOptions& options) {
     if (options.request.empty() && !options.roles.empty())
         throw UsageError{"Pass the code of a request to join, or a file with a wallet token."};
     if (options.request.empty()) return print_join_requests(options.common);
+    const auto request = find_join_token(options.common, options.request);
     const auto url = node_url(options.common);
-    const auto request = find_join_token(url, options.request);
     const auto& id = request.applicant.organisation;
     if (request.is_from_node && !options.common.json)
         print("The request is from " + base::quote_json(request.applicant.name) +

@@ -22,7 +22,7 @@ void submit_appointment(const OrganisationAppointOptions& options) {
     const auto url = node_url(options.common);
     request_organisation(url, options.id);
     const auto token =
-        find_staff_token(url, options.request, options.id, ledger::Post::manager).token;
+        find_staff_token(options.common, options.request, options.id, ledger::Post::manager).token;
     submit_actions(options.common, {Json::object({{"action", "organisation.appoint"},
                                                   {"organisation", options.id},
                                                   {"token", token}})});

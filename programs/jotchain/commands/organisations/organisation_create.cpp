@@ -31,8 +31,9 @@ void submit_new_organisation(const OrganisationCreateOptions& options) {
     const auto roles = split_lists(options.roles);
     if (!options.new_role) check_roles(url, roles);
     constexpr auto kPost = ledger::Post::first_manager;
-    auto token =
-        options.request.empty() ? "" : find_staff_token(url, options.request, id, kPost).token;
+    auto token = options.request.empty()
+                     ? ""
+                     : find_staff_token(options.common, options.request, id, kPost).token;
     const auto signer = open_wallet(options.common);
     if (token.empty())
         token =
