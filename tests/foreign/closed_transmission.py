@@ -19,7 +19,8 @@ height = json.loads(founder.cli("submit", "--json", course(1).replace("Ledgers",
 founder.cli("block", "export", 0, height)
 name, = wait_for("the encrypted file", lambda: encrypted_files(founder))
 tracker = founder.api.replace("http://127.0.0.1", ADDRESS)
-(FOLDER / "file.torrent").write_bytes(fetch(f"{founder.api}/v1/torrents/{name}.v1.torrent", headers={"Host": tracker})[1])
+torrent = fetch(f"{founder.api}/v1/torrents/{name}.v1.torrent", headers={"Host": tracker})[1]
+(FOLDER / "file.torrent").write_bytes(torrent)
 (FOLDER / "settings.json").write_text('{"utp-enabled": false, "dht-enabled": false, "port-forwarding-enabled": false}')
 original, copy = founder.home / f"encrypted/{name}.bin", FOLDER / f"{name}.bin"
 clients: list[subprocess.Popen[bytes]] = []

@@ -45,10 +45,11 @@ wait_for("the markers to be in segments", lambda: any(file["last"] >= height for
 wait_for_each_other(laboratories)
 transactions = [row["id"] for row in alpha.get("/v1/transactions?limit=200")["transactions"]
                 if row["records"] and row["records"][0]["key"] in (*NAMES, "shared")]
-PARAMETERS = {"action": ["put_instrument"], "block": range(height + 1), "code": ["bad_hex"], "collection": ["instruments"],
-              "document": ["SPEC"], "function": ["put_instrument"], "organisation": NAMES, "key": [*NAMES, "shared"],
-              "contract": ["calibration"], "script": ["main.js"], "transaction": transactions, "wallet": [alpha.clerk.id],
-              "file": ["registration_blocks.txt", "blocks-000000.txt", "blocks-000000.torrent", "blocks.txt"]}
+PARAMETERS = {
+    "action": ["put_instrument"], "block": range(height + 1), "code": ["bad_hex"], "collection": ["instruments"],
+    "contract": ["calibration"], "document": ["SPEC"], "function": ["put_instrument"], "key": [*NAMES, "shared"],
+    "organisation": NAMES, "script": ["main.js"], "transaction": transactions, "wallet": [alpha.clerk.id],
+    "file": ["registration_blocks.txt", "blocks-000000.txt", "blocks-000000.torrent", "blocks.txt"]}
 
 
 def ask_every_endpoint(node, bearer):
@@ -63,7 +64,8 @@ def ask_every_endpoint(node, bearer):
                 answers[path] = fetch(node.api + path, headers=headers)[1]
             if "post" in methods and path != "/v1/logout":
                 kind, = itertools.islice(methods["post"]["requestBody"]["content"], 1)
-                body = json.dumps({"wallet": alpha.clerk.id, "actions": [{"action": "delete_instrument", "id": "alpha"}]})
+                actions = [{"action": "delete_instrument", "id": "alpha"}]
+                body = json.dumps({"wallet": alpha.clerk.id, "actions": actions})
                 answers["POST " + path] = fetch(node.api + path, body.encode(), headers | {"Content-Type": kind})[1]
     if not bearer:
         answers["events"] = fetch(node.api + "/v1/events?collection=instruments")[1]
@@ -130,7 +132,8 @@ for one in laboratories:
              and database.sql("SELECT count(*) FROM jotchain_private.record_values", url) != "0")
     one.kill(signal.SIGTERM)
     dump = subprocess.run([BIN / "pg_dump", url], capture_output=True, check=True).stdout
-    disk = {str(path): path.read_bytes() for path in (*one.home.rglob("*"), FOLDER / f"{one.name}.log") if path.is_file()}
+    paths = [*one.home.rglob("*"), FOLDER / f"{one.name}.log"]
+    disk = {str(path): path.read_bytes() for path in paths if path.is_file()}
     assert markers_in(disk) == {*PUBLIC, "in block 0"}, find_leaks(MARKERS, disk)
     for source, text in ("PostgreSQL", dump), ("private.log", open_store(one)):
         private = markers_in({source: text}) - {*PUBLIC, "in block 0"}

@@ -90,8 +90,8 @@ def start_laboratories(network_name):
         one.start(*options, link=alpha.magnet)
     alpha.cli("contract", "register", CONTRACT)
     for one in all_three:
-        alpha.apply(alpha.wallet, {"action": "organisation.create", "id": one.name, "name": one.name, "roles": ["clerk"],
-                                   "token": alpha.consent(one.wallet, f"first_manager.{one.name}")})
+        alpha.apply(alpha.wallet, {"action": "organisation.create", "id": one.name, "name": one.name,
+                                   "roles": ["clerk"], "token": alpha.consent(one.wallet, f"first_manager.{one.name}")})
     wait_for_each_other(all_three)
     for one in all_three:
         one.apply(one.wallet, give(one.wallet, "reads_instruments"))

@@ -1,5 +1,5 @@
-"""The private values of an organisation stay with it: against a competitor who is the only admin, in searches, and after
-the loss of its only node."""
+"""The private values of an organisation stay with it: against a competitor who is the only admin, in searches, and
+after the loss of its only node."""
 # Threat: competitor-values, majority-against-organisation
 import shutil
 
