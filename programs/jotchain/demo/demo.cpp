@@ -87,7 +87,7 @@ class Demo {
             step(10, "A stranger mirrors a closed network, and can read nothing");
             show_closed_network(options_, [this](const std::string& text) { line(text); });
         }
-        if (!options_.keep) return;
+        if (!options_.keep) return line("\n   To let the nodes continue to run, add --keep.");
         add_sample();
         leave_running();
     }
@@ -428,7 +428,6 @@ class Demo {
                          "{}/blocks.txt | sed 's/\\.[^.]*$//' | tr -d '\\n' | sha256sum\n   It "
                          "begins with {}.",
                          peers_[3].home, text_of(block, "hash").substr(0, 12)));
-        if (!options_.keep) line("\n   To let the nodes continue to run, add --keep.");
         if (options_.json) print_json(document());
     }
     /// Final blocks are shared in segment files, and a later block contains the info-hash of each.

@@ -58,9 +58,9 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   organisations: {
     one: "Organisation",
     needsNode: "Private Werte brauchen einen Knoten Ihrer Organisation. Dieser ist keiner.",
-    needsNodeAdvice: "Führen Sie auf seinem Rechner „jotchain wallet new“ und diesen Befehl aus. " +
-      "Nehmen Sie das Wallet auf, und wählen Sie, was es lesen darf. Starten Sie dann " +
-      "„jotchain join“ mit --member.",
+    needsNodeAdvice: "Führen Sie auf seinem Rechner „jotchain wallet new --name NAME“ und diesen " +
+      "Befehl aus. Nehmen Sie das Wallet auf, und wählen Sie, was es lesen darf. Starten Sie " +
+      "dann „jotchain join“ mit --member.",
     about: "Jede Organisation verwaltet ihr Personal selbst, mit den Rollen, die ihr die Admins " +
       "gewährt haben.",
     none: "Es gibt noch keine Organisationen",

@@ -26,8 +26,9 @@ const texts = {
   organisations: {
     one: "Organisation",
     needsNode: "Private values need a node of your organisation, and this is not one.",
-    needsNodeAdvice: "To set one up, run “jotchain wallet new” and this command on its machine. " +
-      "Let that wallet in, and tick what it may read. Then run “jotchain join” with --member.",
+    needsNodeAdvice: "To set one up, run “jotchain wallet new --name NAME” and this command on " +
+      "its machine. Let that wallet in, and tick what it may read. Then run “jotchain join” " +
+      "with --member.",
     about: "Each organisation manages its own staff, with the roles that the admins grant it.",
     none: "There are no organisations yet",
     needsVersion: "Organisations need version 2 of the protocol.",
