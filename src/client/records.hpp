@@ -39,6 +39,11 @@ ListedCollection request_collection(const std::string& url, const std::string& n
 /// A record must meet all conditions.
 struct RecordSelection {
     using Filters = std::vector<std::pair<std::string, std::string>>;  // member and value
+    struct Condition {
+        std::string op;  // the prefix of its parameter in the API, such as `le`
+        std::string member;
+        std::string value;
+    };
 
     std::vector<std::string> keys = {};  // any number, but not with `sort`; empty: all keys
     Filters where = {};
@@ -46,6 +51,8 @@ struct RecordSelection {
     std::string sort = {};                   // MEMBER, -MEMBER, or - for the keys in reverse
     std::optional<std::int64_t> at = {};     // a height; not with `search` and `sort`
     std::optional<std::int64_t> limit = {};  // for all pages together
+    std::vector<Condition> conditions = {};
+    std::string view = {};
 };
 
 /// Splits the values of `--where MEMBER=VALUE`.  Throws UsageError.
