@@ -10,10 +10,10 @@
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
+#include "client/node_records.hpp"
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/development/node_records.hpp"
 #include "workbench/private_values.hpp"
 
 namespace programs {
