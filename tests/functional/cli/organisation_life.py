@@ -69,7 +69,7 @@ for who, text in re.findall(r"^```(?:jot|bash (\w+))\n(.*?)^```$",
 for words in (f"{admin.api}/#welcome/join/alpha/first_manager\n", "you agree to be the first manager of alpha",
               'The request is from "Ben" as staff of alpha.', '"Ben"  clerk,reads_samples  manager',
               "The private values of add_sample are only for alpha (Alpha Labs).", ") of alpha with add_sample",
-              "Brewery Ltd", "is the member Ben of alpha"):
+              "Brewery Ltd"):
     assert words in output, (words, output)
 assert admin.get("/v1/join-requests")["join_requests"] == []
 wait_for("the record", lambda: admin.records("samples"))
@@ -79,7 +79,8 @@ assert "alpha" in [entry.get("organisation") for entry in admin.get(f"/v1/blocks
 
 # The status says how safe the values are.
 wait_for("values that exist once", lambda: ben.status().get("organisation_copies") == "once")
-assert any("exist only once" in sentence for sentence in ben.status()["advice"])
+status = run(ben.home, JOTCHAIN, "status", code=1)
+assert "is the member Ben of alpha" in status and "error: Private values of alpha exist only once" in status
 run(ben.home, JOTCHAIN, "backup", FOLDER / "alpha.backup")
 wait_for("the deposit to count", lambda: ben.status()["organisation_copies"] == "backup")
 assert "values of alpha depend on the backup" in ben.cli("status")
