@@ -179,12 +179,15 @@ class Page(Tab):
         self.wait("the application", "!window.isOld && !!document.querySelector('main')")
 
     def click(self, label, within=None):
-        def try_click():
-            if not (point := self.run(f"{AIM}({find(BUTTONS, label, within)})")):
-                return False
+        def press(point):
             for kind in "mousePressed", "mouseReleased":
                 self.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **point)
             return self.run("removeEventListener('click', window.guardClick, true), !window.hasMissed")
+
+        def try_click():
+            point = self.run(f"{AIM}({find(BUTTONS, label, within)})")
+            # `poll` returns None if the click has left the document.  It must not be repeated then.
+            return bool(point) and self.poll(lambda: press(point)) is not False
         self.front()
         self.wait_until(f"a click on {label!r}", try_click)
         self.clicks += 1
