@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "contract/contract.hpp"
+#include "contract/formats.hpp"
 #include "contract/ports.hpp"
 #include "contract/values.hpp"
 #include "oisc/machine.hpp"
@@ -18,7 +19,6 @@ using Word = std::int64_t;
 
 inline constexpr std::size_t kStackMax = 1'024;  // words
 inline constexpr std::size_t kEventsMax = 64;
-inline constexpr std::size_t kKeyBytesMax = 128;
 inline constexpr std::size_t kMessageBytesMax = 256;
 /// Limit for values that a program builds, stores or emits.  Receipts, proofs and API responses
 /// contain such values and must stay within base::kJsonDepthMax, because our parser refuses more.
@@ -111,6 +111,7 @@ class PortHandler {
     oisc::PortAnswer set_result_container(base::Json value);
 
     oisc::PortAnswer divide(Port port, Word v);
+    oisc::PortAnswer scale(Word v);
     oisc::PortAnswer shift(Port port, Word v);
 
     // The effects of ports on values.  `v` is the word that the program wrote to the port.
@@ -125,6 +126,10 @@ class PortHandler {
     oisc::PortAnswer make_integer(Word v);
     oisc::PortAnswer compare(Word v);
     oisc::PortAnswer set_member(Word v);
+    oisc::PortAnswer remove_member(Word v);
+    oisc::PortAnswer read_quantity(Port port, Word v);
+    oisc::PortAnswer make_quantity(Port port, Word v);
+    oisc::PortAnswer make_key(Word v);
     oisc::PortAnswer append_item(Word v);
     oisc::PortAnswer concatenate(Word v);
     oisc::PortAnswer slice(Word count);

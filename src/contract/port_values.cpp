@@ -188,6 +188,16 @@ PortAnswer PortHandler::set_member(Word v) {
     return set_result_container(with_member(*object->members(), *name, *value));
 }
 
+PortAnswer PortHandler::remove_member(Word v) {
+    const Json* const object = find_value(x_);
+    const auto* name = find_string(v);
+    if (object == nullptr || name == nullptr) return PortAnswer::trapped;
+    if (object->members() == nullptr) return trap("the value is not an object");
+    auto changed = *object;
+    changed.erase(*name);
+    return set_result_value(std::move(changed));
+}
+
 PortAnswer PortHandler::set_result_container(Json value) {
     if (depth_of(value) > kDepthMax) return trap(kTooDeep);
     return set_result_value(std::move(value));
