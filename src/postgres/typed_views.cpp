@@ -57,6 +57,8 @@ std::string typed_sql(const std::string& json, const lang::Type& type) {
     switch (type.kind) {
         case TypeKind::integer: return if_type("number", '(' + json + ")::bigint");
         case TypeKind::boolean: return if_type("boolean", '(' + json + ")::boolean");
+        case TypeKind::date:
+        case TypeKind::decimal:
         case TypeKind::text: return if_type("string", json + " #>> '{}'");
         case TypeKind::record: return if_type("object", json);
         case TypeKind::list: return if_type("array", json);

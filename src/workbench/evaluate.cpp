@@ -35,6 +35,8 @@ class Evaluator {
     Value value(const Expr& expr) const {
         switch (expr.kind) {
             case Expr::Kind::integer: return number(expr, expr.number);
+            case Expr::Kind::date:
+            case Expr::Kind::decimal:
             case Expr::Kind::text: return Json{expr.text};
             case Expr::Kind::boolean: return Json{expr.number != 0};
             case Expr::Kind::name: return constant(expr);
@@ -45,6 +47,7 @@ class Evaluator {
             case Expr::Kind::with: return object(expr);
             case Expr::Kind::list: return list(expr);
             case Expr::Kind::unary: return unary(expr);
+            case Expr::Kind::port:  // only the checker makes it
             case Expr::Kind::binary: break;
         }
         return binary(expr);

@@ -48,7 +48,7 @@ std::string find_contract_mismatch(const ContractDraft& draft, const std::string
     if (!compiled) return "it does not compile";
     if (compiled->file.name.empty()) return "it declares no contract";
     const auto expected = lang::contract_payload(*compiled, source, {});
-    for (const char* name : {"collections", "name", "source", "version"})
+    for (const char* name : {"collections", "description", "name", "source", "version"})
         if (const Json* value = draft.payload.find(name); !value || *value != *expected.find(name))
             return fmt::format("it gives another member `{}` of the contract token", name);
     if (compiled->actions.size() != draft.functions.size()) return "it has other actions";
