@@ -177,7 +177,7 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     contract.warnings = check(contract.file, types, diagnostics);
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     compile_actions(contract, types, only, diagnostics);
-    if (!contract.file.name.empty() && only.empty()) {
+    if (!contract.file.name.empty() && only.empty() && diagnostics.empty()) {
         contract.collections = describe_collections(contract.file, source, types, diagnostics);
         contract.description =
             describe_contract(contract.file, contract.collections, types, diagnostics);

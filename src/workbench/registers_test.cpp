@@ -48,7 +48,8 @@ test "create" {
     create_entry({ id: "B", note: "n" }) by "eve" fails "create_entry: clerk";
     create_entry({ id: "B\n", note: "n" }) by "ann" as clerk
         fails "/record/id: must have 1 to 128 bytes and no control characters";
-    create_entry({ id: "B", note: "n", end: "2027-02-01" }) by "ann" as clerk fails "it must end later";
+    create_entry({ id: "B", note: "n", end: "2027-02-01" }) by "ann" as clerk
+        fails "it must end later";
     create_entry({ id: "B", note: "n", type: "out" }) by "ann" as clerk
         fails "entries[\"B\"] must satisfy `type == \"in\" || exists(end)`";
     copy("A") by "ann" fails "entries[\"other\"] would have another key in its members";
@@ -56,8 +57,8 @@ test "create" {
 test "update keeps defaults and private values, and removes optional members" {
     create_entry({ id: "A", note: "n", day: "2027-01-01", end: "2027-02-01" }) by "ann" as clerk;
     update_entry({ id: "A", phone: "1" }, 1) by "ann" as clerk;
-    expect entries["A"] ==
-        { id: "A", type: "in", day: "2027-01-01", price: "5.00", note: "n", phone: "1", revision: 2 };
+    expect entries["A"] == { id: "A", type: "in", day: "2027-01-01", price: "5.00", note: "n",
+                             phone: "1", revision: 2 };
     update_entry({ id: "A" }, 1) by "ben" as clerk fails "entry A has changed since revision 1";
     update_entry({ id: "B" }, 1) by "ben" as clerk fails "there is no entry B";
 }
@@ -66,7 +67,8 @@ test "a condition stops update and delete, but no erasure" {
     pay("B") by "ann" fails "there is no entry B";
     pay("A") by "ann";
     expect entries["A"].paid_on == "2027-03-02";
-    delete_entry("A") by "ann" as clerk fails "this entry can only be deleted if `!exists(paid_on)`";
+    delete_entry("A") by "ann" as clerk
+        fails "this entry can only be deleted if `!exists(paid_on)`";
     erase_entry("A", ["note", "phone"]) by "ann" as clerk;
     expect entries["A"].note == none && !exists(entries["A"].phone) && entries["A"].revision == 3;
     undo("A") by "ann";

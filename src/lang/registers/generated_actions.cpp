@@ -144,9 +144,9 @@ class ActionWriter {
     void write_update(const Right& right) {
         open(right, write_record_parameter(true) + ", revision: int", "record.");
         read_stored(right);
-        out_.add(fmt::format(
-            R"(require(_stored.revision == revision, "{} " + _key + " has changed since revision " + text(revision));)",
-            noun_));
+        out_.add(fmt::format(R"(require(_stored.revision == revision, )"
+                             R"("{} " + _key + " has changed since revision " + text(revision));)",
+                             noun_));
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             const auto& member = rules_[i];
             if (member.is_key || member.is_initial) continue;

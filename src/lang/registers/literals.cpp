@@ -113,8 +113,10 @@ std::optional<Diagnostic> find_misfit(const Expr& expr, const Type& type, bool i
 
 const Expr& resolve_constant(const Expr& expr, const File& file) {
     const auto constant = std::ranges::find(file.constants, expr.text, &Constant::name);
-    return expr.kind == Expr::Kind::name && constant != file.constants.end() ? constant->value
-                                                                             : expr;
+    // The checker refuses constants with parts later.  They could multiply the size of a literal.
+    const bool is_constant = expr.kind == Expr::Kind::name && constant != file.constants.end() &&
+                             constant->value.parts.empty();
+    return is_constant ? constant->value : expr;
 }
 
 std::optional<Json> read_typed_literal(const Expr& expr, const Type& type, const File& file) {
