@@ -132,7 +132,7 @@ bool Filter::accepts(std::string_view sort_key) const {
 
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query) {
     std::vector<Filter> filters;
-    for (const auto& [member, value] : query.filters)
+    for (const auto& [member, value, op] : query.filters)
         filters.push_back(
             {member, sort_keys_of_filter(value, is_one_of_two_keys(database, value))});
     return filters;
