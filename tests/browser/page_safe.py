@@ -95,6 +95,7 @@ visit(tab.issue_certificate("__proto__"), IMAGE, LINK)
 visit("#certificates", LINK)
 visit("#members", IMAGE, SCRIPT, SHORT[0])
 visit("#organisations")  # office_organisations.py has names that look like HTML
+visit("#views/students/<img>", "This page does not exist")  # office_register.py has a view that looks like HTML
 visit(f"#approvals/{change_id}", IMAGE, LINK)
 for name in "home", "approvals", "changes", "settings", "functions", "functions/transfer_nft", "network", "guide":
     visit(f"#{name}")

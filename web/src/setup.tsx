@@ -12,6 +12,7 @@ import {Invitation} from "./members/common";
 import {route} from "./state/router";
 import {client} from "./state/session";
 import {chooseLanguage, t} from "./texts";
+import "./texts/en_account";
 import "./texts/en_pages";
 import {Button, Facts, Note} from "./ui/basics";
 

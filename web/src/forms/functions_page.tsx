@@ -7,6 +7,7 @@ import {describeError} from "../state/errors";
 import {findFunction, functions, mayCall, me} from "../state/network";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
+import "../texts/en_forms";
 import {formatList, labelOf} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";

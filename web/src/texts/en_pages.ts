@@ -2,6 +2,8 @@
 // English texts that the first page does not load.  A page that needs them imports this module,
 // which adds them to those of en.ts.
 import en from "./en";
+import "./en_account";
+import "./en_forms";
 
 type Values = Record<string, string>;
 
@@ -216,22 +218,23 @@ const texts = {
       signIn: ["Sign in", "Choose your wallet file and type its passphrase.",
         "Give neither to anyone. Together they sign in your name.",
         "Sign out under Settings when you leave."],
+      add: ["Add a record", "Open its list in the menu, and choose the button that adds one.",
+        "Fill in the form. To refer to another record, type a part of its name.", "Save."],
+      filter: ["Find the right records", "Open the list, or one of the views below it in the menu.",
+        "Choose Filter, a column and a condition. A click on a heading sorts.",
+        "Choose what you see under Columns. This browser remembers it."],
+      several: ["Change several records", "Tick their rows.",
+        "Choose an action in the bar that appears, and confirm it.",
+        "If a record is refused, the page says why. The others are saved."],
+      design: ["Make or change a register", "Choose New register, and drop a spreadsheet.",
+        "Check the names and types, and decide what is public.",
+        "To change it later, choose Change the register above one of its lists."],
       correct: ["Correct a record", "Press / and type a name or an ID.",
         "Open the record and choose Correct.", "Save. The history shows your change."],
       import: ["Import a list", "Drop your .xlsx, .ods or CSV file on Import.",
         "Match the columns, and correct the marked rows.",
         "Confirm. If it is interrupted, import the same file again."],
-      cancel: ["Undo an enrolment", "Open the student or the course.",
-        "Choose Cancel enrolment in its row.", "Confirm. The place is free, and a grade is deleted."],
-      changeId: ["Correct a mistyped ID", "Open the student and choose Change ID.",
-        "Type the right ID and save. Courses and grades move with it.",
-        "If the student is registered twice, cancel the wrong enrolments instead."],
-      grade: ["Grade a class", "Open the course and choose Enter grades.",
-        "Type each grade and press Enter, or paste a column.", "Save."],
-      certify: ["Issue a certificate", "Open the student and choose Certificate.",
-        "Tick the grades, then issue and print it.",
-        "Others can check it after the next update of the website."],
-      request: ["Answer a data request", "Open the student and choose All data.",
+      request: ["Answer a data request", "Open the record and choose All data.",
         "Export it, or delete the private values.",
         "Public values stay permanently, so never type a name into a public field."],
     },
