@@ -38,6 +38,9 @@ jot_check(difficulty_oracle ${python} ${root}/tests/vectors/difficulty_oracle.py
 foreach(contract campus certificates nfts proposals)
     jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
 endforeach()
+foreach(name calibration membership)
+    jot_check(template_${name} jotchain contract test ${root}/contracts/${name}/${name}.jot --fuzz 2000)
+endforeach()
 
 # Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second half has protocol
 # version 1.  The second client validates all chains.

@@ -76,11 +76,12 @@ void collect_plain_values(const Json& stored, const Json& shown,
 }  // namespace
 
 DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* signer,
-                     contract::Schema schema)
+                     const ArgumentFields& fields)
     : common_{std::move(common)},
       signer_{signer},
       wallet_{std::move(wallet)},
-      schema_{std::move(schema)} {}
+      schema_{fields.schema()},
+      description_{fields.description()} {}
 
 RecordReader& DryRunner::reader(const std::string& collection) {
     if (!readers_.contains(collection))
@@ -112,11 +113,17 @@ std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
         if (const auto found = values.find(digest); found != values.end()) return found->second;
         return std::nullopt;
     };
-    for (auto& effect : effects)
-        for (auto& change : effect.changes) {
-            change.before = contract::reveal(change.before, open);
-            change.after = contract::reveal(change.after, open);
-        }
+    for (auto& effect : effects) {
+        std::erase_if(effect.changes, [this](const auto& change) {
+            return description_.is_hidden(change.collection);
+        });
+        for (auto& change : effect.changes)
+            for (Json* record : {&change.before, &change.after}) {
+                *record = contract::reveal(*record, open);
+                if (record->members() && description_.is_declared(change.collection))
+                    record->erase(api::kRevisionArgument);
+            }
+    }
     return effects;
 }
 

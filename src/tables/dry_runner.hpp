@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "client/argument_fields.hpp"
 #include "client/records.hpp"
 #include "tables/batch.hpp"
 
@@ -28,10 +29,11 @@ class DryRunner {
   public:
     /// `signer` has the key of `wallet`.  It is null inside a node, where no login is needed.
     DryRunner(client::CommonOptions common, std::string wallet, jose::Signer* signer,
-              contract::Schema schema);
+              const client::ArgumentFields& fields);
 
     /// Returns the effect of each action, with the private values that the user may read.  An
     /// action sees the changes of those before it, as far as they fit into one transaction.
+    /// Leaves out what only the compiler keeps: revisions and hidden collections.
     std::vector<ActionEffect> run(const base::Json::Array& actions);
     client::RecordReader& reader(const std::string& collection);
 
@@ -46,6 +48,7 @@ class DryRunner {
     jose::Signer* signer_;
     std::string wallet_;
     contract::Schema schema_;
+    api::ActionDescription description_;
     std::map<std::string, client::RecordReader> readers_;
 };
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -54,6 +55,19 @@ std::vector<ValueChange> select_changed_fields(const ArgumentFields& fields, con
     return changes;
 }
 
+/// A history shows what was stored, perhaps by an earlier version of the contract.
+Json with_current_members(const ArgumentFields& fields, Json record) {
+    if (!record.members()) return record;
+    for (const auto& field : fields.fields()) {
+        Json value = field.about.default_value;
+        for (const auto& name : field.about.former_names | std::views::reverse)
+            if (const Json* former = record.find(name)) value = *former;
+        if (!value.is_null() && !record.find(field.steps.back()))
+            record.set(field.steps.back(), std::move(value));
+    }
+    return record;
+}
+
 }  // namespace
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
@@ -65,10 +79,11 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     bool is_certain = false;
     const auto key = row.record.substr(slash + 1);
     const auto begins_at = reader.read_history(key, [&](const Json& version) {
-        const Json* record = version.find("value");
-        if (std::exchange(is_current, false) || is_certain || !record) return;
-        if (!has_changed_values(*record, changes, may_be_same_value)) return;
-        is_certain = has_changed_values(*record, changes, std::equal_to<>{});
+        const Json* stored = version.find("value");
+        if (std::exchange(is_current, false) || is_certain || !stored) return;
+        const auto record = with_current_members(fields, *stored);
+        if (!has_changed_values(record, changes, may_be_same_value)) return;
+        is_certain = has_changed_values(record, changes, std::equal_to<>{});
         const char* reason =
             is_certain ? "would undo a correction, because it has the old"
                        : "may undo a correction, but it cannot be compared with the old private";

@@ -64,12 +64,12 @@ api::Response preview_import(node::TableCall& call) {
         return api::problem(400, "Bad Request",
                             "The body must be a line of JSON with at most 4 MiB, followed by the "
                             "file. /v1/openapi.json describes this line as ImportOptions.");
-    options->settings.action = *call.action;
     call.stream("{}\n");  // a large workbook could take longer than the server waits for a header
     try {
         const ImportFile file{std::string_view{call.body}.substr(end + 1),
-                              client::ArgumentFields::request(http::kInProcessUrl, *call.action),
+                              request_import_fields(http::kInProcessUrl, *call.action),
                               options->choices};
+        options->settings.action = file.columns().fields().action();
         std::string{}.swap(call.body);
         stream_json(call, "file", describe_layout(file));
         if (options->checks && !file.has_open_questions())

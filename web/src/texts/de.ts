@@ -472,6 +472,11 @@ const texts: Texts = {
       "erzeugt einen neuen Link.",
     name: "Name des Netzwerks",
     wrongName: "Der Name braucht 1 bis 64 Zeichen.",
+    template: "Womit beginnt es?",
+    organisation: "Ihre Organisation",
+    organisationHint: "Sie verwalten sie, und dieser Knoten gehört zu ihr. Weitere können Sie " +
+      "einladen.",
+    organisationName: "Vollständiger Name",
     next: "Weiter",
     findFile: "Haben Sie die Datei?",
     onlyAdmin: "Sie werden der einzige Admin sein.",
