@@ -17,8 +17,7 @@ PortAnswer PortHandler::read_quantity(Port port, Word v) {
     const bool is_date = port == Port::DATE;
     if (const auto word = is_date ? parse_date(*text) : parse_decimal(*text, y_))
         return set_result(*word);
-    return trap(is_date ? "the value is not a date"
-                        : "the value is not a decimal with this number of decimals");
+    return trap_on(v, is_date ? "is not a date" : "is not a decimal with this number of decimals");
 }
 
 PortAnswer PortHandler::make_quantity(Port port, Word v) {
@@ -32,7 +31,7 @@ PortAnswer PortHandler::make_quantity(Port port, Word v) {
 PortAnswer PortHandler::make_key(Word v) {
     const Json* const parts = find_value(v);
     if (parts == nullptr) return PortAnswer::trapped;
-    if (parts->array() == nullptr) return trap("the value is not an array");
+    if (parts->array() == nullptr) return trap_on(v, "is not an array");
     return set_result_value(Json{key_of_parts(*parts)});
 }
 

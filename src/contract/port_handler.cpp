@@ -76,6 +76,10 @@ PortAnswer PortHandler::trap(std::string reason) {
     trap_reason = std::move(reason);
     return PortAnswer::trapped;
 }
+PortAnswer PortHandler::trap_on(Word handle, const char* complaint, const char* noun) {
+    trap_subject = {handle, complaint};
+    return trap(std::string{noun} + complaint);
+}
 PortAnswer PortHandler::set_result(Word word) {
     r_ = word;
     return PortAnswer::ok;

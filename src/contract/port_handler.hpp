@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "contract/contract.hpp"
@@ -83,6 +84,8 @@ class PortHandler {
 
     std::string message;      // the reason, if the program refused the call
     std::string trap_reason;  // empty unless a port trapped
+    /// The handle of the value that has caused the trap, and a text such as "is not a string".
+    std::optional<std::pair<Word, const char*>> trap_subject;
     std::vector<Event> events;
     RecordDiff diff;
     bool has_read_block = false;  // the program has read HEIGHT or TIME
@@ -98,6 +101,7 @@ class PortHandler {
         return pointer_ >= first && static_cast<std::size_t>(pointer_) < memory_.cells.size();
     }
     oisc::PortAnswer trap(std::string reason);
+    oisc::PortAnswer trap_on(Word handle, const char* complaint, const char* noun = "the value ");
     oisc::PortAnswer read(std::int64_t port, Word& value, std::int64_t& gas);
     oisc::PortAnswer write(std::int64_t port, Word v, std::int64_t& gas);
     oisc::PortAnswer run_port(const PortRow& row, Word v, std::int64_t& gas);

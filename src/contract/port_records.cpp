@@ -28,7 +28,8 @@ PortAnswer PortHandler::access_record(const PortRow& row, Word v, std::int64_t& 
     const auto* collection = values_.find_string(x_);
     const auto* key = values_.find_string(row.port == Port::PUT ? y_ : v);
     if (collection == nullptr) return trap("the name of the collection is not a string");
-    if (key == nullptr) return trap("the record key is not a string");
+    if (key == nullptr)
+        return trap_on(row.port == Port::PUT ? y_ : v, "is not a string", "the record key ");
     if (!is_record_key(*key))
         return trap("the record key does not have 1 to 128 bytes, or has control characters");
     if (!std::ranges::binary_search(function_.collections, *collection))
