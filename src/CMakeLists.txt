@@ -15,7 +15,7 @@ jot_module(chain_store PURE HOT USES base jose contract ledger chain disk
                          TESTS_USE testnet)
 jot_module(testnet   PURE TESTING USES base jose ledger chain)
 jot_module(lang      PURE     USES base oisc contract)
-jot_module(workbench PURE     USES contract lang)
+jot_module(workbench PURE     USES base contract lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire
                          TESTS_USE testnet lang)
 jot_module(engine    PURE HOT USES base contract ledger chain wire private_data

@@ -362,6 +362,7 @@ class Checker {
     }
 
     void check_step(const Step& step) {
+        for (const auto& inner : step.body) check_step(inner);
         if (step.kind == Step::Kind::given && step.parts[0].kind != Expr::Kind::index)
             report(step.position, "`given` needs a record of a collection",
                    "write `given students[\"S1\"] = { … };`");

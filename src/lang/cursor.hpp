@@ -89,6 +89,8 @@ class Cursor {
         Cursor& cursor_;
     };
 
+    bool is_in_test = false;  // or in an invariant
+
   private:
     std::vector<Token> tokens_;
     std::vector<Diagnostic>& diagnostics_;
@@ -117,7 +119,10 @@ TypeExpr::Member parse_member(Cursor& cursor);
 std::vector<TypeExpr::Member> parse_members(Cursor& cursor);
 
 // In parse_steps.cpp:
+/// Parses a test or an invariant.
 Test parse_test(Cursor& cursor);
+/// Parses `count(x in c where …)` or `sum(x.n for x in c where …)`, if one is next.
+std::optional<Expr> parse_aggregate(Cursor& cursor);
 
 // In parse_expression.cpp:
 Expr parse_expression(Cursor& cursor);

@@ -84,6 +84,7 @@ Expr parse_index(Cursor& cursor) {
 Expr parse_primary(Cursor& cursor) {
     if (cursor.is_contract())
         if (auto quantity = parse_quantity(cursor)) return std::move(*quantity);
+    if (auto aggregate = parse_aggregate(cursor)) return std::move(*aggregate);
     const Token token = cursor.peek();
     switch (token.kind) {
         case Token::Kind::integer: return make(cursor, Expr::Kind::integer, cursor.next());

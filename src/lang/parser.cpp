@@ -52,6 +52,7 @@ class Parser {
             if (token.text == "collection") return parse_collection(cursor_, file_);
             if (token.text == "const") return parse_constant();
             if (token.text == "test") return file_.tests.push_back(parse_test(cursor_));
+            if (token.text == "invariant") return file_.invariants.push_back(parse_test(cursor_));
             if (token.text == "version") return parse_version();
             if (token.text == "contract") return parse_contract();
             if (token.text == "view") return parse_view(cursor_, file_);
@@ -61,7 +62,7 @@ class Parser {
                      token.text == "module"
                          ? "begin the file with `contract NAME version 1;`"
                          : "declarations are `contract`, `version`, `type`, `collection`, `const`, "
-                           "`function`, `action`, `view`, `labels` and `test`");
+                           "`function`, `action`, `view`, `labels`, `invariant` and `test`");
     }
 
     void parse_contract() {

@@ -275,13 +275,17 @@ struct Constant {
     Expr value;
 };
 
-/// One statement of a test.
+/// One statement of a test or an invariant.  In these, `names… in parts[0] where parts[1]` is a
+/// call of `for`, `count` or `sum`.  `sum` adds parts[2].
 struct Step {
     enum class Kind {
         given,   // given parts[0] = parts[1];
         call,    // parts[0] by "caller" of "organisation" as roles fails "refusal";
         expect,  // expect parts[0];
         event,   // expect event parts[0] [, parts[1]];
+        at,      // at parts[0];
+        let,     // let name = parts[0];
+        each,    // for (parts[0]) { body }
     };
     Kind kind = Kind::expect;
     Position position;
@@ -290,6 +294,8 @@ struct Step {
     std::string organisation;  // of the caller; may be empty
     std::vector<std::string> roles;
     std::optional<std::string> refusal;  // the message with which the call must fail
+    std::string name = {};
+    std::vector<Step> body = {};
 };
 
 struct Test {
@@ -306,6 +312,7 @@ struct File {
     std::vector<Constant> constants;
     std::vector<Function> functions;
     std::vector<Test> tests;
+    std::vector<Test> invariants;
     std::vector<View> views;
     std::vector<Label> labels;
 };
