@@ -191,13 +191,16 @@ Json describe_actions(const File& file, const TypeTable& types) {
         std::vector<TypeExpr::Member> parameters;
         for (const auto& [position, name, type] : action.parameters)
             parameters.push_back({position, name, type});
-        actions.set(action.name, Json::object({{"order", list_member_paths(parameters, types)}}));
+        auto entry = Json::object({{"order", list_member_paths(parameters, types)}});
+        if (action.for_any_owner) entry.set("any_owner", true);
+        actions.set(action.name, std::move(entry));
     }
     for (const auto& collection : file.collections) {
         if (!collection.declared) continue;
         for (const auto& right : collection.declared->rights) {
             auto entry = Json::object({{"collection", collection.name}, {"verb", right.verb}});
             if (right.condition) entry.set("condition", spell(right.condition->tokens));
+            if (right.for_any_owner) entry.set("any_owner", true);
             actions.set(right.verb + '_' + collection.declared->singular, std::move(entry));
         }
     }
