@@ -36,6 +36,10 @@ assert len(sizes) >= 3 and all(sizes) and sum(sizes) < FIRST_PAGE_BYTES_MAX, siz
 # A page whose script does not arrive says so, and works after a reload.
 page = Page(browser, node)
 page.call("Network.enable")
+# A page loads everything again when its stream of events opens.  That could remove the button before the click.
+page.wait_until("the stream of events", lambda: page.run("true") and any(
+    event["method"] == "Network.responseReceived" and event["sessionId"] == page.session
+    and "/v1/events" in event["params"]["response"]["url"] for event in browser.events))
 page.call("Network.setBlockedURLs", urls=["*/app/*"])
 page.go("#guide")
 page.see("This page could not be loaded.")
