@@ -22,7 +22,9 @@ import {createsRecord, findSubject, findWrapper, memberOf} from "./schema";
 import {scopeOf} from "./scope";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
 
-function describeCreation({name}: LedgerFunction, collection: string, record: unknown): Description {
+function describeCreation(
+  {name}: LedgerFunction, collection: string, record: unknown,
+): Description {
   const parts = describeCollection(collection).key.map((member) => memberOf(record, member));
   const title = `${labelOf(name)}: ${makeTitle(collection, parts.join(), record)}`;
   if (parts.length !== 1) return {title, link: linkToList(collection)};
@@ -82,7 +84,7 @@ export class Call {
   }
 
   #locate(error: unknown): [Draft, string] | undefined {
-    if (error instanceof RefusedError) return locateRefusal(this.draft, error.message);
+    if (error instanceof RefusedError) return locateRefusal(this.draft, error);
     if (!(error instanceof ArgumentError)) return;
     const field = this.draft.find(error.path);
     return field && [field, `${field.label} ${error.reason}.`];

@@ -60,10 +60,11 @@ async function findRevision({collection, key, value}: SeenRecord, stored: unknow
   return revisionOf(later.every(({wallet}) => wallet === walletId.value) ? stored : value);
 }
 
-/** A block can have the change of a colleague just before this one. */
+/** A colleague can still be faster while the change waits for the node or for a block. */
 async function watchRefusal(change: Change, title: string) {
   await waitUntil(() => !change.isOpen);
-  if (!isAboutRevision(change.transaction?.failure?.message)) return;
+  const failure = change.error instanceof RefusedError ? change.error : change.transaction?.failure;
+  if (!isAboutRevision(failure?.message)) return;
   change.note.value = t.register.hasChanged;
   change.warnings.value = [{title: t.register.notSaved(title), details: t.register.hasChanged,
     link: change.description.link!}];
@@ -107,11 +108,13 @@ async function submitCorrection(correction: Correction, mayRepeat = true): Promi
     .filter(({version}) => version.wallet !== walletId.value);
   const updated = {...correction, seen: {...seen, value: newest ?? seen.value}};
   if (others.length > 0)
-    return showDialog(<ConflictSheet key={versions[0].transaction} others={others} correction={updated}/>);
+    return showDialog(<ConflictSheet key={versions[0].transaction} others={others}
+      correction={updated}/>);
   try {
     await saveCorrection(takesRevision(correction.called) ? updated : correction);
   } catch (error) {
-    if (!mayRepeat || !(error instanceof RefusedError) || !isAboutRevision(error.message)) throw error;
+    if (!mayRepeat || !(error instanceof RefusedError) || !isAboutRevision(error.message))
+      throw error;
     await submitCorrection(correction, false);
   }
 }
@@ -163,7 +166,8 @@ type CorrectSheetProps = {
 };
 
 export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
-  const {name, collection, id, value, title, readers = [], recordTitle = titleOf(value) ?? id} = props;
+  const {name, collection, id, value, title, readers = []} = props;
+  const recordTitle = props.recordTitle ?? titleOf(value) ?? id;
   const [call] = useState(() => {
     const called = withoutRevision(findFunction(name)!);
     const values = toArguments(called, id, value, findWaitingEdits(collection, id));
@@ -180,7 +184,8 @@ export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
     seen: {collection, key: id, value}, readers: call.readersArgument, title: recordTitle}));
   return <Sheet title={title ?? t.forms.correctTitle(recordTitle)} action={t.common.save}
     onSubmit={submit}>
-    <Fields draft={draft} fixed={takesRevision(called) ? describeCollection(collection).key : ["id"]}/>
+    <Fields draft={draft}
+      fixed={takesRevision(called) ? describeCollection(collection).key : ["id"]}/>
     <ReaderFields called={called} chosen={call.readers}/>
     <p class="hint">{t.forms.staysInHistory}</p>
   </Sheet>;

@@ -15,7 +15,8 @@ export function DateInput({control, label, value, onChange}: DateProps): VNode {
   const date = parseDate(value.trim());
   const isValid = isExistingDay(date);
   // The month in words shows how the text was understood.
-  const respell = (): unknown => isValid && formatDate(date) !== value && onChange(formatDate(date));
+  const respell = (): unknown =>
+    isValid && formatDate(date) !== value && onChange(formatDate(date));
   return <div class="date">
     <input {...control} value={value} autocomplete="off" spellcheck={false} onBlur={respell}
       onInput={(event) => onChange(event.currentTarget.value)}/>

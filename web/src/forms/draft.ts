@@ -82,7 +82,8 @@ export class Draft {
   }
 
   get isNewKey() {
-    return this.scope.verb === "create" && describeCollection(this.scope.name).key.includes(this.place);
+    return this.scope.verb === "create" &&
+      describeCollection(this.scope.name).key.includes(this.place);
   }
 
   /** The contract computes a value if there is none, such as today's date. */
@@ -111,7 +112,8 @@ export class Draft {
   }
 
   get mayBeEmpty() {
-    const isSized = this.kind === "array" || (this.kind === "string" && !this.isDate && !this.decimals);
+    const isSized =
+      this.kind === "array" || (this.kind === "string" && !this.isDate && !this.decimals);
     return this.mayBeLeftOut || (isSized && !this.#range[0] && !formatOf(this.schema).target);
   }
 
@@ -129,7 +131,8 @@ export class Draft {
     if (this.isLocalDate) return t.register.date(formatDate("2027-12-31"));
     if (this.isDate) return t.forms.date;
     if (this.decimals)
-      return t.register.decimal(this.decimals, formatDecimal(`12.${"5".padEnd(this.decimals, "0")}`));
+      return t.register.decimal(this.decimals,
+        formatDecimal(`12.${"5".padEnd(this.decimals, "0")}`));
     const [min, max] = this.#range;
     if (this.kind === "integer") return t.forms.number(describeRange(min, max));
     const range = describeRange(min === max || (min ?? 0) > 1 ? min : undefined, max);
@@ -198,8 +201,9 @@ export class Draft {
     } else if (this.kind === "object") {
       this.isIncluded.value = !this.mayBeLeftOut || value !== undefined;
       this.parts.value = orderMembers(this.schema, this.scope, this.path).map(([name, schema]) =>
-        new Draft(schema, memberOf(value, name), {name, scope: this.scope, path: [...this.path, name],
-          isPrivate: this.isPrivate, isOptional: !this.schema.required?.includes(name)}));
+        new Draft(schema, memberOf(value, name), {name, path: [...this.path, name],
+          scope: this.scope, isPrivate: this.isPrivate,
+          isOptional: !this.schema.required?.includes(name)}));
     } else if (this.kind === "array") {
       if (Array.isArray(value)) value.forEach((item) => this.addItem(item));
       else if (!this.mayBeEmpty) this.addItem();

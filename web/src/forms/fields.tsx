@@ -47,10 +47,12 @@ function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: C
   const shared = {...control, value, "aria-required": !draft.mayBeEmpty};
   if (choices) return <select {...shared} disabled={isFixed} onChange={onInput}>
     <option value="">{t.forms.choose}</option>
-    {choices.map((one) => <option value={JSON.stringify(one)}>{describeChoice(draft, one)}</option>)}
+    {choices.map((one) =>
+      <option value={JSON.stringify(one)}>{describeChoice(draft, one)}</option>)}
   </select>;
   const {target, isText} = formatOf(schema);
-  if (target) return <RecordPicker {...{control, value, onChange, isFixed}} collection={target} isCertain/>;
+  if (target)
+    return <RecordPicker {...{control, value, onChange, isFixed}} collection={target} isCertain/>;
   if (isFixed) return <input {...shared} readOnly/>;
   if (draft.isLocalDate) return <DateInput {...{control, value, onChange}} label={draft.label}/>;
   if (isWallet(schema)) return <WalletPicker {...{control, value, onChange}}/>;

@@ -85,7 +85,8 @@ export function RecordPicker(props: RecordPickerProps) {
       onMouseDown={(event) => event.preventDefault()}>
       {rows.map((row, index) => <li id={`${listId}-${index}`} role="option"
         aria-selected={index === active} onClick={() => change(row.key, row)}>
-        <bdi>{row.title}</bdi> {row.title !== row.key && <small>{showKey(collection, row.key)}</small>}
+        <bdi>{row.title}</bdi>{" "}
+        {row.title !== row.key && <small>{showKey(collection, row.key)}</small>}
       </li>)}
     </ul>
     <p class="hint" role="status">

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the refusals that the compiler writes for a declared collection (docs/REGISTERS.md), so that
-// the page can show them at their field and in the user's language.
+// Reads the refusals that the compiler writes for a declared collection, so that the page can show
+// them at their field and in the user's language.
 import {RefusedError} from "jotchain/errors";
 import {showKey} from "../records/titles";
 import {isDeclared, singularOf} from "../state/descriptions";
@@ -47,12 +47,20 @@ export const describeFailure = (error: unknown): string =>
 const listDrafts = (draft: Draft): Draft[] => [draft, ...draft.parts.value.flatMap(listDrafts)];
 
 /** Returns the field that a refusal is about, and the sentence for it. */
-export function locateRefusal(form: Draft, message: string): [Draft, string] | undefined {
+export function locateRefusal(form: Draft, error: RefusedError): [Draft, string] | undefined {
+  const {message, failure: {source = ""}} = error;
   const fields = listDrafts(form);
+  if (form.scope.verb && /^\s*check\b/.test(source)) {
+    // A check is about the first member that it names.
+    const field = source.split('"')[0].match(/\w+/g)!
+      .flatMap((name) => fields.find(({place}) => place === name) ?? []).at(0);
+    return field && [field, describeRefusal(message)];
+  }
   const [, collection, , path, reason] = ABOUT_RECORD.exec(message) ?? [];
   if (path && form.scope.verb && collection === form.scope.name) {
     // The message does not say which item of a list it means, so the list gets it.
-    const named = (steps: string[]): Draft[] => fields.filter((one) => one.place === steps.join("."));
+    const named = (steps: string[]): Draft[] =>
+      fields.filter((one) => one.place === steps.join("."));
     const steps = path.slice(1).split(".");
     const field = named(steps).length === 1 ? named(steps)[0] : named(steps.slice(0, 1)).at(0);
     return field && [field, wordReason(labelIn(form.scope, steps, field.collection), reason)];

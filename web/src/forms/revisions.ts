@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The arguments of a generated `update`.  It names the revision of the record that the user has seen,
-// so the contract refuses it if a colleague was faster.
+// The arguments of a generated `update`.  It names the revision of the record that the user has
+// seen, so the contract refuses it if a colleague was faster.
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {describeCollection, entriesOf, itemsOf, memberOf} from "../state/descriptions";
@@ -21,11 +21,14 @@ export function withoutRevision(called: LedgerFunction): LedgerFunction {
   const needed = itemsOf(memberOf(describeCollection(scopeOf(called).name).schema, "required"));
   const required = Object.keys(record.properties ?? {}).filter((name) => needed.includes(name));
   return {...called,
-    params: {type: "object", required: ["record"], properties: {...others, record: {...record, required}}}};
+    params: {type: "object", required: ["record"],
+      properties: {...others, record: {...record, required}}}};
 }
 
-/** An undefined edit removes its member.  A private value that is not edited is left out, and stays. */
-export function makeUpdate(called: LedgerFunction, stored: unknown, edits: Map<string, unknown>): Action {
+/** An undefined edit removes its member.  A private value that is left out stays. */
+export function makeUpdate(
+  called: LedgerFunction, stored: unknown, edits: Map<string, unknown>,
+): Action {
   const {properties = {}} = called.params.properties?.record ?? {};
   const takes = ([name]: [string, unknown]): boolean => Object.hasOwn(properties, name);
   const kept = entriesOf(stored).filter(takes).filter(([name]) => !isPrivate(properties[name]));

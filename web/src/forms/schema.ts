@@ -49,7 +49,8 @@ export const isWallet = (schema: Schema) => hasLength(schema, 43);
 /** What the format of a string says.  `decimals` is 0 for anything but a decimal. */
 export function formatOf({format}: Schema) {
   const [name, detail] = String(format).split(":");
-  return {isDate: name === "date", isText: name === "text", target: name === "ref" ? detail : undefined,
+  return {isDate: name === "date", isText: name === "text",
+    target: name === "ref" ? detail : undefined,
     decimals: name === "decimal" && /^[1-9]$/.test(detail) ? Number(detail) : 0};
 }
 

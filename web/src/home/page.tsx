@@ -41,7 +41,9 @@ function StartButtons() {
   return <div class="buttons starts">
     {Starts && <Starts/>}
     {creating.slice(0, STARTS_MAX).map(({name}) => <Button icon="plus"
-      onClick={async () => (await import("../forms/call")).openCall(name)}>{labelOf(name)}</Button>)}
+      onClick={async () => (await import("../forms/call")).openCall(name)}>
+      {labelOf(name)}
+    </Button>)}
   </div>;
 }
 

@@ -50,14 +50,17 @@ async function apply(props: Props, makeAction: (record: TitledRecord) => Action)
   if (records.length === 1) {
     await save(makeAction(records[0]), {records: [{collection, key}],
       ...describe(records[0].title, linkToRecord(collection, key))}, [offer.called]);
-    return onDone?.([]);
+    onDone?.([]);
+    return;
   }
-  const outcomes = await saveEach(collection, new Map(records.map((one) => [one.key, makeAction(one)])),
+  const actions = new Map(records.map((one) => [one.key, makeAction(one)]));
+  const outcomes = await saveEach(collection, actions,
     (count) => describe(t.register.records(count), linkToList(collection)), [offer.called]);
   const refused = records.filter((one) => outcomes.get(one.key)?.refusal);
   onDone?.(refused.map((one) => one.key));
   if (refused.length > 0) showDialog(<Sheet title={offer.label}>
-    <Note kind="warn" title={t.register.partlyDone(records.length - refused.length, records.length)}/>
+    <Note kind="warn"
+      title={t.register.partlyDone(records.length - refused.length, records.length)}/>
     <dl class="reasons">{refused.map((one) =>
       <><dt><bdi>{one.title}</bdi></dt><dd>{outcomes.get(one.key)!.refusal}</dd></>)}
     </dl>
@@ -68,7 +71,8 @@ async function apply(props: Props, makeAction: (record: TitledRecord) => Action)
 function ArgumentsSheet(props: Props): VNode {
   const {offer, records} = props;
   const {called, verb, label} = offer;
-  const [call] = useState(() => new Call(called).without(Object.keys(nameRecord(offer, records[0]))));
+  const [call] =
+    useState(() => new Call(called).without(Object.keys(nameRecord(offer, records[0]))));
   const submit = (): unknown => call.submit((action) =>
     apply(props, (record) => ({...action, ...nameRecord(offer, record)})));
   const what = describeRecords(records);
@@ -91,7 +95,8 @@ function ErasureSheet(props: Props): VNode {
   function submit(form: HTMLFormElement): Promise<void> {
     const erased = new FormData(form).getAll("erased");
     if (!erased.length) throw new Error(t.records.nothingTicked);
-    return apply(props, (record) => ({action: offer.called.name, ...nameRecord(offer, record), erased}))
+    return apply(props, (record) =>
+      ({action: offer.called.name, ...nameRecord(offer, record), erased}))
       .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
   }
   return <Sheet title={t.register.eraseTitle(describeRecords(records))} action={t.register.erase}
@@ -138,7 +143,9 @@ export function openAction(props: Props): void {
     : verb === "update" ? <SameValueSheet {...props}/> : <ArgumentsSheet {...props}/>);
 }
 
-/** The page of a deleted record has only its history, so the list follows. */
-export const openActionOn = (offer: Offer, record: TitledRecord): void => openAction({offer,
-  records: [record], onDone: () => offer.verb === "delete" && !offer.argument &&
-    navigate(linkToList(record.collection))});
+export function openActionOn(offer: Offer, record: TitledRecord): void {
+  // The page of a deleted record has only its history, so the list follows.
+  const leaves = offer.verb === "delete" && !offer.argument;
+  const showList = (): void => navigate(linkToList(record.collection));
+  openAction({offer, records: [record], onDone: leaves ? showList : undefined});
+}

@@ -20,7 +20,7 @@ import {listAdding} from "./actions";
 import {ColumnsSheet, addTitles, makeColumns} from "./columns";
 import {FilterSheet} from "./filter_sheet";
 import {FilterChips, listConditions, toWhere} from "./filters";
-import type {Member} from "./members";
+import {type Member, withInnerReferences} from "./members";
 import {type Offer, listOffers} from "./offers";
 import {findTitles} from "./titles";
 
@@ -68,15 +68,15 @@ export function CollectionPage({collection, members, view}: Props): VNode {
   const {text, isForOwners} = describeCollection(collection);
   const id = view ? `${collection}/${view.name}` : collection;
   const chosen = views.value.get(id) ?? {...FIRST_VIEW, sort: view?.sort ?? ""};
-  const filterable = members.filter((member) => listConditions(member).length > 0);
+  const filterable = withInnerReferences(members).filter((one) => listConditions(one).length > 0);
   // A new version of the contract can lack the member of a filter.
   const filters = chosen.filters.filter(({member}) => filterable.some(({name}) => name === member));
   const others = ({member}: Filter): Filter[] => filters.filter((one) => one.member !== member);
   const setFilters = (all: Filter[]): void => setView(id, {...chosen, offset: 0, filters: all});
   const edit = (first: Member): void => showDialog(<FilterSheet members={filterable} first={first}
     filters={filters} onApply={(filter) => setFilters([...others(filter), filter])}/>);
-  const chips = <FilterChips {...{members, filters, view}} onEdit={edit}
-    onRemove={(filter) => setFilters(others(filter))}/>;
+  const chips = <FilterChips members={withInnerReferences(members)} {...{filters, view}}
+    onEdit={edit} onRemove={(filter) => setFilters(others(filter))}/>;
   const tools = <>
     {filterable.length > 0 &&
       <Button icon="filter" onClick={() => edit(filterable[0])}>{t.register.filter}</Button>}
@@ -97,6 +97,7 @@ export function CollectionPage({collection, members, view}: Props): VNode {
       topics={[...new Set(members.flatMap(({target}) => target ?? []))]}
       extend={(rows, signal) => addTitles(members, rows, signal)}
       bulk={(keys, onDone) => <BulkButtons {...{collection, keys, onDone}}/>}
-      chips={chips} empty={view && <>{chips}<Empty icon="filter" title={t.register.emptyView}/></>}/>
+      chips={chips}
+      empty={view && <>{chips}<Empty icon="filter" title={t.register.emptyView}/></>}/>
   </div>;
 }

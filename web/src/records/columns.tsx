@@ -23,7 +23,8 @@ import {type Titles, readTitles} from "./titles";
 type TitledRow = Row<unknown> & {titles?: Titles};
 
 const choiceCount = signal(0);
-const storageKey = (collection: string): string => `hidden-columns ${network.value.id} ${collection}`;
+const storageKey = (collection: string): string =>
+  `hidden-columns ${network.value.id} ${collection}`;
 
 /** The browser keeps the hidden members, so that a new member appears by itself. */
 function listHidden(collection: string): string[] {
@@ -43,27 +44,33 @@ function hideColumns(collection: string, names: string[]): void {
 }
 
 /** The first column leads to the record, so it is a part of the key, and is always shown. */
-const nameOfFirst = (collection: string): string => describeCollection(collection).key[0] ?? "id";
-const listOthers = (collection: string, members: Member[]): Member[] =>
-  members.filter((member) => member.name !== nameOfFirst(collection) && !isRevision(member));
+function nameOfFirst(collection: string, leftOut?: string): string {
+  const {key} = describeCollection(collection);
+  return key.find((name) => name !== leftOut) ?? key[0] ?? "id";
+}
+
+const listOthers = (members: Member[], first: string): Member[] =>
+  members.filter((member) => member.name !== first && !isRevision(member));
 
 function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
   const value = membersOf(row.value).get(member.name);
   const isCounted = member.scope.isDescribed && member.members.length > 0 &&
     Array.isArray(value) && value.length > 0 && !isSealed(value);
-  return <div class="cell">{isCounted ? <span class="under">{t.register.entries(value.length)}</span>
-    : <MemberValue member={member} value={value} titles={row.titles}/>}</div>;
+  return <div class="cell">
+    {isCounted ? <span class="under">{t.register.entries(value.length)}</span>
+      : <MemberValue member={member} value={value} titles={row.titles}/>}
+  </div>;
 }
 
-function makeFirstColumn(collection: string, members: Member[]): Column<unknown> {
+function makeFirstColumn(collection: string, first?: Member): Column<unknown> {
   const {key: parts} = describeCollection(collection);
-  const first = members.find(({name}) => name === parts[0]);
   const isByKey = !first || (parts.length === 1 && first.schema.type === "string");
   return {
     title: first?.label ?? labelOf("id"), sort: isByKey ? "" : first.name,
     cell: ({key, value, height, titles}: TitledRow) => <div class="cell">
       <a href={linkToRecord(collection, key)}>{!first ? <Value value={key}/>
-        : <MemberValue member={first} value={memberOf(value, first.name) ?? key} titles={titles} isPlain/>}
+        : <MemberValue member={first} value={memberOf(value, first.name) ?? key}
+          titles={titles} isPlain/>}
       </a>{" "}
       <RecordBadge collection={collection} id={key} height={height}/>
     </div>,
@@ -71,9 +78,13 @@ function makeFirstColumn(collection: string, members: Member[]): Column<unknown>
 }
 
 /** `leftOut` names a member that is the same in all rows. */
-export function makeColumns(collection: string, members: Member[], leftOut?: string): Column<unknown>[] {
-  const shown = listOthers(collection, members).filter((one) => isShown(one) && one.name !== leftOut);
-  return [makeFirstColumn(collection, members), ...shown.map((member): Column<unknown> => {
+export function makeColumns(
+  collection: string, members: Member[], leftOut?: string,
+): Column<unknown>[] {
+  const name = nameOfFirst(collection, leftOut);
+  const first = members.find((one) => one.name === name && one.scope.isDescribed);
+  const shown = listOthers(members, name).filter((one) => isShown(one) && one.name !== leftOut);
+  return [makeFirstColumn(collection, first), ...shown.map((member): Column<unknown> => {
     const isSimple = !member.isList && member.members.length === 0;
     return {title: member.label, class: formatOf(member.schema).isText ? "prose" : alignOf(member),
       sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
@@ -89,8 +100,10 @@ export async function addTitles(
   return rows.map((row) => ({...row, titles}));
 }
 
-export function ColumnsSheet({collection, members}: {collection: string; members: Member[]}): VNode {
-  const others = listOthers(collection, members);
+export function ColumnsSheet(
+  {collection, members}: {collection: string; members: Member[]},
+): VNode {
+  const others = listOthers(members, nameOfFirst(collection));
   const toggle = (member: Member): void => hideColumns(collection,
     others.filter((one) => isShown(one) === (one === member)).map(({name}) => name));
   return <Sheet title={t.register.columns}>

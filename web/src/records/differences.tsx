@@ -24,18 +24,22 @@ export const isSame = (a: unknown, b: unknown) =>
 export const membersOf = (value: unknown) =>
   new Map(isObject(value) || value === undefined ? entriesOf(value) : [["value", value]]);
 
-export function findDifferences(older: unknown, newer: unknown, members: Member[] = []): Difference[] {
+export function findDifferences(
+  older: unknown, newer: unknown, members: Member[] = [],
+): Difference[] {
   const [before, after] = [membersOf(older), membersOf(newer)];
   const scope = members[0]?.scope ?? NO_SCOPE;
   const others = [...before.keys(), ...after.keys()].sort(compareNames);
   return [...new Set([...members.map(({name}) => name), ...others])]
     .filter((name) => !isSame(before.get(name), after.get(name))).map((name) =>
-      ({name, member: findMember(members, scope, [name]), before: before.get(name), after: after.get(name)}));
+      ({name, member: findMember(members, scope, [name]), before: before.get(name),
+        after: after.get(name)}));
 }
 
-/** Is false for the revision, and for a member such as `changed_by`, which repeats who has signed. */
+/** Is false for the revision, and for a member such as `changed_by`, which repeats the author. */
 export const isContent = ({name, member, after}: Difference) => !isRevision(member) &&
-  !(!member.scope.isDescribed && isAuthor(name) && typeof after === "string" && wallets.value.has(after));
+  !(!member.scope.isDescribed && isAuthor(name) && typeof after === "string" &&
+    wallets.value.has(after));
 
 const isAbsent = (value: unknown) => value === undefined || value === "" || isEmptyList(value);
 
@@ -57,6 +61,7 @@ export function DifferenceInWords(props: Difference & {titles?: Titles}) {
   return <>{t.records.changed(label)} {t.records.from} {old} {t.records.to} {fresh}</>;
 }
 
-export const DifferencesInWords = ({differences, titles}: {differences: Difference[]; titles?: Titles}) =>
+export const DifferencesInWords =
+  ({differences, titles}: {differences: Difference[]; titles?: Titles}) =>
   <>{differences.map((one, index) =>
     <>{index > 0 && ", "}<DifferenceInWords {...one} titles={titles}/></>)}</>;

@@ -19,7 +19,8 @@ const SORT_ATTEMPTS_MAX = 3;
 
 /** A spreadsheet may split at any separator, so a formula can begin after each of them. */
 export function writeCell(cell: string) {
-  const text = /^-\d*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
+  const text =
+    /^-[\d.]*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
   return /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 

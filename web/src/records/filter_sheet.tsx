@@ -57,7 +57,8 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
     <Loaded query={offer}>{({values, isComplete}) => <>
       {[...new Set([...values.slice(0, fixed ? Infinity : OFFERED_MAX), ...ticked.value])]
         .map((value) => <label class="tickbox" key={value}>
-          <input type="checkbox" checked={ticked.value.includes(value)} onChange={() => toggle(value)}/>
+          <input type="checkbox" checked={ticked.value.includes(value)}
+            onChange={() => toggle(value)}/>
           {fixed ? <bdi>{showDirections(showValue(member, value))}</bdi> : <Value value={value}/>}
         </label>)}
       {!fixed && (!isComplete || values.length > OFFERED_MAX) &&
@@ -70,16 +71,19 @@ type Entry = {member: Member; condition: Condition; from: Draft; to: Draft; refe
 
 function startEntry(member: Member, {from, to, refers, isEmpty}: Partial<Filter> = {}): Entry {
   const {name, path, scope, schema} = member;
-  const make = (value: unknown, isOptional: boolean, title: string): Draft =>
-    new Draft({...schema, type: schema.type ?? "string", title}, value,
-      {name, path, scope, isOptional});
-  const condition = isEmpty === undefined ? listConditions(member)[0] : isEmpty ? "empty" : "notEmpty";
-  return {member, condition, from: make(from, true, t.register.from),
-    to: make(to, true, t.register.to), refers: make(refers, false, t.register.record)};
+  const type = schema.type ?? (member.target ? "string" : "integer");
+  const make = (value: unknown, isOptional: boolean): Draft =>
+    new Draft({...schema, type}, value, {name, path, scope, isOptional});
+  const usual = (from ?? to) === undefined ? listConditions(member)[0] : "range";
+  const condition = isEmpty === undefined ? usual : isEmpty ? "empty" : "notEmpty";
+  return {member, condition, from: make(from, true),
+    to: make(to, true), refers: make(refers, false)};
 }
 
 /** Returns nothing if a field shows a fault. */
-function readEntry({member, condition, from, to, refers}: Entry, oneOf: unknown[]): Filter | undefined {
+function readEntry(
+  {member, condition, from, to, refers}: Entry, oneOf: unknown[],
+): Filter | undefined {
   const filter = {member: member.name};
   switch (condition) {
     case "range":
@@ -115,8 +119,6 @@ export function FilterSheet({members, first, filters, onApply}: FilterSheetProps
     if (filter) onApply(filter);
     return !!filter;
   }
-  const drafts = condition === "range" ? [entry.from, entry.to]
-    : condition === "refers" ? [entry.refers] : [];
   return <Sheet title={t.register.filter} action={t.register.apply} onSubmit={submit}>
     <Field label={t.register.column}>{(control) => <select {...control} value={member.name}
       onChange={(event) => choose(members[event.currentTarget.selectedIndex])}>
@@ -124,9 +126,15 @@ export function FilterSheet({members, first, filters, onApply}: FilterSheetProps
     </select>}</Field>
     <Field label={t.register.condition}>{(control) => <select {...control} value={condition}
       onChange={(event) => setEntry({...entry, condition: event.currentTarget.value as Condition})}>
-      {listConditions(member).map((one) => <option value={one}>{t.register.conditions[one]}</option>)}
+      {listConditions(member).map((one) =>
+        <option value={one}>{t.register.conditions[one]}</option>)}
     </select>}</Field>
-    {drafts.map((draft) => <Part key={draft.id} draft={draft} label={draft.label}/>)}
+    {condition === "range" && <>
+      <Part key={entry.from.id} draft={entry.from} label={t.register.from}/>
+      <Part key={entry.to.id} draft={entry.to} label={t.register.to}/>
+    </>}
+    {condition === "refers" &&
+      <Part key={entry.refers.id} draft={entry.refers} label={t.register.record}/>}
     {condition === "oneOf" && <ValueChoice key={member.name} member={member} ticked={ticked}/>}
   </Sheet>;
 }

@@ -21,7 +21,9 @@ export function listConditions(member: Member): Condition[] {
   const {name, schema, scope, isList, members, target} = member;
   const byPresence: Condition[] = ["empty", "notEmpty"];
   if ((member.isPrivate && !mayRead(scope.name)) || isRevision(member)) return [];
-  if (target) return ["refers", ...byPresence];
+  if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
+  // A member of an unknown type can have texts or numbers.
+  if (!schema.type) return ["oneOf", "range", ...byPresence];
   if (isList || members.length > 0 || formatOf(schema).isText) return byPresence;
   return [isNumber(member) || isDate(name, schema, scope) ? "range" : "oneOf", ...byPresence];
 }

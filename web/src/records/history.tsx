@@ -15,7 +15,9 @@ import "../texts/en_forms";
 import {formatDay, formatNumber, formatTime} from "../texts/format";
 import {Avatar, Button, Loaded} from "../ui/basics";
 import {Affiliation, HeightBadge} from "../ui/values";
-import {type Difference, DifferencesInWords, findDifferences, isContent, isSame} from "./differences";
+import {
+  type Difference, DifferencesInWords, findDifferences, isContent, isSame,
+} from "./differences";
 import {listMembers, renameMembers} from "./members";
 import {type Titles, readTitles} from "./titles";
 
@@ -51,14 +53,18 @@ export const deletionDay = (time: number) =>
 function compareVersions(collection: string, older: unknown, newer: unknown): Difference[] {
   const {was, removed, defaults} = describeCollection(collection);
   const isByContract = ({name, before, after}: Difference) => removed.includes(name)
-    ? after === undefined : before === undefined && defaults.has(name) && isSame(after, defaults.get(name));
-  return findDifferences(renameMembers(collection, older), renameMembers(collection, newer),
-    listMembers(collection)).filter((one) => isContent(one) && !isByContract(one)).map((one) => ({...one,
-      formerName: was.get(one.name)?.find((name) => memberOf(newer, name) !== undefined)}));
+    ? after === undefined : before === undefined && isSame(after, defaults.get(name));
+  const findFormerName = (name: string) =>
+    was.get(name)?.find((former) => memberOf(newer, former) !== undefined);
+  const [from, to] = [older, newer].map((value) => renameMembers(collection, value));
+  return findDifferences(from, to, listMembers(collection))
+    .filter((one) => isContent(one) && !isByContract(one))
+    .map((one) => ({...one, formerName: findFormerName(one.name)}));
 }
 
 type EntryProps = {
-  collection: string; version: Version<unknown>; older: unknown; privateNames: string[]; titles: Titles;
+  collection: string; version: Version<unknown>; older: unknown; privateNames: string[];
+  titles: Titles;
 };
 
 function Entry({collection, version, older, privateNames, titles}: EntryProps) {
@@ -99,7 +105,8 @@ export function History({collection, id}: {collection: string; id: string}) {
     <h2>{t.records.history}</h2>
     <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
-        <Entry {...{collection, version, privateNames, titles}} older={versions[index + 1]?.value}/>)}
+        <Entry {...{collection, version, privateNames, titles}}
+          older={versions[index + 1]?.value}/>)}
       </ol>
       {versions.length > count &&
         <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>}

@@ -25,7 +25,8 @@ export function listParts(
 ): Member[] {
   const names = entriesOf(value).map(([name]) => name);
   return [...new Set([...members.map(({name}) => name), ...names])]
-    .filter((name) => names.includes(name)).map((name) => findMember(members, scope, [...path, name]));
+    .filter((name) => names.includes(name))
+    .map((name) => findMember(members, scope, [...path, name]));
 }
 
 function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: string}): VNode {
@@ -48,7 +49,8 @@ export function MemberValue(props: ValueProps): VNode {
   const inner = {...member, isList: false};
   if (Array.isArray(value) && value.length > 0 && !isSealed(value))
     return <>{value.map((item, index) => <>
-      {index > 0 && (isObject(item) ? "; " : ", ")}<MemberValue {...props} member={inner} value={item}/>
+      {index > 0 && (isObject(item) ? "; " : ", ")}
+      <MemberValue {...props} member={inner} value={item}/>
     </>)}</>;
   if (!isObject(value)) return <Value value={value} isPrivate={member.isPrivate}/>;
   return <>{listParts(member, value).map((part, index) => <>

@@ -2,7 +2,9 @@
 // The members of a collection with their types and labels, for tables, filters and records.
 import {isObject} from "jotchain/encoding";
 import type {Collection, Schema} from "jotchain/types";
-import {compareNames, findTarget, findWrapper, formatOf, isPrivate, plainSchema} from "../forms/schema";
+import {
+  compareNames, findTarget, findWrapper, formatOf, isPrivate, plainSchema,
+} from "../forms/schema";
 import {type Scope, labelIn, rankIn, scopeOfCollection} from "../forms/scope";
 import {describeCollection, entriesOf, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {functions} from "../state/network";
@@ -63,7 +65,8 @@ export function listMembers(collection: string, listed: Collection[] = []): Memb
   const schemas = new Map(entriesOf(memberOf(describeCollection(collection).schema, "properties")));
   if (scope.isDescribed) return readMembers(scope, [], [...schemas]);
   const stored = listed.find(({name}) => name === collection)?.members ?? [];
-  for (const {name} of stored) if (!schemas.has(name)) schemas.set(name, guessSchema(collection, name));
+  for (const {name} of stored)
+    if (!schemas.has(name)) schemas.set(name, guessSchema(collection, name));
   return readMembers(scope, [], [...schemas]).map((member) => {
     const isSealed = stored.find(({name}) => name === member.name)?.private ?? member.isPrivate;
     return {...member, isPrivate: isSealed, target: isSealed ? undefined : member.target};
@@ -87,6 +90,14 @@ export function listReferences(member: Member, value: unknown): [string, string]
   if (member.target && typeof value === "string" && value) return [[member.target, value]];
   return member.members.flatMap((inner) => listReferences(inner, memberOf(value, inner.name)));
 }
+
+/** Adds the public references inside objects and lists, with names such as `lines.product`. */
+export const withInnerReferences = (members: Member[]): Member[] => members.flatMap((outer) => [
+  outer,
+  ...withInnerReferences(outer.isPrivate || !outer.scope.isDescribed ? [] : outer.members)
+    .filter(({target}) => target).map((inner) =>
+      ({...inner, name: inner.path.join("."), label: `${outer.label}: ${inner.label}`})),
+]);
 
 /** Gives the members of a stored record their present names, as the contract does when it reads. */
 export function renameMembers(collection: string, stored: unknown): unknown {

@@ -33,15 +33,20 @@ const ORDER = ["update", undefined, "erase", "delete"];
 function makeOffer(called: LedgerFunction, collection: string, value: unknown): Offer | undefined {
   const described = describeAction(called.name);
   const label = labelOf(called.name);
-  if (described?.verb) return described.collection !== collection || described.verb === "create"
-    ? undefined : {called, verb: described.verb, label: t.register.verbs[described.verb]};
-  if (value !== undefined && corrects(called, collection, value)) return {called, label, verb: "update"};
+  if (described?.verb) {
+    const {verb} = described;
+    const isUsable = verb !== "update" || called.params.properties?.record?.type === "object";
+    return described.collection === collection && verb !== "create" && isUsable
+      ? {called, verb, label: t.register.verbs[verb]} : undefined;
+  }
+  if (value !== undefined && corrects(called, collection, value))
+    return {called, label, verb: "update"};
   const argument = findKeyArgument(called, collection);
   const deletes = !described && /^(delete|remove)_/.test(called.name);
   return argument ? {called, label, argument, verb: deletes ? "delete" : undefined} : undefined;
 }
 
-/** Returns what the user's roles allow.  Without a record, it lacks corrections of the older form. */
+/** Returns what the user's roles allow.  A correction of the older form needs the record. */
 export const listOffers = (collection: string, value?: unknown): Offer[] =>
   functionsUsing(collection).filter(({name}) => mayCall(name))
     .flatMap((called) => makeOffer(called, collection, value) ?? [])
@@ -75,7 +80,8 @@ async function findRefusal(
     const update = makeUpdate(called, record.stored, new Map());
     const refusal = await run(update);
     if (!refusal || isAboutOwner(refusal)) return refusal;
-    // A correction may be just what a failing check needs.  Its condition is tested before the revision.
+    // A correction may be just what a failing check needs.  The contract tests the condition of
+    // the right, then the revision, and then the checks.
     return isAboutRevision(await run({...update, revision: -1})) ? undefined : refusal;
   }
   const complete = makeCallFor(called, record);

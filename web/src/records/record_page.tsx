@@ -15,7 +15,7 @@ import {linkTo} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf, showDirections} from "../texts/format";
-import {Button, Facts, Heading, Loaded, Note} from "../ui/basics";
+import {Button, Facts, Heading, Icon, Loaded, Note} from "../ui/basics";
 import {showDialog} from "../ui/sheet";
 import {Badge, HiddenNote, RecordBadge} from "../ui/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
@@ -32,7 +32,9 @@ type Props = {collection: string; id: string; members: Member[]; listed: Collect
 /** A deleted record has no value. */
 type Found = {value?: unknown; stored?: unknown; height: number; titles?: Titles};
 
-async function readFound({collection, id, members}: Props, signal: AbortSignal): Promise<Found | null> {
+async function readFound(
+  {collection, id, members}: Props, signal: AbortSignal,
+): Promise<Found | null> {
   const [shown, stored] = await Promise.all(
     [readRecord(collection, id, {signal}), readRecord(collection, id, {private: false, signal})]);
   if (shown) return {...shown, stored: stored?.value,
@@ -48,15 +50,21 @@ function MemberFacts({collection, members, value, titles}: Props & Found): VNode
   const names = new Set([...members.map(({name}) => name), ...values.keys()]);
   const shown = [...names].filter((name) => scope.isDescribed || values.has(name))
     .map((name) => findMember(members, scope, [name])).filter((member) => !isRevision(member));
-  return <Facts class="members" rows={shown.map((member) => [member.label, values.has(member.name)
-    ? <FullValue member={member} value={values.get(member.name)} titles={titles}/>
-    : <span class="under">{t.records.empty}</span>])}/>;
+  const lock = <span role="img" aria-label={t.forms.private}><Icon name="lock"/></span>;
+  return <Facts class="members" rows={shown.map((member) => [
+    <>{member.label}{member.isPrivate && lock}</>,
+    values.has(member.name)
+      ? <FullValue member={member} value={values.get(member.name)} titles={titles}/>
+      : <span class="under">{t.records.empty}</span>])}/>;
 }
 
-function OfferButton({offer, record, value}: {offer: Offer; record: TitledRecord; value: unknown}): VNode {
+function OfferButton(
+  {offer, record, value}: {offer: Offer; record: TitledRecord; value: unknown},
+): VNode {
   const {collection, key, title, stored} = record;
-  const correct = (): void => showDialog(<CorrectSheet name={offer.called.name} collection={collection}
-    id={key} value={value} recordTitle={title} readers={listFurtherReaders(stored)}/>);
+  const correct = (): void =>
+    showDialog(<CorrectSheet name={offer.called.name} collection={collection}
+      id={key} value={value} recordTitle={title} readers={listFurtherReaders(stored)}/>);
   if (offer.verb === "update") return <Button class="main" onClick={correct}>{offer.label}</Button>;
   return <Button class={offer.verb === "delete" ? "danger" : undefined}
     onClick={() => openActionOn(offer, record)}>{offer.label}</Button>;
@@ -87,9 +95,11 @@ function Record(props: Props & Found): VNode {
       {offers.filter(({refusal}) => !refusal).toReversed().map((offer) =>
         <OfferButton key={offer.called.name} {...{offer, record, value}}/>)}
     </Heading>
-    {owner && <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))}/>}
+    {owner &&
+      <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))}/>}
     {members.some(({isPrivate}) => isPrivate) &&
-      <HiddenNote collection={collection} isForOwners={describeCollection(collection).isForOwners}/>}
+      <HiddenNote collection={collection}
+        isForOwners={describeCollection(collection).isForOwners}/>}
     <StoredReaders stored={stored}/>
     <div class="split">
       {!exists ? <Note kind="lock" title={t.records.isDeleted}/> : <div>
@@ -108,5 +118,7 @@ export function RecordPage(props: Props): VNode {
   const change = findChange(collection, id);
   const missing = !change?.isOpen ? <MissingRecord collection={collection} id={id}/>
     : <Heading title={change.description.title} under={<Badge state={change.state.value}/>}/>;
-  return <Loaded query={query}>{(found) => found ? <Record {...props} {...found}/> : missing}</Loaded>;
+  return <Loaded query={query}>
+    {(found) => found ? <Record {...props} {...found}/> : missing}
+  </Loaded>;
 }

@@ -18,16 +18,24 @@ import {Table} from "../ui/record_table";
 import {listAdding} from "./actions";
 import {addTitles, makeColumns} from "./columns";
 import {toWhere} from "./filters";
-import {type Member, listMembers} from "./members";
+import {type Member, listMembers, withInnerReferences} from "./members";
 
 const ROWS_MAX = 10;
 
 type ListProps = {members: Member[]; member: Member; id: string};
 
-function AddButton({member: {name, scope, isList}, id}: Omit<ListProps, "members">): VNode | null {
-  const create = listAdding(scope.name).find((one) => describeAction(one.name)?.verb);
+/** Returns an object that has only the key, at this path. */
+function fillIn(members: Member[], [name, ...rest]: string[], id: string): object {
+  const member = members.find((one) => one.name === name)!;
+  const value = rest.length > 0 ? fillIn(member.members, rest, id) : id;
+  return {[name]: member.isList ? [value] : value};
+}
+
+function AddButton({members, member, id}: ListProps): VNode | null {
+  const create = listAdding(member.scope.name).find((one) => describeAction(one.name)?.verb);
   if (!create || !mayCall(create.name)) return null;
-  return <Button icon="plus" onClick={() => openCall(create.name, {record: {[name]: isList ? [id] : id}})}>
+  const record = fillIn(members, member.path, id);
+  return <Button icon="plus" onClick={() => openCall(create.name, {record})}>
     {labelOf(create.name)}
   </Button>;
 }
@@ -45,7 +53,8 @@ function ReferringList({members, member, id}: ListProps): VNode {
     setView(collection, {...FIRST_VIEW, filters});
     navigate(linkTo("records", collection));
   }
-  const isAmbiguous = members.some((one) => one !== member && one.target === member.target);
+  const isAmbiguous =
+    withInnerReferences(members).filter(({target}) => target === member.target).length > 1;
   const columns = makeColumns(collection, members, member.isList ? undefined : member.name);
   return <section>
     <div class="between">
@@ -53,12 +62,13 @@ function ReferringList({members, member, id}: ListProps): VNode {
         {labelOf(collection)}{isAmbiguous && ` (${member.label})`}{" "}
         {query.data && <small>{formatNumber(query.data.total)}</small>}
       </h2>
-      <AddButton member={member} id={id}/>
+      <AddButton {...{members, member, id}}/>
     </div>
     <Loaded query={query}>{({rows, total}) => <>
       {total > 0 ? <Table rows={rows} columns={columns} scrolls/>
         : <p class="under">{t.register.noneRefer}</p>}
-      {total > rows.length && <Button class="after" onClick={showAll}>{t.home.showAll(total)}</Button>}
+      {total > rows.length &&
+        <Button class="after" onClick={showAll}>{t.home.showAll(total)}</Button>}
     </>}</Loaded>
   </section>;
 }
@@ -66,6 +76,7 @@ function ReferringList({members, member, id}: ListProps): VNode {
 export const Referring = ({record, listed}: {record: RecordName; listed: Collection[]}): VNode =>
   <>{listCollections().filter(({to}) => to[0] === "records").flatMap(({name}) => {
     const members = listMembers(name, listed);
-    return members.filter(({target}) => target === record.collection).map((member) =>
-      <ReferringList key={`${name}.${member.name}`} members={members} member={member} id={record.key}/>);
+    return withInnerReferences(members).filter(({target}) => target === record.collection)
+      .map((member) =>
+        <ReferringList key={`${name}.${member.name}`} {...{members, member}} id={record.key}/>);
   })}</>;

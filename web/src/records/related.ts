@@ -10,7 +10,7 @@ import {listAllRecords, readRecord, readRecords} from "../state/records";
 import {client, walletId} from "../state/session";
 import {template} from "../state/template";
 import {listErasable, makeCallFor} from "./actions";
-import {type Member, listMembers, listReferences} from "./members";
+import {type Member, listMembers, listReferences, withInnerReferences} from "./members";
 import {readTitles} from "./titles";
 
 export type Related = RecordName & Row<unknown> & {
@@ -42,9 +42,7 @@ function findMembersWith(id: string, value: unknown, name = ""): string[] {
 
 /** The loans of the book 17 are not data of the reader 17. */
 function rateReference(person: RecordName, collection: string, {key, value}: Row<unknown>) {
-  if (isDeclared(collection)) return listMembers(collection)
-    .flatMap((member) => listReferences(member, memberOf(value, member.name)))
-    .some(([target, id]) => target === person.collection && id === person.key) ? "certain" : undefined;
+  if (isDeclared(collection)) return "certain";  // The node has found it by its references.
   const targets = findMembersWith(person.key, value).map(findCollection);
   if (targets.includes(person.collection)) return "certain";
   const isInKey = collection !== person.collection && `/${key}/`.includes(`/${person.key}/`);
@@ -56,12 +54,11 @@ async function searchCollection(person: RecordName, collection: string, signal: 
   // The search ignores case and punctuation, so it finds too much.  It does not index the ids of
   // wallets, so for such a key all records must be read.
   const q = /^[\w-]{43}$/.test(person.key) ? undefined : `"${person.key}"`;
-  const refers = ({target, members}: Member): boolean =>
-    target === person.collection || members.some(refers);
-  const searches = !isDeclared(collection) ? [{q}] : listMembers(collection).filter(refers)
-    .map(({name, target}) => target ? {where: {[name]: {refers: person.key}}}
-      : {q: person.key.includes('"') ? undefined : q});
-  const found = await Promise.all(searches.map((one) => listAllRecords(collection, {...one, signal})));
+  const searches = !isDeclared(collection) ? [{q}] : withInnerReferences(listMembers(collection))
+    .filter(({target}) => target === person.collection)
+    .map(({name}) => ({where: {[name]: {refers: person.key}}}));
+  const found =
+    await Promise.all(searches.map((one) => listAllRecords(collection, {...one, signal})));
   const rows = [...new Map(found.flat().map((row) => [row.key, row])).values()]
     .filter((row) => !isOwn(row) && rateReference(person, collection, row));
   const own =
@@ -98,11 +95,15 @@ function noteErasure(record: Related, action: Action, {changes}: Outcome) {
 
 /** Reads only public names, because a print must not show the private values of other people. */
 async function addTitles(members: Member[], records: Related[], signal: AbortSignal) {
-  const titles = await readTitles(members, records.map(({stored}) => stored), {private: false, signal});
+  const titles =
+    await readTitles(members, records.map(({stored}) => stored), {private: false, signal});
   for (const record of records) {
     for (const member of members) {
-      const found = listReferences(member, memberOf(record.stored, member.name)).flatMap(([target, key]) =>
-        [titles.get(`${target}/${key}`) ?? key].filter((title) => title !== key));
+      const found = listReferences(member, memberOf(record.stored, member.name))
+        .flatMap(([target, key]) => {
+          const title = titles.get(`${target}/${key}`) ?? key;
+          return title === key ? [] : title;
+        });
       if (found.length > 0) record.titles.set(member.name, found.join(", "));
     }
   }
@@ -148,7 +149,8 @@ export async function findRelated(person: RecordName, signal: AbortSignal) {
     (await Promise.all(collections.map(({name}) => searchCollection(person, name, signal)))).flat();
   for (const called of functions.value) await addErasures(called, records, signal);
   for (const {name} of collections) {
-    const members = listMembers(name, collections).filter(({target}) => target !== person.collection);
+    const members =
+      listMembers(name, collections).filter(({target}) => target !== person.collection);
     await addTitles(members, records.filter(({collection}) => collection === name), signal);
   }
   return {collections, records};

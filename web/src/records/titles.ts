@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The titles by which people know records, and simple values in words.
+import {hasStatus} from "jotchain/errors";
 import type {ListOptions, Row} from "jotchain/types";
 import {formatOf, titleOf} from "../forms/schema";
 import {labelChoice} from "../forms/scope";
@@ -43,7 +44,9 @@ const patternOfKey = (collection: string): string =>
   describeCollection(collection).key.map((name) => `{${name}}`).join(" · ");
 
 /** If the user can read no member of the title, the key stands for it. */
-export function makeTitle(collection: string, key: string, value: unknown, titles?: Titles): string {
+export function makeTitle(
+  collection: string, key: string, value: unknown, titles?: Titles,
+): string {
   const {singular, title} = describeCollection(collection);
   if (!singular) return titleOf(value) ?? key;
   const members = listMembers(collection);
@@ -82,7 +85,10 @@ export async function readTitles(
     // A member without a description may be a long text, which can be no key.
     const keys = references.flatMap(([target, key]) =>
       target === collection && key.length <= 128 ? key : []);
-    const rows = [...(await readRecords(collection, keys, options)).values()];
+    const read = await readRecords(collection, keys, options).catch((error: unknown) => {
+      if (!hasStatus(error, 400, 404)) throw error;  // A description can name any collection.
+    });
+    const rows = [...read?.values() ?? []];
     const found = await titleRows(collection, rows, options, depth + 1);
     rows.forEach(({key}, index) => titles.set(`${collection}/${key}`, found[index]));
   }));

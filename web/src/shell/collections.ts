@@ -19,4 +19,5 @@ export const listSearched = () =>
 
 export const listViews = (collection: string) => savedViews.value
   .filter((view) => view.collection === collection)
-  .map(({name}) => ({name, label: labelOfView(name), icon: "filter", to: ["views", collection, name]}));
+  .map(({name}) =>
+    ({name, label: labelOfView(name), icon: "filter", to: ["views", collection, name]}));

@@ -5,7 +5,8 @@ import {walletId} from "./session";
 
 /** A condition for one member.  A range includes its ends. */
 export type Filter = {
-  member: string; from?: unknown; to?: unknown; oneOf?: unknown[]; refers?: string; isEmpty?: boolean;
+  member: string; from?: unknown; to?: unknown; oneOf?: unknown[]; refers?: string;
+  isEmpty?: boolean;
 };
 export type View = {q: string; filter: string; filters: Filter[]; sort: string; offset: number};
 export const FIRST_VIEW: View = {q: "", filter: "", filters: [], sort: "", offset: 0};

@@ -42,6 +42,7 @@ const texts: RegisterTexts = {
     variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation"},
 
     verbs: {update: "Korrigieren", delete: "Löschen", erase: "Vertrauliche Werte löschen"},
+    onRecord: (verb) => `Öffnen Sie einen Eintrag und wählen Sie „${verb}“`,
     deleteTitle: (what) => `${what} löschen?`,
     deleteEffect: "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
       "zeigt die öffentlichen Werte.",

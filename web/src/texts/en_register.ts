@@ -45,6 +45,7 @@ const texts = {
     variables: {caller: "you", organisation: "your organisation"},
 
     verbs: {update: "Correct", delete: "Delete", erase: "Erase private values"},
+    onRecord: (verb: string): string => `Open a record, or tick several, and choose “${verb}”`,
     deleteTitle: (what: string): string => `Delete ${what}?`,
     deleteEffect: "A deleted record leaves all lists. Its history stays, and shows its public values.",
     eraseTitle: (what: string): string => `Erase private values of ${what}?`,

@@ -21,8 +21,9 @@ const has = (part: string): boolean => template.value.lists.has(part);
 
 export const Starts = (): VNode => <>
   {has("students") && <><AddStudentButton/><ImportButton name="register_student"/></>}
-  {has("courses") &&
-    <CallButton needs="issue_grade" icon="book" href="#courses">{t.university.enterGrades}</CallButton>}
+  {has("courses") && <CallButton needs="issue_grade" icon="book" href="#courses">
+    {t.university.enterGrades}
+  </CallButton>}
 </>;
 
 async function countOpenVotes(signal: AbortSignal): Promise<number> {

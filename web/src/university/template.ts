@@ -18,8 +18,9 @@ const PARTS: Record<string, Part> = {
   certificates: {icon: "paper", unlisted: ["certificate_site"], pages: [
     ["certificates", {load: async () => (await import("./certificates/page")).CertificatesPage}],
     ["issue", {load: async () => (await import("./certificates/issue_page")).IssuePage}]]},
-  courses: {icon: "book", unlisted: ["enrolled", "enrolments", "former_enrolments", "grades"], pages: [
-    ["courses", {load: async () => (await import("./campus/courses")).CoursesPage}]]},
+  courses: {icon: "book", unlisted: ["enrolled", "enrolments", "former_enrolments", "grades"],
+    pages: [
+      ["courses", {load: async () => (await import("./campus/courses")).CoursesPage}]]},
   proposals: {icon: "vote", unlisted: ["votes"], pages: [
     ["proposals", {load: async () => (await import("./campus/votes")).VotesPage}]]},
   nfts: {icon: "token", unlisted: [], pages: [
