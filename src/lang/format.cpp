@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The formatter works on tokens, so a new declaration needs no rule here.  The content of a bracket
-// that ends its line is indented.  That of any other bracket is aligned with its first token.
+// that ends its line is indented.  That of any other bracket is aligned with its first token,
+// unless this is far to the right.
 #include "lang/format.hpp"
 
 #include <algorithm>
@@ -14,6 +15,7 @@ namespace lang {
 namespace {
 
 constexpr std::size_t kIndentWidth = 4;
+constexpr std::size_t kAlignedMax = 40;
 /// Without a limit, the result could grow with the square of the source.
 constexpr std::size_t kIndentMax = 200;
 
@@ -137,11 +139,11 @@ class Formatter {
         if (begins_item()) brackets_.back().item_indent = indent;
         if (!is_opening(token)) return;
         const bool is_brace = token.text == "{";
-        const bool is_aligned = is_on_line(at_ + 1, token.position.line);
+        const auto column = base::code_points(text) + (is_brace ? 1 : 0);
+        const bool is_aligned = column <= kAlignedMax && is_on_line(at_ + 1, token.position.line);
         const bool is_block = is_brace && has_statements(at_);
         const auto outer = is_block && !begins_line ? brackets_.back().item_indent : indent;
-        const auto inner =
-            is_aligned ? base::code_points(text) + (is_brace ? 1 : 0) : outer + kIndentWidth;
+        const auto inner = is_aligned ? column : outer + kIndentWidth;
         brackets_.push_back({inner, outer, inner, is_block, is_aligned});
     }
 

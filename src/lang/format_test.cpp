@@ -44,6 +44,8 @@ action move(id: ref readings,
             offset: sum,
             day: today + 30 days
         };
+        emit("a text that leaves no room", { id,
+            sum });
         // Done.
     }
 }
