@@ -21,7 +21,8 @@ constexpr std::int64_t kWalletIdLength = 43;
 
 std::int64_t read_bound(const Json& schema, const char* keyword, std::int64_t otherwise = 0) {
     const Json* bound = schema.find(keyword);
-    return bound == nullptr ? otherwise : *bound->integer();
+    const auto* number = bound == nullptr ? nullptr : bound->integer();
+    return number == nullptr ? otherwise : *number;
 }
 
 }  // namespace
