@@ -11,7 +11,8 @@
 #include <charconv>
 #include <utility>
 
-#include "base/base64url.hpp"
+#include "read_model/page_filler.hpp"
+#include "read_model/ranges_by_key.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
 
@@ -22,62 +23,8 @@ using api::RecordQuery;
 
 namespace {
 
-/// A page ends early when its records have this many bytes.
-constexpr std::size_t kPageBytesMax = 2 << 20;
 /// Up to this number, it is faster to read and sort the selected records than to scan an index.
 constexpr std::size_t kSortedInMemoryMax = 2'000;
-
-struct Cursor {
-    std::string sort_key;
-    std::int64_t record = 0;
-    auto operator<=>(const Cursor&) const = default;
-};
-
-std::string write_cursor(const Cursor& cursor) {
-    return std::to_string(cursor.record) + '.' + base::base64url(cursor.sort_key);
-}
-
-std::optional<Cursor> parse_cursor(std::string_view text) {
-    const auto dot = text.find('.');
-    if (dot == text.npos) return std::nullopt;
-    auto sort_key = base::base64url_decode(text.substr(dot + 1));
-    std::int64_t record = -1;
-    std::from_chars(text.data(), text.data() + dot, record);
-    if (!sort_key || record < 0) return std::nullopt;
-    return Cursor{std::move(*sort_key), record};
-}
-
-/// Receives records in order, and keeps those of the page.
-class PageFiller {
-  public:
-    PageFiller(Database& database, std::int64_t offset, std::int64_t limit)
-        : database_{database}, offset_{offset}, limit_{limit} {}
-
-    /// Returns false when the page is complete.
-    bool add(std::int64_t record, std::string_view sort_key) {
-        if (offset_-- > 0) return true;
-        if (std::ssize(page_.rows) == limit_ || bytes_ >= kPageBytesMax) {
-            page_.next = write_cursor(last_);
-            return false;
-        }
-        auto row =
-            database_.query("SELECT key, value, height FROM latest WHERE record = ?", {record});
-        if (!row.next()) throw DamagedFile{"a record is missing"};
-        page_.rows.push_back({row.text(0), row.text(1), {row.integer(2)}});
-        bytes_ += row.view(1).size();
-        last_ = {std::string{sort_key}, record};
-        return true;
-    }
-    RecordPage take() { return std::move(page_); }
-
-  private:
-    Database& database_;
-    std::int64_t offset_;
-    std::int64_t limit_;
-    std::size_t bytes_ = 0;
-    Cursor last_;
-    RecordPage page_;
-};
 
 class PageReader {
   public:
@@ -92,12 +39,15 @@ class PageReader {
     }
 
     RecordPage read() {
-        const auto all =
-            database_.find_integer("SELECT count FROM collections WHERE id = ?", {collection_.id});
+        const auto all = collection_.count_records();
         const auto counted = count_only_filter();
-        if (!counted || needs_selection(*counted, all.value_or(0))) select();
+        if (counted && member_.empty() &&
+            has_record_keys(collection_.description, filters_[0].index))
+            return read_ranges_by_key(collection_, query_, filters_[0],
+                                      after_ ? after_->sort_key : "", *counted);
+        if (!counted || needs_selection(*counted, all)) select();
         auto page = query_.limit == 0 ? RecordPage{} : read_rows();
-        page.total = selected_ ? std::ssize(*selected_) : counted ? counted : all;
+        page.total = selected_ ? std::ssize(*selected_) : counted.value_or(all);
         return page;
     }
 

@@ -88,9 +88,13 @@ void RecordIndex::write_update(std::int64_t record, const Update& update) {
     const auto before =
         update.before ? find_terms(collection, update.key, *update.before) : Terms{};
     auto after = update.after ? find_terms(collection, update.key, *update.after) : Terms{};
+    const auto& [id, members, description] = collection;
     for (const auto& row : before.sort_keys)
-        if (after.sort_keys.erase(row) == 0) sort_keys_.remove(row.first, row.second, record);
-    for (const auto& [member, sort_key] : after.sort_keys) sort_keys_.add(member, sort_key, record);
+        if (after.sort_keys.erase(row) == 0)
+            sort_keys_.remove(members.at(row.first).id, row.second, record);
+    for (const auto& [name, sort_key] : after.sort_keys)
+        sort_keys_.add(members.at(name).id, sort_key, record,
+                       has_record_keys(description, name) ? update.key : "");
     write_words(record, before.words, after.words);
 }
 
@@ -120,7 +124,8 @@ void RecordIndex::add_sorting(std::int64_t collection, const std::string& name) 
     for (auto row = read_current_records(id); row.next();) {
         const auto record = is_key(name) ? base::Json{} : parse_members(row.view(2), description);
         for (auto& sort_key : sort_keys_of(name, row.text(1), record, description))
-            sort_keys_.add(member.id, std::move(sort_key), row.integer(0));
+            sort_keys_.add(member.id, std::move(sort_key), row.integer(0),
+                           has_record_keys(description, name) ? row.text(1) : "");
         if (sort_keys_.count_noted() >= kKeysInMemoryMax) sort_keys_.write();
     }
     sort_keys_.begin_counting(member.id);
@@ -165,7 +170,7 @@ RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::st
     for (const auto& [name, member] : members)
         if (member.is_sorted)
             for (auto& sort_key : sort_keys_of(name, key, record, collection.description))
-                terms.sort_keys.emplace(member.id, std::move(sort_key));
+                terms.sort_keys.emplace(name, std::move(sort_key));
     terms.words = find_record_words(key, std::move(record), collection.description);
     return terms;
 }

@@ -45,7 +45,7 @@ class RecordIndex {
         std::optional<std::string> after;
     };
     struct Terms {
-        std::set<std::pair<std::int64_t, std::string>> sort_keys;  // with the id of the member
+        std::set<std::pair<std::string, std::string>> sort_keys;  // with the name of the member
         std::string words;
     };
     struct Collection {

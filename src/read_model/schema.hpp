@@ -103,8 +103,10 @@ CREATE TABLE sort_keys (             -- of the current records, in their current
     member   INTEGER NOT NULL,
     sort_key BLOB NOT NULL,
     record   INTEGER NOT NULL,
+    key      TEXT,                   -- of the record, if the member is a date or a number
     PRIMARY KEY (member, sort_key, record)
 ) WITHOUT ROWID;
+CREATE INDEX sort_keys_by_key ON sort_keys (member, key) WHERE key IS NOT NULL;
 
 CREATE TABLE sort_counts (           -- how many rows of sort_keys follow, up to the next row here
     member   INTEGER NOT NULL,

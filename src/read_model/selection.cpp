@@ -127,6 +127,10 @@ RecordIds find_term(const Collection& collection, const Selection& selected,
 
 std::int64_t Collection::first_record() const { return id * kRecordsPerCollection; }
 
+std::int64_t Collection::count_records() const {
+    return database.find_integer("SELECT count FROM collections WHERE id = ?", {id}).value_or(0);
+}
+
 bool Collection::is_private(const std::string& member) const {
     return members.contains(member) && members.at(member).is_private &&
            (private_terms != nullptr || !members.at(member).is_public);

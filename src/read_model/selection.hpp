@@ -33,6 +33,7 @@ struct Collection {
         return (terms.has_common && !reads_common) || (terms.has_own && !reads_own) ? kNone : terms;
     }
     [[nodiscard]] std::int64_t first_record() const;
+    [[nodiscard]] std::int64_t count_records() const;
     /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;
     /// Returns the member that `sort` names.  `key` is the key, unless records have such a member.

@@ -28,12 +28,20 @@ std::int64_t count_keys_below(Database& database, std::int64_t member, const std
 
 }  // namespace
 
-void SortKeyWriter::add(std::int64_t member, std::string sort_key, std::int64_t record) {
-    changes_.emplace_back(member, std::move(sort_key), record, 1);
+bool has_record_keys(const api::CollectionDescription& description, const std::string& member) {
+    const auto kind = is_key(member) || is_items(member) ? api::ValueKind::other
+                                                         : description.type_of(member).kind;
+    return kind == api::ValueKind::date || kind == api::ValueKind::decimal ||
+           (kind == api::ValueKind::integer && description.is_declared);
+}
+
+void SortKeyWriter::add(std::int64_t member, std::string sort_key, std::int64_t record,
+                        std::string key) {
+    changes_.emplace_back(member, std::move(sort_key), record, 1, std::move(key));
 }
 
 void SortKeyWriter::remove(std::int64_t member, std::string sort_key, std::int64_t record) {
-    changes_.emplace_back(member, std::move(sort_key), record, -1);
+    changes_.emplace_back(member, std::move(sort_key), record, -1, "");
 }
 
 void SortKeyWriter::write() {
@@ -42,11 +50,14 @@ void SortKeyWriter::write() {
     for (auto row = database_.query("SELECT member FROM sort_counts WHERE record = 0"); row.next();)
         counted.insert(row.integer(0));
     std::ranges::sort(changes_);  // so that each page of the file is written once
-    for (const auto& [member, sort_key, record, growth] : changes_) {
-        database_.run(growth > 0 ? "INSERT INTO sort_keys VALUES (?, CAST(? AS BLOB), ?)"
-                                 : "DELETE FROM sort_keys WHERE member = ? AND sort_key = "
-                                   "CAST(? AS BLOB) AND record = ?",
-                      {member, sort_key, record});
+    for (const auto& [member, sort_key, record, growth, key] : changes_) {
+        if (growth > 0)
+            database_.run("INSERT INTO sort_keys VALUES (?, CAST(? AS BLOB), ?, nullif(?, ''))",
+                          {member, sort_key, record, key});
+        else
+            database_.run("DELETE FROM sort_keys WHERE member = ? AND sort_key = CAST(? AS BLOB) "
+                          "AND record = ?",
+                          {member, sort_key, record});
         if (counted.contains(member))
             database_.run(
                 "UPDATE sort_counts SET count = count + ?4 WHERE member = ?1 AND (sort_key, "
@@ -75,7 +86,7 @@ void SortKeyWriter::drop(std::int64_t member) {
 }
 
 void SortKeyWriter::split_long_runs() {
-    decltype(changes_) runs;
+    std::vector<std::tuple<std::int64_t, std::string, std::int64_t, std::int64_t>> runs;
     for (auto row = database_.query(
              "SELECT member, sort_key, record, count FROM sort_counts WHERE count > ?",
              {2 * kRunLength});

@@ -5,6 +5,9 @@
 // reading them.  So the keys of a member are divided into runs of about a thousand, and
 // `sort_counts` has the first key and the length of each.  To count a range, it is enough to add
 // these lengths and to read the run at each end.
+//
+// Dates and numbers are asked for by ranges, whose records a list shows in the order of their keys
+// unless it has `sort`.  Their rows therefore also have the key, and an index in that order.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -16,12 +19,16 @@
 
 namespace read_model {
 
+/// Whether the rows of this member have the keys of their records.
+bool has_record_keys(const api::CollectionDescription& description, const std::string& member);
+
 class SortKeyWriter {
   public:
     explicit SortKeyWriter(Database& database) : database_{database} {}
 
     /// These note a change.  Requires: each row is added or removed at most once before `write`.
-    void add(std::int64_t member, std::string sort_key, std::int64_t record);
+    /// `key` is empty unless has_record_keys.
+    void add(std::int64_t member, std::string sort_key, std::int64_t record, std::string key);
     void remove(std::int64_t member, std::string sort_key, std::int64_t record);
     [[nodiscard]] std::size_t count_noted() const { return changes_.size(); }
     void write();
@@ -34,8 +41,9 @@ class SortKeyWriter {
     void split_long_runs();
 
     Database& database_;
-    /// Member, sort key, record, and 1 or -1.
-    std::vector<std::tuple<std::int64_t, std::string, std::int64_t, std::int64_t>> changes_;
+    /// Member, sort key, record, 1 or -1, and key.
+    std::vector<std::tuple<std::int64_t, std::string, std::int64_t, std::int64_t, std::string>>
+        changes_;
 };
 
 /// Requires: the member is counted, and the ranges do not overlap.
