@@ -13,8 +13,8 @@ import {Transport, apiPath} from "./transport.js";
 /** Returns the parameters for the option `where`. @param {Record<string, T.Filter>} where */
 function writeFilters(where) {
   return Object.fromEntries(Object.entries(where).flatMap(([member, filter]) =>
-    Object.entries(isObject(filter) ? filter : {eq: filter}).map(([name, value]) =>
-      [`${name === "eq" ? "where" : name}.${member}`, name === "in" ? JSON.stringify(value) : value])));
+    Object.entries(isObject(filter) ? filter : {eq: filter}).map(([op, value]) =>
+      [`${op === "eq" ? "where" : op}.${member}`, op === "in" ? JSON.stringify(value) : value])));
 }
 
 /** The API of one node.  In an open network, anyone can read public values without signing in. */
@@ -138,8 +138,10 @@ export class Client {
    * @returns {Promise<V | undefined>}
    */
   async record(collection, key, {private: isPrivate, signal, current} = {}) {
-    if (current)
-      return (await this.list(collection, {key: [key], private: isPrivate, signal})).records[0]?.value;
+    if (current) {
+      const {records} = await this.list(collection, {key: [key], private: isPrivate, signal});
+      return records[0]?.value;
+    }
     const path = apiPath(isPrivate ? "private" : "state", collection, key);
     try {
       const answer = await this.request(path, {signal});

@@ -10,7 +10,8 @@ function isDate(text) {
 
 /** @param {string} text @param {number} decimals */
 function isDecimal(text, decimals) {
-  return new RegExp(`^(?!-[0.]*$)-?(0|[1-9]\\d{0,${17 - decimals}})\\.\\d{${decimals}}$`).test(text);
+  const pattern = `^(?!-[0.]*$)-?(0|[1-9]\\d{0,${17 - decimals}})\\.\\d{${decimals}}$`;
+  return new RegExp(pattern).test(text);
 }
 
 /**
