@@ -41,6 +41,8 @@ jot_module(client             USES base jose oisc wire text contract ledger chai
 jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client
                               templates
                          TESTS_USE lang)
+jot_module(design             USES base text sheets contract ledger lang api http node client tables
+                         TESTS_USE workbench)
 jot_module(backup             USES base chain chain_store store wallet log node client)
 jot_module(certificates       USES base jose text api store wallet client LINKS jot_built_in)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)

@@ -20,15 +20,6 @@ constexpr std::array<std::pair<std::string_view, const char*>, 7> kRelations{{{"
                                                                               {">=", "ge"},
                                                                               {"in", "in"}}};
 
-/// Knows only the regular English plurals.
-std::string guess_singular(const std::string& name) {
-    if (name.ends_with("ies")) return name.substr(0, name.size() - 3) + 'y';
-    for (const char* ending : {"sses", "xes", "ches", "shes"})
-        if (name.ends_with(ending)) return name.substr(0, name.size() - 2);
-    const bool is_plural = name.size() > 1 && name.ends_with('s') && !name.ends_with("ss");
-    return is_plural ? name.substr(0, name.size() - 1) : name;
-}
-
 void refuse_outside_contract(Cursor& cursor, const std::string& what) {
     if (!cursor.is_contract())
         cursor.fail(cursor.peek().position, "only a contract can have " + what, kContractHint);
@@ -240,6 +231,14 @@ View::Filter parse_filter(Cursor& cursor) {
 }
 
 }  // namespace
+
+std::string guess_singular(const std::string& name) {
+    if (name.ends_with("ies")) return name.substr(0, name.size() - 3) + 'y';
+    for (const char* ending : {"sses", "xes", "ches", "shes"})
+        if (name.ends_with(ending)) return name.substr(0, name.size() - 2);
+    const bool is_plural = name.size() > 1 && name.ends_with('s') && !name.ends_with("ss");
+    return is_plural ? name.substr(0, name.size() - 1) : name;
+}
 
 void parse_collection(Cursor& cursor, File& file) {
     cursor.next();

@@ -9,6 +9,9 @@ namespace lang {
 /// Counts the writes of a record in a declared collection.
 inline constexpr const char* kRevisionMember = "revision";
 
+/// Knows only the regular English plurals.
+std::string guess_singular(const std::string& name);
+
 void parse_collection(Cursor& cursor, File& file);
 void parse_view(Cursor& cursor, File& file);
 void parse_labels(Cursor& cursor, File& file);

@@ -30,5 +30,8 @@ export const PAGES = new Map<string, Page>([
   ["changes", {load: () => ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],
   ["import", {load: async () => (await import("../import/page")).ImportPage}],
+  ["design", {load: async ([contract]) => contract
+    ? (await import("../designer/change_page")).ChangeRegisterPage
+    : (await import("../designer/page")).DesignPage}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

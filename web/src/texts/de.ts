@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Texts} from ".";
+import designerTexts from "./de_designer";
 import organisationTexts from "./de_organisations";
 import registerTexts from "./de_register";
 
 const texts: Texts = {
+  ...designerTexts,
   ...organisationTexts,
   ...registerTexts,
   locale: "de",

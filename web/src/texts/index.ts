@@ -3,6 +3,7 @@
 import {signal} from "@preact/signals";
 import english from "./en";
 import type {AccountTexts} from "./en_account";
+import type {DesignerTexts} from "./en_designer";
 import type {FormTexts} from "./en_forms";
 import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
@@ -10,7 +11,7 @@ import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
 
 type CommonTexts = typeof english & AccountTexts & FormTexts & RegisterTexts;
-export type Texts = CommonTexts & MemberTexts & OrganisationTexts & PageTexts;
+export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts;
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}
 const en = english as Texts;

@@ -7,11 +7,11 @@
 #include <ctime>
 #include <filesystem>
 
+#include "client/changes/node_records.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
-#include "client/node_records.hpp"
 #include "client/user_files.hpp"
 #include "contract/formats.hpp"
 #include "programs/jotchain/cli/common_options.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/compared_contract.hpp"
+#include "client/changes/compared_contract.hpp"
 #include "jose/jws.hpp"
 
 namespace programs {

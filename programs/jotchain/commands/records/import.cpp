@@ -219,7 +219,7 @@ void add_import(CommandLine& line) {
         const auto file = read_import_file(options);
         options.settings.action = file.columns().fields().action();
         auto result = choose_result_path(options, file.format());
-        require_answers(file);
+        require_answers(file.questions());
         ImportCommand{options, file, std::move(result)}.run();
     });
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/compared_contract.hpp"
+#include "client/changes/compared_contract.hpp"
 
 #include <fmt/core.h>
 
@@ -8,7 +8,7 @@
 #include "api/contracts/collection_history.hpp"
 #include "api/contracts/offline_registry.hpp"
 #include "api/contracts/schema_members.hpp"
-#include "client/node_records.hpp"
+#include "client/changes/node_records.hpp"
 #include "ledger/contracts/registration.hpp"
 
 namespace client {
