@@ -152,7 +152,7 @@ constexpr PortRow describe(Port port) {
             return from_list_2(
                 {port, "UNSET", write, gas(40, 6, size_xv), "R = object X without member v"});
         case KEY:
-            return from_list_2({port, "KEY", write, gas(200, 12, written_v),
+            return from_list_2({port, "KEY", write, gas(200, 20, written_v),
                                 "R = the record key for the array v"});
     }
     return {};

@@ -266,7 +266,7 @@ class Call:
         return require_64_bits(whole if exact >= 0 else -whole)
 
     def key(self, v):
-        self.charge(200, 12, self.total_size(written, v))
+        self.charge(200, 20, self.total_size(written, v))
         return self.add_value(make_key(self.value(v, LIST)))
 
     # records
