@@ -20,7 +20,7 @@ jot_module(private_data PURE  USES base jose contract ledger chain wire
                          TESTS_USE testnet lang)
 jot_module(engine    PURE HOT USES base contract ledger chain wire private_data
                          TESTS_USE testnet disk chain_store)
-jot_module(api       PURE     USES base contract ledger chain private_data engine lang
+jot_module(api       PURE     USES base contract ledger chain private_data engine lang templates
                          TESTS_USE testnet)
 jot_module(sim       PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/dry_runner.hpp"
 
+#include "api/functions/action_description.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
@@ -76,12 +77,18 @@ void collect_plain_values(const Json& stored, const Json& shown,
 }  // namespace
 
 DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* signer,
-                     const ArgumentFields& fields)
+                     contract::Schema schema)
     : common_{std::move(common)},
       signer_{signer},
       wallet_{std::move(wallet)},
-      schema_{fields.schema()},
-      description_{fields.description()} {}
+      schema_{std::move(schema)} {}
+
+const api::CollectionDescription& DryRunner::describe(const std::string& collection) {
+    if (!descriptions_.contains(collection))
+        descriptions_[collection] = api::CollectionDescription::parse(
+            request_collection_entry(node_url(common_), collection));
+    return descriptions_.at(collection);
+}
 
 RecordReader& DryRunner::reader(const std::string& collection) {
     if (!readers_.contains(collection))
@@ -114,14 +121,14 @@ std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
         return std::nullopt;
     };
     for (auto& effect : effects) {
-        std::erase_if(effect.changes, [this](const auto& change) {
-            return description_.is_hidden(change.collection);
-        });
+        std::erase_if(effect.changes,
+                      [this](const auto& change) { return describe(change.collection).is_hidden; });
         for (auto& change : effect.changes)
             for (Json* record : {&change.before, &change.after}) {
                 *record = contract::reveal(*record, open);
-                if (record->members() && description_.is_declared(change.collection))
-                    record->erase(api::kRevisionArgument);
+                if (!record->members() || !describe(change.collection).is_declared) continue;
+                *record = describe(change.collection).current_form(*record);
+                record->erase(api::kRevisionArgument);
             }
     }
     return effects;

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "client/argument_fields.hpp"
+#include "api/records/collection_description.hpp"
 #include "client/records.hpp"
 #include "tables/batch.hpp"
 
@@ -29,13 +29,15 @@ class DryRunner {
   public:
     /// `signer` has the key of `wallet`.  It is null inside a node, where no login is needed.
     DryRunner(client::CommonOptions common, std::string wallet, jose::Signer* signer,
-              const client::ArgumentFields& fields);
+              contract::Schema schema);
 
     /// Returns the effect of each action, with the private values that the user may read.  An
     /// action sees the changes of those before it, as far as they fit into one transaction.
-    /// Leaves out what only the compiler keeps: revisions and hidden collections.
+    /// Leaves out what only the compiler keeps: revisions and hidden collections.  Records have
+    /// their current form.
     std::vector<ActionEffect> run(const base::Json::Array& actions);
     client::RecordReader& reader(const std::string& collection);
+    const api::CollectionDescription& describe(const std::string& collection);
 
   private:
     using PlainValues = std::map<std::string, base::Json>;  // by digest
@@ -48,7 +50,7 @@ class DryRunner {
     jose::Signer* signer_;
     std::string wallet_;
     contract::Schema schema_;
-    api::ActionDescription description_;
+    std::map<std::string, api::CollectionDescription> descriptions_;
     std::map<std::string, client::RecordReader> readers_;
 };
 

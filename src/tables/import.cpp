@@ -119,14 +119,13 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     refuse_duplicates(&ImportRow::fingerprint);
 
     const auto valid = select_rows(is_valid);
-    DryRunner runner{common_, wallet, signer, columns_.fields()};
-    const auto& description = columns_.fields().description();
-    if (description.takes_record() && settings_.correction.empty())
+    DryRunner runner{common_, wallet, signer, columns_.fields().schema()};
+    if (columns_.fields().description().takes_record() && settings_.correction.empty())
         check_in_parts(RegisterChecker{runner, columns_, url_}, valid, progress);
     else
         check_in_parts(RowChecker{runner, columns_, settings_.correction}, valid, progress);
     auto collections = texts_of(function, "collections");
-    std::erase_if(collections, [&](const auto& name) { return description.is_hidden(name); });
+    std::erase_if(collections, [&](const auto& name) { return runner.describe(name).is_hidden; });
     auto unknown = valid;
     for (const auto& collection : collections) {
         std::erase_if(unknown,

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <set>
 #include <utility>
 
@@ -55,19 +54,6 @@ std::vector<ValueChange> select_changed_fields(const ArgumentFields& fields, con
     return changes;
 }
 
-/// A history shows what was stored, perhaps by an earlier version of the contract.
-Json with_current_members(const ArgumentFields& fields, Json record) {
-    if (!record.members()) return record;
-    for (const auto& field : fields.fields()) {
-        Json value = field.about.default_value;
-        for (const auto& name : field.about.former_names | std::views::reverse)
-            if (const Json* former = record.find(name)) value = *former;
-        if (!value.is_null() && !record.find(field.steps.back()))
-            record.set(field.steps.back(), std::move(value));
-    }
-    return record;
-}
-
 }  // namespace
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
@@ -75,13 +61,14 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     if (changes.empty()) return;
     const auto slash = row.record.find('/');
     auto& reader = runner.reader(row.record.substr(0, slash));
+    const auto& description = runner.describe(row.record.substr(0, slash));
     bool is_current = true;
     bool is_certain = false;
     const auto key = row.record.substr(slash + 1);
     const auto begins_at = reader.read_history(key, [&](const Json& version) {
         const Json* stored = version.find("value");
         if (std::exchange(is_current, false) || is_certain || !stored) return;
-        const auto record = with_current_members(fields, *stored);
+        const auto record = description.current_form(*stored);
         if (!has_changed_values(record, changes, may_be_same_value)) return;
         is_certain = has_changed_values(record, changes, std::equal_to<>{});
         const char* reason =

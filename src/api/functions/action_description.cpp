@@ -121,12 +121,4 @@ std::string ActionDescription::find_action(const std::string& collection,
     return {};
 }
 
-bool ActionDescription::is_declared(const std::string& collection) const {
-    return entry(collection).find("singular") != nullptr;
-}
-
-bool ActionDescription::is_hidden(const std::string& collection) const {
-    return described_part(entry(collection), {"hidden"}) == Json{true};
-}
-
 }  // namespace api

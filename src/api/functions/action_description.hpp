@@ -52,8 +52,6 @@ class ActionDescription {
     /// Returns the name of a generated action of the contract, or an empty text.
     [[nodiscard]] std::string find_action(const std::string& collection,
                                           const std::string& verb) const;
-    [[nodiscard]] bool is_declared(const std::string& collection) const;
-    [[nodiscard]] bool is_hidden(const std::string& collection) const;
 
   private:
     [[nodiscard]] const base::Json& entry(const std::string& collection) const;

@@ -5,6 +5,7 @@ import urllib.error
 import urllib.request
 
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, cache_passphrase_keys, claims_of, jotchain, wait_for
+from previews import request_preview
 from signin import Wallet
 
 CONTRACTS = TESTS.parent / "contracts"
@@ -40,6 +41,16 @@ command = output.partition("with: jotchain organisation create ")[2].partition("
 lab.cli("organisation", "create", *command.replace("ID", "alpha").split())
 lab.cli("submit", "create_instrument", "id=A1", "manufacturer=Acme", "serial=7", "customer=Example Ltd")
 assert "Example Ltd" in lab.cli("state", "instruments", "A1")
+rows = request_preview(lab, Wallet("founder").log_in(lab), "create_instrument", check=True,
+                       content="id,manufacturer,serial,customer\nA1,Acme,8,Example Ltd\nA2,Acme,8,X\n").rows
+assert rows[0]["action"] == {"action": "update_instrument", "revision": 1, "record": {
+    "id": "A1", "manufacturer": "Acme", "serial": "8", "location": "unknown", "customer": "Example Ltd"}}, rows
+assert [change["member"] for change in rows[0]["changes"]] == ["serial"] and rows[1]["fault"]["column"] == 2, rows
+
+# A function of its own is not taken for that of the university.
+(FOLDER / "own.jot").write_text("action enrol_student() {}")
+lab.cli("contract", "register", FOLDER / "own.jot")
+assert lab.get("/v1/network")["contract_notices"] == []
 assert "not created with the template university" in lab.cli("contract", "upgrade", code=1)
 lab.kill()
 

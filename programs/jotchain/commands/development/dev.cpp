@@ -182,7 +182,10 @@ class DevSession {
         source.contract = lang::compile(source.text).value();
         const ComparedContract contract{url, source};
         if (!contract.difference.obstacles.empty())
-            throw RefusedError{join(contract.difference.obstacles, " ")};
+            throw RefusedError{join(contract.difference.obstacles, " ") +
+                               (contract.difference.hazards.empty()
+                                    ? ""
+                                    : " To begin without records, restart `jotchain dev`.")};
         const auto id =
             submit_or_propose(*signer_, url, upload_contract(url, *signer_, source, contract)).id;
         for (const auto& action : source.contract.actions)
@@ -212,6 +215,8 @@ class DevSession {
         };
         const auto begin = Clock::now();
         const auto functions = get(network_.url(), "/v1/state/functions");
+        for (const auto& hazard : find_single_function_hazards(network_.url(), source))
+            log_.write("warning", "calls can fail on existing records: " + hazard);
         std::vector<Registration> submitted;
         for (auto action : source.contract.actions) {
             if (!raise_version(action, functions)) continue;
