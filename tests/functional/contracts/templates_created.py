@@ -16,7 +16,8 @@ first.cli("wallet", "import", TESTS / "keys/founder.pem")
 
 def create(name: str, *options: object, code: int = 0) -> tuple[Node, str]:
     node = Node(name).with_wallet_of(first)
-    return node, node.cli("network", "create", "--name", name, "--single-admin", "--difficulty", 256, *options, code=code)
+    return node, node.cli("network", "create", "--name", name, "--single-admin", "--difficulty", 256, *options,
+                          code=code)
 
 
 def list_first_actions(node: Node) -> list[dict]:
@@ -60,8 +61,8 @@ club.start("--alone")
 assert club.get("/v1/state/functions/create_member")["contract"] == "membership"
 for outcome in "new", "unchanged":
     for table in json.loads((CONTRACTS / "membership/template.json").read_text())["sample"][:4]:
-        report = json.loads(club.cli("import", CONTRACTS / "membership/sample" / table["file"], "--action", table["action"],
-                                     "--result", FOLDER / f"{outcome}{table['file']}", "--yes", "--json"))
+        report = json.loads(club.cli("import", CONTRACTS / "membership/sample" / table["file"], "--yes", "--json",
+                                     "--action", table["action"], "--result", FOLDER / f"{outcome}{table['file']}"))
         assert [name for name, value in report.items() if value] == [outcome], (table, report)
 club.cli("import", CONTRACTS / "membership/sample/closed.csv", "--action", "close_decision", "--yes",
          "--result", FOLDER / "closed.csv")
@@ -92,7 +93,8 @@ assert [(one["name"], one["needs_organisation"]) for one in ask_setup()["templat
     ("university", False), ("calibration", True), ("membership", False), ("none", False)]
 choices = {"name": "labs", "token": Wallet("alice").wallet_token(sub="organisation.alpha"), "template": "calibration",
            "organisation": {"id": "alpha", "name": "Alpha Labs"}}
-for change, text in (({"template": str(CONTRACTS / "nfts.jot")}, "GET /setup lists"), ({"organisation": 1}, "id and name"),
+for change, text in (({"template": str(CONTRACTS / "nfts.jot")}, "GET /setup lists"),
+                     ({"organisation": 1}, "id and name"),
                      ({"organisation": {"id": "beta", "name": "Beta"}}, "rule"), ({"token": "x"}, "rule")):
     assert text in ask_setup(choices | change)["detail"], change
 assert "link" in ask_setup(choices)

@@ -33,13 +33,16 @@ for sheet, count in (calibrations, 15), (instruments, 12):
     sheet.expect(unchanged=count)
 old_export = instruments.file.read_text()
 jotchain("export", "calibrations", "-o", "all.xlsx", "--home", HOME)
-assert "0 new, 0 corrected, 15 unchanged" in jotchain("import", "all.xlsx", "--action", "calibrations", "--dry-run", *OWN)
+preview = jotchain("import", "all.xlsx", "--action", "calibrations", "--dry-run", *OWN)
+assert "0 new, 0 corrected, 15 unchanged" in preview, preview
 assert [read("calibrations", key)["state"] for key in ("C1012", "C1013")] == ["issued", "draft"]
 
 faults = instruments.write("ID;Hersteller;Seriennummer;Standort;Kunde", "I101;Acme Scales;AS-20417;Hall 2;",
-                           "I102;Acme Scales;AS-20988;;Example Pharma", "N1;Acme;1;;New Ltd", "N2;Acme;TW 7731;;New Ltd",
-                           "N3;Acme;3;;", "N1;Acme;4;;New Ltd").expect(new=1, corrected=1, unchanged=1, faulty=3)
-assert "serial is already used" in faults[5] and "customer is missing" in faults[6] and "also in row 4" in faults[7], faults
+                           "I102;Acme Scales;AS-20988;;Example Pharma", "N1;Acme;1;;New Ltd",
+                           "N2;Acme;TW 7731;;New Ltd", "N3;Acme;3;;",
+                           "N1;Acme;4;;New Ltd").expect(new=1, corrected=1, unchanged=1, faulty=3)
+assert "serial is already used" in faults[5] and "customer is missing" in faults[6], faults
+assert "also in row 4" in faults[7], faults
 assert [read("instruments", "I101")[name] for name in ("location", "customer", "revision")] == [
     "Hall 2", "Example Pharma", "2"]
 assert read("instruments", "N1")["location"] == "unknown"
@@ -47,15 +50,18 @@ assert "would undo a correction" in instruments.write(old_export).expect(unchang
 
 READINGS = '"[{""nominal"":1,""measured"":""1.01""}]"'
 faults = calibrations.write("id;Messgerät;Gültig bis;unit;readings", f"K1;N1;31.12.2099;g;{READINGS}",
-                            f"K2;N9;31.12.2099;g;{READINGS}", f"C1001;I101;31.12.2099;g;{READINGS}").expect(new=1, faulty=2)
+                            f"K2;N9;31.12.2099;g;{READINGS}",
+                            f"C1001;I101;31.12.2099;g;{READINGS}").expect(new=1, faulty=2)
 assert "refers to no record" in faults[3] and "only a draft" in faults[4], faults
 assert json.loads(read("calibrations", "K1")["readings"]) == [{"nominal": "1.000", "measured": "1.010"}]
 
 # Corrections need only the key, also from a wallet that cannot read the private member.
 moves = Sheet(HOME, "moves", "update_instrument", *OWN[2:], "--wallet", "bob")
-assert "no record instruments/N9" in moves.write("id,location", "I103,Cellar", "N9,Roof").expect(corrected=1, faulty=1)[3]
+moves.write("id,location", "I103,Cellar", "N9,Roof")
+assert "no record instruments/N9" in moves.expect(corrected=1, faulty=1)[3]
 submit("update_instrument", "id=I103", "serial=8", "--wallet", "bob")
-assert [read("instruments", "I103")[name] for name in ("serial", "location", "customer")] == ["8", "Cellar", "Sample Dairy"]
+assert [read("instruments", "I103")[name] for name in ("serial", "location", "customer")] == [
+    "8", "Cellar", "Sample Dairy"]
 submit("update_calibration", "id=K1", "remarks=Two\nlines")
 assert read("calibrations", "K1")["remarks"] == "Two\nlines"
 submit("update_calibration", "id=K1", "remarks=")
@@ -74,11 +80,13 @@ assert "was erased" in instruments.write(header, "I102,Acme Scales,AS-20988,Exam
 
 # After a change of the contract, rows are compared with the current form of the old records.
 source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().partition("\ntest ")[0]
-(FOLDER / "second.jot").write_text(source.replace("version 1", "version 2").replace("{manufacturer}", "{maker}").replace(
+source = source.replace("version 1", "version 2").replace("{manufacturer}", "{maker}")
+(FOLDER / "second.jot").write_text(source.replace(
     "manufacturer: string(1..60);", "maker: string(1..60) was manufacturer; weight: decimal(1) default 0.0;").replace(
     "instruments.manufacturer", "instruments.maker"))
 jotchain("contract", "register", "second.jot", *OWN)
-instruments.write(header + ",weight", "I104,Testwerk,TW 7802,Sample Dairy,0", "I106,Demo Gauges,0045260,Model Brewery,2.5")
+instruments.write(header + ",weight", "I104,Testwerk,TW 7802,Sample Dairy,0",
+                  "I106,Demo Gauges,0045260,Model Brewery,2.5")
 instruments.expect(unchanged=1, corrected=1)
 assert [read("instruments", "I106")[name] for name in ("maker", "weight")] == ["Demo Gauges", "2.5"]
 dev.terminate()
