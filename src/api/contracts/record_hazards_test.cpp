@@ -13,7 +13,6 @@
 
 namespace api {
 
-using base::Json;
 using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
