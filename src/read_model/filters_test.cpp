@@ -139,7 +139,7 @@ TEST_F(Filters, agree_with_a_plain_model_while_thousands_of_records_change) {
         return contract::write_decimal(cents, 2).value();
     };
     std::map<std::string, std::pair<std::int64_t, std::int64_t>> model;  // cents and rank
-    for (int round = 0; round < 6; ++round) {
+    for (std::int64_t round = 0; round < 6; ++round) {
         // The values drift, so that runs of sort keys fill and become empty.
         for (int i = 0; i < 5'000; ++i) {
             const auto key = std::to_string(draw(6'000));
