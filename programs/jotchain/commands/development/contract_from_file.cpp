@@ -113,6 +113,7 @@ class ProposalCommand {
                              " cannot be private, because keys and references are public."};
         if (chosen.type.empty() || chosen.type == column.type.name()) return;
         std::vector<std::string> names;
+        names.reserve(column.types.size());
         for (const auto& type : column.types)
             names.push_back(type.kind == design::Kind::ref
                                 ? "ref:" + proposal_.sheets[type.target].collection
