@@ -151,8 +151,9 @@ def check_filters() -> None:
     expect_rows("C1")
     page.see("Valid until ≤ 30 Jun 2022 Fee ≥ 100.01", ".chips")
     page.check_accessibility("register_filtered")
-    node.cli("export", "calibrations", "--where", "id=C1", "-o", FOLDER / "expected.csv")
-    assert page.download("Export").read_bytes() == (FOLDER / "expected.csv").read_bytes()
+    for button, expected in ("Export", FOLDER / "expected.csv"), ("Export for Excel", FOLDER / "expected.xlsx"):
+        node.cli("export", "calibrations", "--where", "id=C1", "-o", expected)
+        assert page.download(button).read_bytes() == expected.read_bytes(), button
     add_filter("State", {}, "draft", "withdrawn")
     page.click("Clear the search and the filters")
     add_filter("Remarks", {"Condition": "is empty"})

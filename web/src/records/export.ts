@@ -12,6 +12,7 @@ import {client} from "../state/session";
 import {upload} from "../state/upload";
 import {compareTexts} from "../texts/unicode";
 import {downloadFile} from "../ui/basics";
+import {type Member, listMembers} from "./members";
 
 export type ExportFormat = "csv" | "xlsx";
 
@@ -27,10 +28,15 @@ export function writeCell(cell: string) {
 export const downloadCsv = (name: string, rows: string[][], separator = ",") => downloadFile(name,
   "\ufeff" + rows.map((row) => row.map(writeCell).join(separator) + "\n").join(""));
 
-/** `name` has no extension.  The node writes a workbook, and only for a user who is signed in. */
-export async function downloadTable(name: string, rows: (string | number)[][], format: ExportFormat) {
+/**
+ * `name` has no extension.  The node writes a workbook, and only for a user who is signed in.  With
+ * the `formats` of the columns' schemas, it makes cells for dates and decimals.
+ */
+export async function downloadTable(
+  name: string, rows: (string | number)[][], format: ExportFormat, formats?: string[],
+) {
   if (format === "csv") return downloadCsv(`${name}.csv`, rows.map((row) => row.map(String)));
-  const body = new Blob([JSON.stringify({name, rows})], {type: "application/json"});
+  const body = new Blob([JSON.stringify({name, rows, formats})], {type: "application/json"});
   downloadFile(`${name}.xlsx`, await (await upload("/v1/workbook", body)).blob());
 }
 
@@ -46,6 +52,11 @@ function rankColumn(collection: string, name: string) {
   if (scope.isDescribed && name !== "key") return 1 + rankIn(scope, name.split(".", 1));
   if (name === "key" || name === "id") return 0;
   return name === "name" ? 1 : isAuthor(name) ? 3 : 2;
+}
+
+function findFormat(members: Member[], [name, ...rest]: string[]): string {
+  const member = members.find((one) => one.name === name && !one.isList);
+  return member && rest.length ? findFormat(member.members, rest) : member?.schema.format ?? "";
 }
 
 function toCell(value: unknown, isPrivate: boolean) {
@@ -72,8 +83,11 @@ async function exportRows(collection: string, rows: Row<unknown>[], format: Expo
   if (hasKeyAsId || describeCollection(collection).key.length === 1) names.delete("key");
   const columns = [...names].filter((column) => !unreadable.has(column))
     .sort().sort((a, b) => rankColumn(collection, a) - rankColumn(collection, b));
-  await downloadTable(collection, [columns, ...records.map((record) =>
-    columns.map((column) => toCell(record.get(column), privateNames.includes(column))))], format);
+  const cells = records.map((record) =>
+    columns.map((column) => toCell(record.get(column), privateNames.includes(column))));
+  const formats = columns.map((column) => findFormat(listMembers(collection), column.split(".")));
+  await downloadTable(collection, [columns, ...cells], format,
+    formats.some(Boolean) ? formats : undefined);
 }
 
 /** Downloads all records that the options select.  `key` can have any number of keys. */
