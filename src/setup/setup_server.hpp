@@ -14,13 +14,12 @@
 #include <optional>
 #include <string>
 
-#include "base/json.hpp"
 #include "http/http_server.hpp"
 
 namespace setup {
 
 /// Serves the page that creates a network, and two endpoints that need the secret as a bearer
-/// token. `GET /setup` returns the choices.  `POST /setup` is a SetupRequest.
+/// token. `GET /setup` only checks the secret.  `POST /setup` is a SetupRequest.
 class SetupServer {
   public:
     struct SetupRequest {
@@ -29,8 +28,8 @@ class SetupServer {
     };
 
     /// Starts to listen.  Throws std::system_error.
-    /// `choices` tells the page what it can offer.
-    explicit SetupServer(base::Json choices = base::Json::object());
+    /// `may_close` tells the page whether it can offer a closed network.
+    explicit SetupServer(bool may_close = true);
 
     [[nodiscard]] std::string link() const;
 
@@ -40,7 +39,7 @@ class SetupServer {
   private:
     void handle(const api::Request& request, const http::Respond& respond);
 
-    const base::Json choices_;
+    bool may_close_;
     const std::string secret_;
     std::mutex mutex_;
     std::condition_variable has_request_;

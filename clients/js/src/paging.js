@@ -47,7 +47,6 @@ async function* readPages(readPage, options, keys) {
 export async function* iterateRecords(readPage, options) {
   const keys = new Set();
   const hasChanged = yield* readPages(readPage, options, keys);
-  const canMove = options.sort?.replace(/^-/, "") ?? options.view;
-  if (hasChanged && canMove && !options.offset && !options.after)
-    yield* readPages(readPage, {...options, sort: options.view && ""}, keys);
+  if (hasChanged && options.sort?.replace(/^-/, "") && !options.offset && !options.after)
+    yield* readPages(readPage, {...options, sort: undefined}, keys);
 }

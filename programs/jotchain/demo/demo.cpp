@@ -481,8 +481,7 @@ class Demo {
         CommonOptions common;
         common.home = peers_[0].home;
         common.node_url = peers_[0].api;
-        line("   " + import_sample(common, *peers_[0].signer,
-                                   *templates::find_built_in(templates::kDefaultName)));
+        line("   " + import_sample(common, *peers_[0].signer));
     }
 
     void leave_running() {

@@ -24,9 +24,8 @@ export function downloadResult({source: {name, layout}, rows}: Job) {
   downloadCsv(`${stem}.result.csv`, [[...RESULT_COLUMNS, ...header], ...lines], separator);
 }
 
-export function downloadExample(called: LedgerFunction) {
-  const {name, examples} = called;
-  const fields = listFields(called);
+export function downloadExample({name, params, examples}: LedgerFunction) {
+  const fields = listFields(params);
   downloadCsv(`${name}.csv`, [fields.map(({path}) => path),
     fields.map((field) => asText(field.getFrom(examples[0])))]);
 }
