@@ -6,7 +6,7 @@ import pathlib
 import re
 import subprocess
 
-from harness import FOLDER, JOTCHAIN, Node, create_network, student, wait_for, wait_for_same_head
+from harness import FOLDER, JOTCHAIN, Node, create_network, fetch, student, wait_for, wait_for_same_head
 from hostile import HostilePeer
 
 [node] = create_network("offers")
@@ -42,6 +42,8 @@ def start_seeding_peer(name, content):
     return peer
 
 
+# SQLite has other files while it creates the read model.  A list answers only afterwards.
+wait_for("the read model", lambda: fetch(node.api + "/v1/collections")[0] == 200)
 before = files()
 torrents = len(node.status()["torrents"])
 
